@@ -17,7 +17,7 @@ export interface DeprecatedVerbs {
   readonly besiege: RenamedVerbs['expectTolerance'];
 }
 
-/** Adds the deprecated aliases that instructors' suites may import. */
+/** Adds deprecated aliases, which instructors' suites may import, to the functions ("verbs") of `#harness/suite`. */
 export function withDeprecatedVerbs<Verbs extends RenamedVerbs>(verbs: Verbs): Verbs & DeprecatedVerbs {
   const aliases = { assault: verbs.expectViolation, besiege: verbs.expectTolerance };
   return { ...verbs, ...aliases };

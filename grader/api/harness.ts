@@ -1,4 +1,7 @@
-/** The public API that solutions import as `#harness`: the protocols' types and a few helpers. */
+/**
+ * The public API that solutions import as `#harness`: the protocols' types and a few helpers. A type named `...Part` is
+ * the interface of a module that one task implements. Each name is documented where it is declared.
+ */
 export {
   notWritten,
   type Context,

@@ -80,19 +80,21 @@ export {
   signedBy,
 } from '../protocols/pbft/script.ts';
 
-/** One test case of a table. `State` defaults to the state of a Raft server. */
+/** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;
 export type CallOutcome<State extends object = RaftState> = AnyOutcome<State>;
 export type Table<State extends object = RaftState> = AnyTable<State>;
 
 /**
- * Creates the functions that a hidden suite imports (its "verbs": `table`, `simulate`, ...), bound to one submission.
+ * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
+ * `simulate`, ...), bound to one submission. Three hosts execute code: `holder` runs the submission, `reference` runs
+ * the reference solution, and `onTrial` runs a mix of both to locate a bug.
  */
 export function bindSuite(binding: SuiteBinding) {
   const session = new Session(binding, {
     holder: binding.holder ?? new RealmCodeHost(binding),
     reference: binding.reference ?? createReferenceHost(binding),
-    // An isolated submission must never be loaded into this process.
+    // If the caller supplies a host, the submission is isolated and must never be loaded into this process.
     onTrial: binding.onTrial ?? (binding.holder ? undefined : createTrialHost(binding)),
   });
   const verbs = {
@@ -102,6 +104,7 @@ export function bindSuite(binding: SuiteBinding) {
     simulateAll: defineSimulateAll(session),
     traces: defineTraces(session),
     explore: defineExplore(session),
+    // Replays a schedule that was recorded with `grade play`.
     played: definePlayed(session),
     results: defineResults(session),
     compare: defineCompare(session),

@@ -8,8 +8,10 @@ import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
 
 /**
- * Builds the archive of files that the grader needs but learners shouldn't browse: references, hidden suites, mistakes,
- * starters and puzzles. With `solutions`, it also holds the readable designs shown after a task is solved.
+ * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
+ * shouldn't browse: reference solutions, hidden tests, the catalogue of mistakes, starter files and puzzles. With
+ * `solutions`, it also holds the readable source of each correct solution (`designs`), shown after a task is solved.
+ * The caller adds `open`, the list of files outside the archive.
  */
 export async function buildArchive(
   root: string,

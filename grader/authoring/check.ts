@@ -9,17 +9,23 @@ export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
 /** Where graded code runs: in the same process as the suites (`realm`) or in a child process (`isolated`). */
 export type CodeHostKind = 'realm' | 'isolated';
 
+/** The result of grading a variant: code with a known expected outcome, such as a correct solution or a mutant. */
 export interface GradedVariant {
   readonly variant: Variant;
   readonly result: TaskResult;
-  /** Id of the top diagnosis without the syntax tree (`alone`) and with it (`withCode`); null if no mistake matches. */
+  /**
+   * Id of the top-ranked mistake, diagnosed from test results only (`alone`) and with source analysis too (`withCode`);
+   * null if no mistake matches.
+   */
   readonly alone: string | null;
   readonly withCode: string | null;
-  /** For the reference: the unknown tests, rows and tags that the task's mistakes refer to. */
+  /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
   readonly mistakeProblems?: readonly string[];
 }
 
-/** A task's graded variants, and the situations that its suites must reach. */
+/**
+ * A task's graded variants. `holder` is where they ran, and `reaches` lists the situations that the suites must cover.
+ */
 export interface TaskCheckInput {
   readonly task: string;
   readonly title: string;
@@ -34,8 +40,9 @@ export interface TaskCheck {
   readonly holder: CodeHostKind;
   readonly designs: readonly DesignCheck[];
   readonly mutants: readonly MutantCheck[];
+  /** Results of the mutants that correspond to no catalogued mistake. */
   readonly slips: readonly UnnamedMutantCheck[];
-  /** For a capstone, the number of combinations of earlier tasks' designs that its reference was run on. */
+  /** For a task that builds on earlier ones: how many combinations of their solutions its reference was run with. */
   readonly mixes: number;
   /** How often the reference reached each situation listed under `reaches` in task.json. */
   readonly reached: Readonly<Record<string, number>>;
@@ -43,6 +50,7 @@ export interface TaskCheck {
   readonly problems: readonly string[];
 }
 
+/** The score of a design: a correct solution, either the reference or an alternative. */
 export interface DesignCheck {
   readonly design: string;
   readonly points: number;
@@ -52,6 +60,7 @@ export interface DesignCheck {
 export interface MutantCheck {
   readonly mistake: string;
   readonly design: string;
+  /** Marks a held-out mutant, which was not consulted when the diagnosis rules were written. */
   readonly second: boolean;
   /** The suites with at least one failing test. */
   readonly killedBy: readonly string[];
@@ -59,12 +68,15 @@ export interface MutantCheck {
   readonly withCode: string | null;
 }
 
-/** The result for a mutant that corresponds to no catalogued mistake. */
+/** The result for a mutant that corresponds to no catalogued mistake. `about` describes its bug. */
 export interface UnnamedMutantCheck extends Pick<MutantCheck, 'design' | 'killedBy'> {
   readonly about: string;
 }
 
-/** Checks that a task's suites pass correct designs and kill mutants, and that each mutant is diagnosed correctly. */
+/**
+ * Checks that a task's suites pass correct solutions and kill mutants, and that each mutant is diagnosed as the mistake
+ * that was injected (`planted`).
+ */
 export function checkTask({ task, title, holder, reaches, graded }: TaskCheckInput): TaskCheck {
   const reached = countReached(
     graded.find(({ variant }) => variant.kind === 'reference'),
@@ -118,7 +130,7 @@ function variantProblems({ variant, result, alone, withCode }: GradedVariant): r
   }
 }
 
-/** One typo in a helper can affect hundreds of rows. */
+/** Limits the messages per test, because one typo in a helper can affect hundreds of table-test rows. */
 const PROBLEMS_PER_TEST = 10;
 
 function truncateProblems(problems: readonly string[]): readonly string[] {
@@ -160,10 +172,10 @@ function failedTestProblems(name: string, { tests }: TaskResult): readonly strin
 }
 
 /**
- * Reports the parts of a mix that had to be replaced by their reference. This costs learners no points, but a design
- * that its own task accepts should also work in a capstone.
- * Lack of progress is exempt: task 15's lab never stops losing messages, and correct code may wait so long for each one
- * that its followers start elections.
+ * Reports the earlier tasks' solutions in a combination that the grader had to replace with their reference. This costs
+ * learners no points, but a solution that its own task accepts should also work in later tasks.
+ * Lack of progress is exempt: task 15's simulated network never stops losing messages, and correct code may wait so
+ * long for each one that its followers start elections.
  */
 function replacedPartProblems(name: string, { standIns = [] }: TaskResult): readonly string[] {
   const faults = standIns.filter(({ fails }) => !fails?.summary.includes(NO_PROGRESS));
@@ -249,8 +261,8 @@ function countReached(
 }
 
 /**
- * Reports tests whose verdict or trace hash differs between two code hosts. Variants that keep data outside the node's
- * state are skipped, because their behaviour depends on which runs share a module instance.
+ * Reports tests whose verdict or trace hash differs between in-process and isolated grading. Variants that keep data
+ * outside the node's state are skipped, because their behaviour depends on which runs share a module instance.
  */
 export function findHostDifferences(one: readonly GradedVariant[], other: readonly GradedVariant[]): readonly string[] {
   return one.flatMap(({ variant, result }, i) => {
@@ -271,7 +283,7 @@ export interface CheckTotals {
   readonly killed: number;
   /** Mutants whose top diagnosis, using the syntax tree, is correct. */
   readonly named: number;
-  /** The same of second plants alone. */
+  /** The `mutants` and `named` counts for held-out mutants only. */
   readonly second: { readonly mutants: number; readonly named: number };
   readonly designs: number;
   /** Correct designs that did not get full points. */

@@ -8,14 +8,17 @@ import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
 
 const POINTS_PER_TASK = 20;
 
-/** A mistake and its file path, relative to the workbook. */
+/** A catalogued learner mistake, its file relative to the workbook, and the task functions that it affects. */
 export interface MistakeFile {
   readonly id: string;
   readonly file: string;
   readonly affects?: readonly string[];
 }
 
-/** The mistake that a mutant contains. `second` marks a held-out mutant. */
+/**
+ * The mistake that a mutant contains. `second` marks a held-out mutant, which was not consulted when the diagnosis
+ * rules were written.
+ */
 export interface MutantLabel {
   readonly mistake: string;
   readonly second: boolean;
@@ -55,6 +58,7 @@ function testListProblems({ manifest }: Task, folder: string): readonly string[]
 }
 
 function pointProblems({ manifest }: Task, folder: string): readonly string[] {
+  // `added` marks an instructor's extra tests, whose points are on top of the standard total.
   const builtIn = manifest.tests.filter(({ added }) => !added);
   const zeroPointTests = builtIn.filter(({ points }) => points === 0);
   const sum = builtIn.reduce((total, { points }) => total + points, 0);
@@ -141,7 +145,7 @@ export function missingMutantProblems(
   });
 }
 
-/** Reports affected functions that the task doesn't export. They can never be found at fault, so they never match. */
+/** Reports names in a mistake's `affects` that the task doesn't export, since no failure can be traced to them. */
 export function affectsProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
   return mistakes.flatMap(({ file, affects = [] }) => {
     const unknown = affects.filter((name) => !exported.includes(name));

@@ -8,7 +8,10 @@ import type { Variant } from './variants.ts';
 import { discover } from '../workbook/discover.ts';
 import { checkReferences, findReferences, type KnownTest } from './mistake-references.ts';
 
-/** Pairs each variant with its result and its top diagnosis, computed both with and without the syntax tree. */
+/**
+ * Pairs each variant (a starter, correct solution or mutant graded to test the suites) with its result and top
+ * diagnosis. The diagnosis is computed from test results only (`alone`) and with source analysis too (`withCode`).
+ */
 export async function diagnoseVariants(
   root: string,
   variants: readonly Variant[],
@@ -21,7 +24,7 @@ export async function diagnoseVariants(
   const withCode = await diagnose(run, { root, mistakes });
   return variants.map((variant, i) => {
     const result = withCode.tasks[i];
-    if (!result) throw new Error('Each variant has a result.');
+    if (!result) throw new Error('A variant has no result.');
     return {
       variant,
       result,
@@ -36,7 +39,10 @@ function topDiagnosis(result: TaskResult | undefined): string | null {
   return result?.diagnoses?.[0]?.mistake ?? null;
 }
 
-/** Returns the unknown tests, rows and tags in mistakes, by task. Shared mistakes are reported under the first task. */
+/**
+ * Returns, by task, messages about unknown tests, table-test rows and tags in the mistake definitions. Mistakes shared
+ * by all tasks are reported under the first task.
+ */
 async function checkMistakeReferences(
   root: string,
   mistakes: readonly LoadedMistake[],
@@ -45,7 +51,7 @@ async function checkMistakeReferences(
   const problems = new Map<string, readonly string[]>();
   for (const { task, file } of mistakes) {
     const result = results.find((one) => task === null || one.task === task);
-    // A hand-out contains no source for its mistakes.
+    // The learners' edition has no source files for mistakes.
     if (!result || !existsSync(join(root, file))) continue;
     const references = findReferences(readFileSync(join(root, file), 'utf8'));
     if (references.length === 0) continue;
@@ -55,7 +61,7 @@ async function checkMistakeReferences(
   return problems;
 }
 
-/** A failed or malformed test may not have declared all of its rows. */
+/** Lists the tests with their cases. Omits the cases of a failed or malformed test, because they may be incomplete. */
 function knownTests({ tests }: TaskResult): readonly KnownTest[] {
   return tests.map(({ name, verdict, suiteProblems, cases = [] }) =>
     verdict === 'pass' && !suiteProblems ? { name, cases } : { name },

@@ -17,7 +17,10 @@ import { buildArchive } from './build-archive.ts';
 
 const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
 
-/** Files copied to the hand-out. Anything not listed, such as an instructor's notes, is left out. */
+/**
+ * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
+ * notes, is left out.
+ */
 const LEARNER_FILES: FilePatterns = {
   required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts}', 'templates/**/*.{hbs,css,js}'],
   optional: [
@@ -46,8 +49,8 @@ export interface HandoutSummary extends HandoutPoints {
 }
 
 /**
- * Writes the learner edition into a new or empty folder, or updates an earlier handout while keeping the learner's own
- * files.
+ * Writes the hand-out into a new or empty folder, or updates an earlier one while keeping the learner's own files.
+ * Solutions and hidden tests are packed into an archive to prevent spoilers.
  */
 export async function writeHandout(
   root: string,
@@ -65,6 +68,7 @@ export async function writeHandout(
     collectPlainFiles(root, tasks, publishedTasks, solutions),
     buildArchive(root, publishedTasks, solutions),
   ]);
+  // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
     if (!files.has(file)) await rm(join(folder, file), { force: true });
   // Write the archive first: after an interruption it marks the folder as a handout that may be overwritten.
@@ -97,7 +101,7 @@ async function collectPlainFiles(
   publishedTasks: readonly Task[],
   solutions: boolean,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
-  // A stale exclusion would ship the renamed folder to learners.
+  // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
   await findFiles(root, { required: MAINTAINER_FILES });
   const paths = await findFiles(root, LEARNER_FILES);
   const files = new Map<string, string | Buffer>(

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 
 export interface HandoutPoints {
-  /** Maximum points from the tests in the handout. */
+  /** Maximum points from the tests included in the hand-out, the learners' edition of the workbook. */
   readonly points: number;
   /** Maximum points from all tests in the workbook. */
   readonly allPoints: number;

@@ -7,17 +7,19 @@ import { nodeFactoryOf, taskOf } from '../harness/protocol/registry.ts';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 
+/** Name of the virtual module through which the bundler loads the mutated source. */
 const MUTANT_MODULE = 'planted';
 
 /**
- * Returns a function that opens nodes using `code` for `part` and references for the other parts. Without `code`, all
- * parts are references.
+ * Returns a function that creates nodes in which the task module named `part` runs the mutated source `code`. All other
+ * modules use the reference solutions, as does `part` if `code` is omitted.
  */
 export async function loadMutant(root: string, part: string, code?: string): Promise<OpenNode> {
   // An unhandled rejection in the mutant must count as its failure instead of ending the process.
   installCompartmentGuard();
   const references = referencesIn(root);
   const factory = nodeFactoryOf(part);
+  // `partsWith` lists all task modules of a node that contains `part`.
   const exports = factory
     .partsWith(part)
     .map(

@@ -10,8 +10,8 @@ import {
 const LINE_WIDTH = 120;
 
 /**
- * These starters were released with signatures longer than `LINE_WIDTH`, which the formatter wraps in the references.
- * Learners edit starters, so wrapping them there too would cause merge conflicts.
+ * The tasks whose starter files keep each signature on one line, even beyond `LINE_WIDTH`. Learners have edited these
+ * files, so wrapping the signatures would cause merge conflicts on update.
  */
 const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
   'task-06-live-commitment',
@@ -24,8 +24,9 @@ const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Generates a task's starter from its reference, so that signatures and doc comments can't drift apart. Exported
- * functions and methods of exported objects become stubs; unexported code is removed.
+ * Generates a task's starter (the file that learners fill in) from its reference solution, so that signatures and doc
+ * comments can't drift apart. Exported functions and methods of exported objects become stubs; unexported code is
+ * removed.
  */
 export function makeStarter(reference: string, task: { readonly id: string; readonly title: string }): string {
   const project = new Project({

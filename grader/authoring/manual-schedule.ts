@@ -9,15 +9,20 @@ import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import { shrinkList } from '../harness/trace/shrink.ts';
 import type { PuzzlePlan } from './mutant.ts';
 
-/** A cluster that runs a mutant, and the rule that the player must violate. */
+/**
+ * The cluster of a puzzle, in which a player chooses steps by hand until deliberately buggy code violates the invariant
+ * named by `breaks`.
+ */
 export interface PuzzleCluster extends Pick<PuzzlePlan, 'breaks' | 'setup'> {
+  /** Name of the task module that contains the bug. */
   readonly part: string;
+  /** Creates a node that runs the buggy code. */
   readonly open: OpenNode;
 }
 
 /**
- * Converts an explored schedule, in which disk writes are instant, into a manual one with explicit write steps. Stops
- * at the first step that a manual run doesn't offer.
+ * Converts a schedule (a list of steps) from the model checker, in which disk writes are instant, into a manual one
+ * with explicit write steps. Stops at the first step that a manual run doesn't offer.
  */
 export async function toManualSchedule(
   { part, breaks, open }: PuzzleCluster,
@@ -25,7 +30,8 @@ export async function toManualSchedule(
   schedule: Schedule,
 ): Promise<Schedule> {
   const nodes = manualRunNodes(part) ?? { servers: [], clients: [] };
-  const model = await StepwiseRun.begin({
+  // Replay the original in parallel, with instant writes (`atOnce`), to learn which message each step delivers.
+  const originalRun = await StepwiseRun.begin({
     ...playSetup,
     ...nodes,
     seed: 1,
@@ -43,7 +49,7 @@ export async function toManualSchedule(
     const { choice } = step;
     if (choice.do === 'crash' && choice.afterEffects !== undefined) crashingNode = choice.node;
     else if (i >= initialLength) {
-      const equivalent = findEquivalentStep(offeredSteps(run), choice, deliveredMessage(model, choice));
+      const equivalent = findEquivalentStep(offeredSteps(run), choice, deliveredMessage(originalRun, choice));
       if (!equivalent) break;
       await run.play([equivalent.step]);
       // A node that crashes mid-step loses its pending effects, so its work is not finished.
@@ -57,9 +63,9 @@ export async function toManualSchedule(
         );
       crashingNode = undefined;
     }
-    await model.play([step]);
+    await originalRun.play([step]);
   }
-  model.close();
+  originalRun.close();
   run.close();
   return run.run.schedule;
 }
@@ -111,7 +117,7 @@ async function finishWork(run: StepwiseRun, node: NodeId): Promise<void> {
   }
 }
 
-/** Shrinks the steps after the opening. Returns null if they don't violate the rule. */
+/** Minimizes the steps after `opening`, the puzzle's fixed first steps. Returns null if they violate no invariant. */
 export async function shrinkSolution(
   { part, breaks, open }: PuzzleCluster,
   opening: Schedule,

@@ -2,12 +2,15 @@ import { ts } from 'ts-morph';
 import { suggestion } from '../api/validation/schema.ts';
 import type { TestResult } from '../results/model.ts';
 
-/** A name in a mistake's source that the hidden suites must define. */
+/**
+ * A name that the definition of a learner mistake uses to select test results, and that the hidden suites must
+ * therefore define. A row is one case of a table test.
+ */
 export interface Reference {
   readonly kind: 'test' | 'row title' | 'row tag' | 'scenario tag';
   readonly name: string;
   readonly line: number;
-  /** The tests to which the same filter is restricted; empty if it is not. */
+  /** The tests named by the same `rows({ test, … })` filter; empty if any test may define the name. */
   readonly within: readonly string[];
 }
 
@@ -27,8 +30,8 @@ const FUNCTIONS = new Map<string, Reference['kind']>([
 ]);
 
 /**
- * Lists the references in a mistake's source. Reading the source, unlike running the signals, also covers branches
- * that no mutant reaches. Constants, arrays and helpers' parameters are followed; computed names are skipped.
+ * Lists the references in a mistake's source. Reading the source, unlike running its predicates, also covers branches
+ * that no test reaches. Constants, arrays and helpers' parameters are followed; computed names are skipped.
  */
 export function findReferences(source: string): readonly Reference[] {
   const file = ts.createSourceFile('mistake.ts', source, ts.ScriptTarget.Latest, true);

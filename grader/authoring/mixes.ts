@@ -5,9 +5,9 @@ import { shortId } from '../workbook/task-id.ts';
 import type { Variant } from './variants.ts';
 
 /**
- * Builds the mixes for a capstone (a task that runs on the learner's earlier parts). A mix combines the capstone's
- * reference with one correct design of each earlier task, chosen by the seed. Every design appears in some mix, because
- * code that a task accepts must work in the tasks that build on it.
+ * Builds compatibility checks for a task that runs on the learner's solutions to earlier tasks (`own`). Each check, or
+ * mix, combines the task's reference solution with one correct solution (design) of each earlier task, chosen by the
+ * seed. Every design appears in some mix, because code that a task accepts must work in the tasks that build on it.
  */
 export function buildMixes(root: string, { own = [], ...task }: Task, seed: number): readonly Variant[] {
   const submission = designsIn(root, task.id)?.get(REFERENCE);

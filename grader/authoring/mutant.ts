@@ -5,7 +5,7 @@ import { replaceSnippet } from './snippet.ts';
 
 /** Edits that introduce a bug into correct code. */
 interface MutantBase {
-  /** The accepted design to mutate. Defaults to the reference. */
+  /** Name of the correct solution in `accepted/` to mutate. Defaults to the reference solution. */
   readonly design?: string;
   readonly edits: readonly Edit[];
 }
@@ -16,7 +16,10 @@ export interface PuzzlePlan extends PuzzleText {
   readonly setup?: readonly OpeningStep[];
 }
 
-/** A model's setup step, except that `ask` has no message: the client sends the next request of a manual run. */
+/**
+ * A setup step as in the model checker, except that a client request (`ask`) has no message: the client sends the next
+ * request that interactive play would offer.
+ */
 export type OpeningStep = Exclude<SetupStep, { do: 'ask' | 'inject' }> | { readonly do: 'ask'; readonly node: NodeId };
 
 /** A mutant for a catalogued mistake. The suites must kill it, and the diagnosis must identify the mistake. */
@@ -24,8 +27,8 @@ export interface Mutant extends MutantBase {
   /** The mistake's id, such as `L3-OLD-TERM`. */
   readonly mistake: string;
   /**
-   * Marks a held-out mutant: the same mistake as another person might write it, not consulted when the signals were
-   * written. These measure how well the signals generalize to unseen code.
+   * Marks a held-out mutant: the same mistake as another person might write it, not consulted when the diagnosis rules
+   * were written. These measure how well the diagnosis generalizes to unseen code.
    */
   readonly second?: true;
   /** Offers the mutant as a puzzle, in which a player chooses steps until a rule is violated. */
@@ -49,8 +52,8 @@ export function mutantName(mutant: Mutant | UnnamedMutant): string {
 }
 
 /**
- * Applies a mutant's edits to a design's source. Returns a problem if a snippet doesn't match exactly once or nothing
- * changes.
+ * Applies a mutant's edits to the source of a correct solution. Returns a problem if a snippet doesn't match exactly
+ * once or nothing changes.
  */
 export async function applyMutant(
   design: string,

@@ -28,7 +28,11 @@ export interface PreparedTask {
   readonly variants: readonly Variant[];
 }
 
-/** Validates the tasks' content and writes their variants into `folder`. The seed determines the capstone mixes. */
+/**
+ * Validates the tasks' content and builds, in `folder`, the variants that test their suites: starters, correct
+ * solutions and mutants. For a task that builds on earlier ones, the seed selects which of their solutions are
+ * combined.
+ */
 export async function prepareCheck(
   root: string,
   tasks: readonly Task[],
@@ -60,6 +64,7 @@ async function prepareTask(
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
+  // Only mutants have `planted`, which identifies the injected mistake.
   const labels = built.variants.flatMap((variant) => variant.planted ?? []);
   const taskMistakes = mistakes.filter((mistake) => mistake.task === task.id);
   const mutantProblems = [

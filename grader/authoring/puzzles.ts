@@ -7,12 +7,12 @@ import { loadArchive } from '../workbook/archive.ts';
 import { applyMutant, type PuzzlePlan } from './mutant.ts';
 import { readMutants } from './variants.ts';
 
-/** A puzzle definition without its solution. */
+/** A puzzle without its solution. In a puzzle, a player chooses steps until buggy code violates an invariant. */
 export interface PlannedPuzzle {
   readonly plan: PuzzlePlan;
   /** Id of the mistake that the puzzle's code contains. */
   readonly mistake: string;
-  /** Source of the mutated part. */
+  /** Source of the task module with the bug injected. */
   readonly code: string;
 }
 
@@ -20,8 +20,8 @@ export interface PlannedPuzzle {
 export type PuzzleSolutions = Readonly<Record<string, PuzzleSolution>>;
 
 /**
- * Loads the tasks' puzzles in task order, from the archive or else from the sources. Puzzles with no stored solution
- * are omitted.
+ * Loads the tasks' puzzles in task order, from the packed archive in the learners' edition or else from the sources.
+ * Puzzles with no stored solution are omitted.
  */
 export async function loadPuzzles(root: string, tasks: readonly string[]): Promise<readonly Puzzle[]> {
   const archive = loadArchive(root);
@@ -30,6 +30,7 @@ export async function loadPuzzles(root: string, tasks: readonly string[]): Promi
     tasks.map(async (task) => ({
       task,
       planned: await readPlannedPuzzles(root, task),
+      // The stored solutions, by puzzle name.
       ways: await readPuzzleSolutions(root, task),
     })),
   );

@@ -8,6 +8,7 @@ export interface NewTask {
   readonly slug: string;
   /** Defaults to the lowest unused number. */
   readonly number?: number;
+  /** Name of the node module that the task implements. Defaults to the slug in camel case. */
   readonly part?: string;
   readonly title?: string;
 }
@@ -120,7 +121,7 @@ function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Renders the task's files, by path. The starter is generated from the rendered reference. */
+/** Renders the task's files, by path. The learner's starter file is generated from the reference solution. */
 async function render(folder: string, values: TemplateValues): Promise<ReadonlyMap<string, string>> {
   const { default: handlebars } = await import('handlebars');
   const engine = handlebars.create();

@@ -3,7 +3,7 @@ import type { Span } from './optional-parentheses.ts';
 const TOKEN = /[\w$]+|\S/g;
 const WORD = /^[\w$]/;
 const CLOSING = /^[)\]}>]$/;
-/** What a formatter adds when it breaks a list into lines: a trailing separator, or the leading `|` of a union. */
+/** Punctuation that a formatter adds when it wraps a list: a trailing separator, or the leading `|` of a union. */
 const LIST_PUNCTUATION = /[,;](?=\s*[)\]}>])|(?<=[=:]\s+)\|(?=\s)/g;
 
 /**

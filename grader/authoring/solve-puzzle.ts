@@ -22,18 +22,19 @@ const budgets = [
 ] as const;
 
 /**
- * State limit per network model. The reordering network gets less: there a short solution is found early or not at all.
+ * The model checker's state limit for each network model. The limit is lower with reordering, where a short solution is
+ * found early or not at all.
  */
 const stateLimits = { immediate: 100_000, reordering: 30_000 } as const;
 
 /** Number and length of the random runs tried when exploration finds nothing. */
-const SEEDS = 200;
-const STEPS = 100;
+const RANDOM_RUNS = 200;
+const STEPS_PER_RANDOM_RUN = 100;
 
 /**
- * Searches for a short schedule with which a player can violate the puzzle's rule; returns null if none is found.
- * Exploration finds a schedule with instant disk writes, which is then replayed with explicit write steps and shrunk.
- * Random runs are the fallback for violations too deep to explore.
+ * Searches for a short list of steps with which a player can violate the puzzle's invariant (`breaks`); returns null if
+ * none is found. The model checker finds a schedule with instant disk writes, which is then replayed with explicit
+ * write steps and shrunk. Random runs are the fallback for violations too deep to explore.
  */
 export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolution | null> {
   const { part, breaks, open } = cluster;
@@ -45,6 +46,7 @@ export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolutio
     const candidates: Schedule[] = [];
     for (const network of ['immediate', 'reordering'] as const) {
       const model = buildModel(cluster, playSetup, network, requestCount, crashes);
+      // `joinFrom: Infinity` disables the merging of equivalent states.
       const { found } = await explore({ model, checkers: checkersNamed([breaks]), open, joinFrom: Infinity });
       if (found?.broken) candidates.push(await toManualSchedule(cluster, playSetup, found.schedule));
     }
@@ -54,11 +56,12 @@ export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolutio
   return pickShortest(cluster, opening, await findRandomViolations(cluster, opening));
 }
 
+/** Returns the opening: the steps that run before the player takes over. */
 async function buildOpening(cluster: PuzzleCluster, playSetup: ManualPlaySetup): Promise<Schedule> {
   const model = buildModel(cluster, playSetup, 'immediate', 0, 0);
-  const locals = new LocalStateGraph(model, cluster.open, 1);
-  const { moves } = await setUp(model, locals);
-  return toManualSchedule(cluster, playSetup, scheduleOf(moves, locals));
+  const stateGraph = new LocalStateGraph(model, cluster.open, 1);
+  const { moves } = await setUp(model, stateGraph);
+  return toManualSchedule(cluster, playSetup, scheduleOf(moves, stateGraph));
 }
 
 /** Plays random steps after the opening, and returns the schedules that violate the rule. */
@@ -67,11 +70,11 @@ async function findRandomViolations(
   opening: Schedule,
 ): Promise<readonly Schedule[]> {
   const runs: Schedule[] = [];
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (let seed = 1; seed <= RANDOM_RUNS; seed++) {
     const random = randomFor(seed, 'a way');
     const run = await openManualRun(part, open, { checkers: [breaks] });
     await run.play(opening);
-    await playRandomSteps(run, random, STEPS);
+    await playRandomSteps(run, random, STEPS_PER_RANDOM_RUN);
     run.close();
     if (run.run.broken) runs.push(run.run.schedule);
   }
@@ -105,6 +108,7 @@ function buildModel(
     step.do === 'ask' ? { ...step, message: playSetup.requests(setupRequestCount++)[0] } : step,
   );
   const requests = Array.from({ length: requestCount }, (_, i) => playSetup.requests(setupRequestCount + i)).flat();
+  // The actions that the search may inject. `ask` is a client request.
   const may: Possibility[] = [
     ...requests.map((message) => ({ do: 'ask', message, times: 1 }) as const),
     ...(crashes > 0 ? ([{ do: 'crash', times: crashes }, { do: 'restart' }] as const) : []),
@@ -117,6 +121,7 @@ function buildModel(
     network,
     setup: steps,
     may,
+    // Any timer may fire at any time.
     anyTimerBut: [],
     statesMax: stateLimits[network],
   };

@@ -3,7 +3,10 @@ import type { Task } from '../results/model.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 import { archiveKey, loadArchive } from '../workbook/archive.ts';
 
-/** Returns a task's starter from the archive, or generates it from the reference. Returns null if neither exists. */
+/**
+ * Returns a task's starter, the stub file that learners fill in. It is read from the packed archive in the learners'
+ * edition, or else generated from the reference solution. Returns null if neither exists.
+ */
 export async function loadStarter(root: string, task: Task): Promise<string | null> {
   const archived = loadArchive(root)?.starters[archiveKey(root, task.submission)];
   if (archived !== undefined) return archived;

@@ -7,8 +7,12 @@ import { mutantName, applyMutant, type Mutant, type UnnamedMutant } from './muta
 import { loadStarter } from './starter-of.ts';
 
 /**
- * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result;
- * `slip` is an unnamed mutant, and `mix` a capstone's reference on earlier tasks' designs.
+ * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result:
+ * - `starter`: the stub that learners get; must fail as not written.
+ * - `reference`, `accepted`: the official solution or an alternative, together called designs; must pass.
+ * - `mutant`: a design with a catalogued mistake injected; must fail with that diagnosis.
+ * - `slip`: an unnamed mutant, whose bug is not catalogued; must fail.
+ * - `mix`: the reference combined with designs of the earlier tasks that it builds on; must pass.
  */
 export interface Variant {
   readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix';
@@ -16,7 +20,7 @@ export interface Variant {
    * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
    */
   readonly design: string;
-  /** For a mutant: its mistake id, and whether it is held out (`second`). */
+  /** For a mutant: the injected mistake's id, and whether it was held out when writing the diagnosis (`second`). */
   readonly planted?: { readonly mistake: string; readonly second: boolean };
   /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
@@ -31,8 +35,8 @@ export interface Variants {
 }
 
 /**
- * Builds a task's starter, design and mutant variants, writing generated files into `folder`. A capstone's variants use
- * references for the earlier parts, never the learner's code.
+ * Builds a task's starter, design and mutant variants, writing generated files into `folder`. Drops `own`, the
+ * learner's solutions to earlier tasks, so that the reference solutions are used instead.
  */
 export async function buildVariants(root: string, { own: _own, ...task }: Task, folder: string): Promise<Variants> {
   const designs = designsIn(root, task.id);

@@ -29,7 +29,7 @@ const ROUNDS = 3;
 const POLL_MS = 50;
 const repository = process.cwd();
 
-/** Copies the workbook and fills in every task with its reference. */
+/** Copies the workbook and fills in every task with its reference solution. */
 async function solvedWorkbook(): Promise<string> {
   const root = mkdtempSync(join(realpathSync(tmpdir()), 'commands-bench-'));
   for (const name of ['grader', 'solutions', 'tasks', 'templates', 'package.json', 'tsconfig.json'])
@@ -41,7 +41,7 @@ async function solvedWorkbook(): Promise<string> {
   return root;
 }
 
-/** Creates a solved workbook in which one task has the first mutant of its reference. */
+/** Creates a solved workbook in which one task has a deliberate bug: the first mutant of its reference solution. */
 async function workbookWithMistake(id: string): Promise<string> {
   const task = (await discover(repository)).tasks.find((one) => one.id === id);
   const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
@@ -99,7 +99,7 @@ function gradeCommand(cwd: string, ...args: readonly string[]): Command {
 const mistaken = await workbookWithMistake('task-03-commitment');
 const solved = await solvedWorkbook();
 try {
-  const rows: Readonly<Record<string, Command>> = {
+  const commands: Readonly<Record<string, Command>> = {
     'vitest run, one empty test': {
       cwd: join(solved, 'bare'),
       file: join(repository, 'node_modules/vitest/vitest.mjs'),
@@ -117,7 +117,7 @@ try {
   // The first start compiles the grader.
   for (const root of [solved, mistaken]) await measureCommand(gradeCommand(root));
   let baselineMs = NaN;
-  for (const [name, command] of Object.entries(rows)) {
+  for (const [name, command] of Object.entries(commands)) {
     const costs: Cost[] = [];
     for (let round = 0; round < ROUNDS; round++) costs.push(await measureCommand(command));
     const ms = Math.min(...costs.map((cost) => cost.ms));

@@ -23,6 +23,10 @@ import '../protocols/index.ts';
 const NAIVE_STATES_MAX = 40_000;
 const ROUNDS = 3;
 
+/**
+ * The result of one search. `runs` counts executions of node code; the verdict 'cut' means that the state limit was
+ * reached.
+ */
 interface Measurement {
   readonly states: number;
   readonly verdict: string;
@@ -30,7 +34,7 @@ interface Measurement {
   readonly seconds: number;
 }
 
-/** The suites to load, with the node implementation that they test. */
+/** The test suites whose models are measured. `open` creates a node that runs the reference solutions. */
 const suites: readonly { readonly open: OpenNode; readonly load: () => Promise<unknown> }[] = [
   {
     open: openWith(raftNode()),
@@ -75,7 +79,9 @@ async function measureNaive(model: Explored, open: OpenNode): Promise<Measuremen
   return { states, verdict, runs: NaN, seconds };
 }
 
-/** Throws unless the explorer, with state merging off, finds as many states as the naive search. */
+/**
+ * Throws unless the explorer, with state merging off (`joinFrom: Infinity`), finds as many states as the naive search.
+ */
 async function assertSameStateCount(model: Explored, open: OpenNode, naive: Measurement): Promise<void> {
   const { states } = await explore({ model, checkers: checkersOf(model), open, joinFrom: Infinity });
   if (states !== naive.states)
@@ -87,6 +93,7 @@ async function main(): Promise<void> {
   for (const { open, load } of suites) {
     await load();
     const models = await collectModels();
+    // `stale` lists fields to ignore when comparing states. Removing it gives a much larger state space.
     const large = models
       .filter(({ stale }) => stale)
       .map(({ stale: _stale, ...model }) => ({

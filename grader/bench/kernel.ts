@@ -51,7 +51,7 @@ class BareHeap {
 
   push(time: number, packet: Packet): void {
     const items = this.#items;
-    const item = { time, order: this.#pushed++, packet: packet };
+    const item = { time, order: this.#pushed++, packet };
     let hole = items.length;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;

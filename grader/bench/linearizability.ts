@@ -108,13 +108,14 @@ function applyAll(history: readonly Operation[]): void {
 
 function checkIncrementally(history: readonly Operation[]): string {
   const checker = linearizability();
-  let memory = checker.start;
+  let checkerState = checker.start;
   for (const event of traceOf(history)) {
-    const next = checker.step(memory, event);
+    const next = checker.step(checkerState, event);
     if (next instanceof Broken) return 'violated';
-    memory = next;
+    checkerState = next;
   }
-  return Object.values(memory.keys).some(({ isCut }) => isCut) ? 'undecided' : 'linearizable';
+  // `isCut` means that the checker reached its limit and gave up on that key.
+  return Object.values(checkerState.keys).some(({ isCut }) => isCut) ? 'undecided' : 'linearizable';
 }
 
 /** Counts the operations that Wing and Gong's search tries. */

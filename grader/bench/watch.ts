@@ -63,6 +63,7 @@ const save = (source: string): void => writeFileSync(task.submission, `${source}
 function fakeTerminal() {
   let press: (key: string) => void = () => undefined;
   let onReport: (text: string) => void = () => undefined;
+  // When the first test started, the first feedback line was printed, and the last test ended.
   const seen: { atFirstTest?: number | undefined; atFirstNews?: number | undefined; atLastTest?: number | undefined } =
     {};
   const terminal: Terminal = {

@@ -14,6 +14,7 @@ export interface Warning {
   readonly text: string;
 }
 
+/** The result of matching downloaded submissions to the people on the roster. */
 export interface Assignment {
   /** One for each person, in the roster's order. */
   readonly outcomes: readonly (Outcome & { readonly person: Person })[];
@@ -22,7 +23,7 @@ export interface Assignment {
   readonly warnings: readonly Warning[];
 }
 
-/** Ways in which a submission can be a person's, the strongest first. Only the strongest that applies is used. */
+/** Kinds of evidence that a submission belongs to a person, strongest first. Only the strongest found is used. */
 const CLAIMS = ['match', 'guess', 'moodle-team', 'conflict'] as const;
 
 interface Claim {
@@ -32,7 +33,10 @@ interface Claim {
 
 export const NOTHING_SUBMITTED = 'nothing that was handed in has this name';
 
-/** Gives each person at most one submission. With `teams`, a member's submission counts for the whole group. */
+/**
+ * Gives each person at most one submission. `entrants` are the downloaded submissions, and `senders` their authors as
+ * named by the course system. With `teams`, a member's submission counts for the whole group.
+ */
 export function assignSubmissions(
   { entrants, refused }: Download,
   people: readonly Person[],

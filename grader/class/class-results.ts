@@ -26,7 +26,7 @@ export interface MistakeGroup {
   readonly submissions: readonly StoredSubmission[];
 }
 
-const STOPPED: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
+const CRASH_OR_LIMIT_VERDICTS: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
 
 export function classResults(
   settings: ClassSettings,
@@ -46,7 +46,7 @@ export function classResults(
   };
 }
 
-/** A submission's result for a task; undefined if the file is absent or a starter. */
+/** A submission's result for a task; undefined if the file is absent or still the unimplemented starter. */
 export function resultOf({ tasks }: StoredSubmission, task: string): TaskResult | undefined {
   return tasks.find(({ result, isStarter }) => result.task === task && !isStarter)?.result;
 }
@@ -89,6 +89,8 @@ export function stoppedTests(
   submission: StoredSubmission,
 ): readonly { readonly task: string; readonly test: TestResult }[] {
   return submission.tasks.flatMap(({ result }) =>
-    result.tests.filter(({ verdict }) => STOPPED.has(verdict)).map((test) => ({ task: result.task, test })),
+    result.tests
+      .filter(({ verdict }) => CRASH_OR_LIMIT_VERDICTS.has(verdict))
+      .map((test) => ({ task: result.task, test })),
   );
 }

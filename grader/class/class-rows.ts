@@ -6,8 +6,9 @@ import type { StoredSubmission } from './stored.ts';
 
 /** A row of the scores table. */
 export interface ClassRow {
-  /** The submission's id, or the name of a person or file without one. */
+  /** The submission's id or, if there is no submission, the name of the person or rejected file. */
   readonly label: string;
+  /** `not-graded`: missing or impossible to grade. `open`: still waiting to be graded. */
   readonly status: 'graded' | 'not-graded' | 'open';
   /** With `not-graded`: the reason. */
   readonly why: string;

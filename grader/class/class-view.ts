@@ -21,6 +21,7 @@ interface ClassView {
   /** How the deadline and the roster were understood. */
   readonly settings: readonly string[];
   readonly warnings: readonly { readonly submission: string; readonly text: string }[];
+  /** Numbered sets of submissions with identical code. `solution` names a workbook solution that also matches. */
   readonly sameCode: readonly {
     readonly set: number;
     readonly task: string;
@@ -33,8 +34,11 @@ interface ClassView {
   readonly tasks: readonly TaskView[];
   readonly students: readonly StudentView[];
   readonly notGraded: readonly { readonly name: string; readonly why: string }[];
+  /** Submissions with tests that crashed or exceeded a limit. `what` lists the tasks and verdicts. */
   readonly stopped: readonly { readonly student: Link; readonly what: string }[];
+  /** Remarks on submissions, such as lateness. `says` is the text. */
   readonly notes: readonly { readonly student: Link; readonly says: string }[];
+  /** Unexpected files and folders in submissions, which were not read. */
   readonly ignored: readonly { readonly student: Link; readonly names: string }[];
   /** The command-line options that reproduce a submission's mark. */
   readonly again: string;
@@ -53,6 +57,7 @@ interface MistakeView {
   readonly count: string;
   readonly percent: number;
   readonly students: readonly Link[];
+  /** The mistake's first hint. `rule` is the second. */
   readonly question: string;
   readonly rule: string;
   readonly why: string;
@@ -158,7 +163,7 @@ function withName(id: string, name: string | undefined): string {
 }
 
 function mistakeView(
-  { mistake, task, submissions: by }: MistakeGroup,
+  { mistake, task, submissions: affected }: MistakeGroup,
   { submissions, tasks }: ClassResults,
 ): MistakeView {
   const attempted = submissions.filter((one) => resultOf(one, task));
@@ -167,9 +172,9 @@ function mistakeView(
   return {
     title: mistake.title,
     task: `${shortId(task)} ${title}`,
-    count: `${by.length} of ${attempted.length}`,
-    percent: percentOf(by.length, attempted.length),
-    students: by.map(linkTo),
+    count: `${affected.length} of ${attempted.length}`,
+    percent: percentOf(affected.length, attempted.length),
+    students: affected.map(linkTo),
     question,
     rule,
     why: mistake.why,

@@ -4,9 +4,9 @@ import { describeTime, parseTime, toInstant, toIso, toUniqueInstant } from './da
 import type { Attempt, Entrant } from './download.ts';
 
 export interface Deadline {
-  /** ISO time with offset. Work from this very second is on time. */
+  /** ISO time with offset. Work submitted at exactly this second is on time. */
   readonly due: string;
-  /** The zone of submission times and extensions that name none. */
+  /** The default time zone for submission times and extensions. */
   readonly zone: string;
   /** The zone was given with `--zone`, so a new due time doesn't replace it. */
   readonly isZoneExplicit: boolean;
@@ -29,7 +29,10 @@ export function parseExtension(text: string, { due, zone }: Deadline): string {
   );
 }
 
-/** Computes each attempt's lateness, allowing for extensions, and drops the attempts that don't count. */
+/**
+ * Adds the submission time, lateness and penalty (`timing`) to each attempt of a student or team (`entrant`), allowing
+ * for extensions. Drops the attempts that don't count.
+ */
 export function applyDeadline(
   entrant: Entrant,
   deadline: Deadline | undefined,

@@ -24,12 +24,12 @@ function describeRoster({ table: { header }, teams }: Roster, size: number): str
   return `Roster: ${plural(size, 'student')}, ${parts.join('; ')}.`;
 }
 
-/** The options that give a submission the same mark in a new folder. */
-export function appealOptions(settings: ClassSettings, workbookSize: number): string {
+/** Returns the command-line options that reproduce a submission's mark, for regrading after an appeal. */
+export function appealOptions(settings: ClassSettings, workbookTaskCount: number): string {
   const { tasks, deadline, roster } = settings;
   return [
     formatSeedOptions(settings),
-    ...(tasks.length < workbookSize ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
+    ...(tasks.length < workbookTaskCount ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
     ...(roster || deadline?.extensions.length ? ['--settings <this folder>'] : []),

@@ -8,7 +8,7 @@ import type { Sender } from './identify.ts';
 import { feedbackName, parseSystemNames, type SystemName } from './system-names.ts';
 import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords } from './system-records.ts';
 
-/** A file, folder or zip in the download. */
+/** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
 export interface Attempt {
   readonly name: string;
   /** Absolute path. */
@@ -21,11 +21,11 @@ export interface Attempt {
   /** The course system has marked it as late. */
   readonly isLate: boolean;
   /** Set by `applyDeadline` if the time is known. */
-  readonly timing?: Timing;
+  readonly timing?: SubmissionTiming;
 }
 
 /** An attempt's submission time and late penalty. */
-export interface Timing {
+export interface SubmissionTiming {
   /** ISO time; it has no offset if no zone is known. */
   readonly submitted: string;
   /** Null without a deadline. */
@@ -33,9 +33,10 @@ export interface Timing {
   readonly penaltyPercent: number;
 }
 
-/** A person or group in the download, with all their attempts. The id is a valid file name on every system. */
+/** A student or team that submitted work, with all their attempts. The id is a valid file name on every system. */
 export interface Entrant {
   readonly id: string;
+  /** The authors as the course system names them, before they are matched to the roster. */
   readonly senders: readonly Sender[];
   readonly name?: string;
   readonly group?: string;
@@ -48,7 +49,7 @@ export interface Entrant {
   /** The due time with any extension, in ISO form. */
   readonly due?: string;
   /** The first attempt's timing, if every attempt was left out for being late. */
-  readonly tooLate?: Timing;
+  readonly tooLate?: SubmissionTiming;
 }
 
 /** An entry of the download that is not a submission, and why. */
@@ -66,9 +67,11 @@ export interface Download {
 interface Entry {
   readonly id: string;
   readonly attempt: Attempt;
-  /** Its `copyNumber` if it is a task's file. */
+  /** Orders copies of a task's file: 0 for the exact name, higher for names such as `commitment (1).ts`. */
   readonly copy: number;
+  /** The parsed file name, if a course system generated it. */
   readonly systemName: SystemName | undefined;
+  /** The authors according to the course system's metadata file, if any. */
   readonly recordedSenders: readonly Sender[] | undefined;
 }
 
@@ -102,9 +105,9 @@ export async function readDownload(downloadFolder: string, files: readonly strin
     }
     const kind = entry.isDirectory() ? 'folder' : /\.zip$/i.test(name) ? 'zip' : 'file';
     const systemName = systemNames.get(name);
-    const named = systemName ?? splitFileName(name, files);
-    const id = named?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
-    const why = kind === 'file' && !named ? describeStrayFile(name, files) : idProblem(id);
+    const parsedName = systemName ?? splitFileName(name, files);
+    const id = parsedName?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
+    const why = kind === 'file' && !parsedName ? describeStrayFile(name, files) : idProblem(id);
     const record = records.get(name);
     const attempt: Attempt = {
       name,
@@ -112,7 +115,7 @@ export async function readDownload(downloadFolder: string, files: readonly strin
       kind,
       at: record?.at ?? systemName?.at ?? null,
       isLate: systemName?.isLate ?? false,
-      ...(named?.file != null && { file: named.file }),
+      ...(parsedName?.file != null && { file: parsedName.file }),
     };
     const [copy = 0] = files.flatMap((file) => copyNumber(attempt.file ?? '', file) ?? []);
     if (why === null) entries.push({ id, attempt, copy, systemName, recordedSenders: record?.senders });

@@ -15,14 +15,14 @@ export const FEEDBACK_ZIP = 'upload/feedback.zip';
 const REPORT = 'report.html';
 
 /**
- * Writes `students/<id>/` for every submission, and the zip for a bulk upload. Every report of an earlier run is
- * rewritten or removed.
+ * Writes each submission's reports to `students/<id>/`, and a zip of them for bulk upload to the course system. Every
+ * report of an earlier run is rewritten or removed.
  */
 export async function writeFeedback(
   root: string,
   out: string,
   { submissions }: ClassResults,
-  chosen: readonly Format[],
+  requestedFormats: readonly Format[],
 ): Promise<void> {
   const chunks: Uint8Array[] = [];
   const zip = new Zip((error, chunk) => {
@@ -38,7 +38,7 @@ export async function writeFeedback(
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
     const existing = await readdir(folder);
-    for (const format of formats.filter((one) => chosen.includes(one) || existing.includes(fileName(one)))) {
+    for (const format of formats.filter((one) => requestedFormats.includes(one) || existing.includes(fileName(one)))) {
       const file = join(folder, fileName(format));
       if (format.name === 'markdown') await putFile(file, await render('markdown'));
       else await putFile(file, tasks.length === 0 ? null : await format.write({ result, root }));
@@ -60,6 +60,7 @@ function addToZip(zip: Zip, name: string, text: string): void {
   entry.push(Buffer.from(text), true);
 }
 
+/** Returns the student's name and the personal remarks to show in their report. */
 function addresseeOf(submission: StoredSubmission): Addressee {
   const { id, name = id, problem, tasks, tooLate, notes = [] } = submission;
   const { points, rawPoints } = markOf(submission);

@@ -11,7 +11,7 @@ export interface FoundFile {
   readonly copy: number;
   /** Paths of the same file in copies of the task's folder. These are not graded. */
   readonly inCopies?: readonly string[];
-  /** It lies beside or directly in `tasks`, so it only counts if the task's folder has no attempt. */
+  /** Set for a file beside or directly in `tasks`. It is graded only if the task's own folder has no attempt. */
   readonly isMisplaced?: boolean;
 }
 
@@ -56,10 +56,10 @@ export async function findFiles(
 }
 
 function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workbookNames: WorkbookNames): FoundFiles {
-  const tops = outermost(folders.filter(({ names }) => names.includes(TASKS)));
-  const [top, another] = tops;
+  const workbookRoots = outermost(folders.filter(({ names }) => names.includes(TASKS)));
+  const [top, another] = workbookRoots;
   if (another) {
-    const names = tops.map(({ path }) => path.join('/')).sort();
+    const names = workbookRoots.map(({ path }) => path.join('/')).sort();
     return {
       files: [],
       others: [],

@@ -10,7 +10,7 @@ import type { Entrant } from './download.ts';
 const SHARED: FilePatterns = {
   required: [
     'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
-    // Stored results include diagrams, which are built from views.
+    // Stored results include diagrams, which are built from the report's view models.
     'grader/report/{diagram/**/*,views/**/*,last-run}.ts',
   ],
   optional: ['solutions/**', 'tasks/shared-mistakes/*.ts', 'package-lock.json'],
@@ -32,7 +32,10 @@ export async function fingerprintSuites(root: string, tasks: readonly Task[]): P
   return new Map(await Promise.all(fingerprints));
 }
 
-/** Fingerprints everything that determines a result: the submitted code, the tests and the seeds. */
+/**
+ * Fingerprints everything that determines a result: the submitted code (`handedIn`), the student's code for earlier
+ * tasks that this one builds on (`own`), the tests and the seeds.
+ */
 export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
   return hashOf([
     id,
@@ -44,7 +47,10 @@ export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: stri
   ]);
 }
 
-/** Fingerprints an entrant's names, attempts, due time and assigned tasks, independently of the download's location. */
+/**
+ * Fingerprints the names, attempts, due time and assigned tasks of a student or team (entrant), independently of where
+ * the downloaded files are stored.
+ */
 export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
   return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readUntrustedFile } from '../runner/read-untrusted-file.ts';
 import type { SubmissionTree } from './tree.ts';
 
-/** A tree backed by a folder. Listing never follows a symbolic link in any path segment. */
+/** Gives read-only access to a submitted folder. Listing never follows a symbolic link in any path segment. */
 export function folderTree(root: string): SubmissionTree {
   return {
     names: async (path) => {

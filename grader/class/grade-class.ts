@@ -22,12 +22,15 @@ export interface ClassRequest {
   readonly out: string;
   /** Grades these tasks in one run, isolating each task's code from the suites and from the other tasks. */
   readonly run: (tasks: readonly Task[], listener: RunListener) => Promise<RunResult>;
+  /** The students or teams to grade, each with their uploaded attempts. */
   readonly entrants: readonly Entrant[];
-  /** All tasks of the workbook, because capstones use the code of other tasks. */
+  /** All tasks of the workbook, because some tasks also run the student's code for earlier ones. */
   readonly tasks: readonly Task[];
   /** Ids of the tasks to grade. */
   readonly chosen: readonly string[];
+  /** The file and folder names expected in a workbook. Others are reported as ignored. */
   readonly known: WorkbookNames;
+  /** The fingerprint of each task's tests, by task id. */
   readonly suites: ReadonlyMap<string, string>;
   readonly options: SuiteOptions;
   readonly mistakes: readonly LoadedMistake[];
@@ -52,6 +55,7 @@ const BATCH_SIZE_MAX = 8;
 interface Job {
   readonly task: Task;
   readonly metadata: Omit<StoredTask, 'result' | 'timing'>;
+  /** The submissions that contain this file. */
   readonly owners: PendingSubmission[];
   result?: TaskResult;
 }
@@ -113,7 +117,7 @@ export async function gradeClass(
             batch.find((job) => job.task === task),
             result,
           );
-          // The error is thrown below.
+          // Prevents an unhandled rejection; `Promise.all` below rethrows the error.
           outcome.catch(() => undefined);
           finishing.push(outcome);
         },
@@ -181,6 +185,7 @@ async function openSubmission(
     ...identity,
     ...(notes.length > 0 && { notes }),
     ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
+    // Lets a later run detect that the names, attempts or deadline have changed.
     entrantPrint: fingerprintEntrant(entrant, chosen),
     problem: submission.problem,
     ignored: submission.ignored,
@@ -196,7 +201,7 @@ function sourceMetadata(source: SubmittedSource['source']): Pick<StoredTask, 'co
   return { codeHash, isStarter };
 }
 
-/** Attaches the submitted file to the task. A capstone also gets the files of the tasks that it uses. */
+/** Attaches the submitted source (`handedIn`) to the task and to the earlier tasks that it builds on (`own`). */
 function withSources(task: Task, { tasks }: Submission): Task {
   const withSource = (one: Task): Task => {
     const source =

@@ -10,7 +10,8 @@ import { exportingSystem, findColumns, isPointsPossible, nameKey, type RosterTab
 import type { Roster } from './settings.ts';
 
 /*
- * Follows the importers: lib/gradebook_importer.rb in Canvas, and mod/assign/feedback/offline in Moodle. Both take
+ * Fills marks into a gradebook exported from Canvas or Moodle, so that it can be imported again. The format follows
+ * their importers: lib/gradebook_importer.rb in Canvas, and mod/assign/feedback/offline in Moodle. Both take
  * comma-separated UTF-8 with their own headings and ids. In Canvas an empty cell erases a mark, so a cell for which
  * there is no mark keeps its value.
  */
@@ -18,13 +19,13 @@ import type { Roster } from './settings.ts';
 export const GRADEBOOK_FILE = 'upload/gradebook.csv';
 
 export interface Gradebook {
-  /** Null if it can't be filled in. */
+  /** Null if the gradebook can't be filled in. */
   readonly csv: string | null;
   /** What was filled in, or why nothing was. */
   readonly summary: string;
 }
 
-type Target = { readonly column: number; readonly maximum: string } | { readonly problem: string };
+type MarkColumn = { readonly column: number; readonly maximum: string } | { readonly problem: string };
 
 /** Canvas heads an assignment's column with its title and id: `Week 3 (77)`. */
 const ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
@@ -32,15 +33,18 @@ const ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 const EXEMPT = /^(?:EX|N\/A)$/i;
 const NO = /^(?:no|nein|non)$/i;
 
-/** Finds the column for the marks; null if the roster is not a gradebook. Throws a UsageError if `--column` fits none. */
-export function findTarget({ table, column }: Roster): Target | null {
+/**
+ * Finds the column for the marks; null if the roster is not a gradebook. Throws a UsageError unless `--column`, if
+ * given, matches exactly one column.
+ */
+export function findMarkColumn({ table, column }: Roster): MarkColumn | null {
   const system = exportingSystem(table);
-  if (system === 'canvas') return canvasTarget(table, column);
+  if (system === 'canvas') return canvasMarkColumn(table, column);
   if (column !== null) throw new UsageError('--column needs a Canvas gradebook export as --people.');
-  return system === 'moodle' ? moodleTarget(table) : null;
+  return system === 'moodle' ? moodleMarkColumn(table) : null;
 }
 
-function canvasTarget({ header, rows }: RosterTable, wanted: string | null): Target {
+function canvasMarkColumn({ header, rows }: RosterTable, wanted: string | null): MarkColumn {
   const assignments = header.flatMap((heading, column) => {
     const { title = '', id } = ASSIGNMENT.exec(heading.trim())?.groups ?? {};
     return id === undefined ? [] : [{ heading, column, keys: [heading, title, id].map(nameKey) }];
@@ -55,7 +59,7 @@ function canvasTarget({ header, rows }: RosterTable, wanted: string | null): Tar
   throw new UsageError(`--column \`${wanted}\` fits ${only ? 'several columns' : 'no column'}. ${problem}`);
 }
 
-function moodleTarget({ header, rows }: RosterTable): Target {
+function moodleMarkColumn({ header, rows }: RosterTable): MarkColumn {
   if (findColumns(header, 'scale').length > 0)
     return { problem: 'The assignment uses a scale. Set its grade type to Point, and download the worksheet again.' };
   const [maximum = -1] = findColumns(header, 'maximumGrade');
@@ -69,7 +73,7 @@ function moodleTarget({ header, rows }: RosterTable): Target {
 /** Returns the roster with the marks filled in, scaled to the assignment's maximum; null if it is not a gradebook. */
 export function fillGradebook(results: ClassResults): Gradebook | null {
   const { roster, shard, members = [] } = results.settings;
-  const target = roster && !shard ? findTarget(roster) : null;
+  const target = roster && !shard ? findMarkColumn(roster) : null;
   if (!roster || !target) return null;
   const notWritten = (why: string): Gradebook => ({ csv: null, summary: `${GRADEBOOK_FILE} was not written. ${why}` });
   if ('problem' in target) return notWritten(target.problem);
@@ -112,12 +116,12 @@ export function fillGradebook(results: ClassResults): Gradebook | null {
 
 /** The points that stand for a full mark; null if it is unknown which tasks were assigned. */
 function assignedPoints(
-  { settings, tasks: written, workbookTasks: all }: ClassResults,
+  { settings, tasks: attemptedTasks, workbookTasks: all }: ClassResults,
   maximum: number,
 ): number | null {
   const chosen = maxPointsOf(all.filter(({ id }) => settings.tasks.includes(id)));
-  if (settings.tasks.length < all.length || written.length === all.length || !maximum) return chosen;
-  return [chosen, maxPointsOf(written)].includes(maximum) ? maximum : null;
+  if (settings.tasks.length < all.length || attemptedTasks.length === all.length || !maximum) return chosen;
+  return [chosen, maxPointsOf(attemptedTasks)].includes(maximum) ? maximum : null;
 }
 
 /** Reads `1,000.00` and `1.000,00` alike; 0 for anything that is not a number. */

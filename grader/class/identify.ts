@@ -5,7 +5,7 @@ import { describePerson, type Person } from './people.ts';
 import { nameKey, PARTICIPANT } from './roster-table.ts';
 import type { CourseSystem } from './system-names.ts';
 
-/** An author of a submission, as the download names them. */
+/** An author of a submission, as named in the files downloaded from the course system. */
 export interface Sender {
   /** Null for a file or folder that was named by hand or by GitHub. */
   readonly system: CourseSystem | null;
@@ -24,13 +24,14 @@ export interface Identification {
   readonly warning?: string;
 }
 
-/** Returns a function that finds a sender on the roster. It needs all senders, to learn how the download names people. */
+/** Returns a function that finds a sender on the roster. It needs all senders to infer the download's naming scheme. */
 export function createIdentifier(
   index: PeopleIndex,
   senders: readonly Sender[],
   rosterSystem: CourseSystem | null,
 ): (sender: Sender) => Identification {
-  // A column called ID may hold any numbering. It is the system's if the system exported it, or if a name confirms it.
+  // A roster column called ID may hold any numbering. Trust it to hold a course system's ids only if that system
+  // exported the roster, or if some sender matches one person by both id and name.
   const confirmed = senders.filter(
     (sender) => intersect(findByIds(index, sender), index.byName(sender.name)).length > 0,
   );

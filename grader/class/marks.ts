@@ -1,4 +1,4 @@
-import type { Timing } from './download.ts';
+import type { SubmissionTiming } from './download.ts';
 import type { StoredSubmission } from './stored.ts';
 
 export interface Mark {
@@ -17,8 +17,8 @@ export function markOf({ tasks }: StoredSubmission): Mark {
   };
 }
 
-/** The timing of the latest attempt that counts, or of the first one if all came too late. */
-export function timingOf({ tasks, tooLate }: StoredSubmission): Timing | undefined {
+/** Returns the submission time and lateness of the latest graded attempt, or of the first if all were too late. */
+export function timingOf({ tasks, tooLate }: StoredSubmission): SubmissionTiming | undefined {
   const timings = tasks.flatMap(({ timing }) => timing ?? []);
   return tooLate ?? timings.sort((a, b) => Date.parse(a.submitted) - Date.parse(b.submitted)).at(-1);
 }

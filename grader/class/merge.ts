@@ -3,7 +3,7 @@ import type { ClassSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
 import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
 
-/** The results folder of one shard. */
+/** The results folder of one shard, a subset of the class that was graded separately. */
 export interface ShardFolder {
   /** The folder as the user wrote it, for messages. */
   readonly name: string;
@@ -20,34 +20,34 @@ const LISTED_IDS_MAX = 5;
 
 /**
  * Combines the shards of a class. Returns problems instead if any are missing, unfinished or graded with different
- * settings.
+ * settings. `suites` holds the current fingerprint of each task's tests.
  */
 export async function mergeShards(
-  parts: readonly ShardFolder[],
+  shardFolders: readonly ShardFolder[],
   suites: ReadonlyMap<string, string>,
 ): Promise<Merged | { readonly problems: readonly string[] }> {
-  const [first] = parts;
+  const [first] = shardFolders;
   if (!first) return { problems: ['There is nothing to merge.'] };
-  const disagreements = parts.slice(1).flatMap((part) => compareSettings(first, part));
+  const disagreements = shardFolders.slice(1).flatMap((shardFolder) => compareSettings(first, shardFolder));
   if (disagreements.length > 0) return { problems: disagreements };
-  const coverageProblems = shardProblems(parts);
+  const coverageProblems = shardProblems(shardFolders);
   if (coverageProblems.length > 0) return { problems: coverageProblems };
   const problems: string[] = [];
   const submissions: StoredSubmission[] = [];
-  for (const part of parts) {
-    const ids = selectShard(part.settings.shard, part.settings.submissions);
-    const found = await readCurrent(part.out, part.settings);
+  for (const shardFolder of shardFolders) {
+    const ids = selectShard(shardFolder.settings.shard, shardFolder.settings.submissions);
+    const found = await readCurrent(shardFolder.out, shardFolder.settings);
     const done = new Set(found.map(({ id }) => id));
     const pendingIds = ids.filter((id) => !done.has(id));
     submissions.push(...found);
     if (pendingIds.length > 0)
       problems.push(
-        `${part.name} is not finished: ${formatIds(pendingIds)} ${pendingIds.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
+        `${shardFolder.name} is not finished: ${formatIds(pendingIds)} ${pendingIds.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
       );
     const outdated = found.filter((one) => !isTestedBy(suites, one));
     if (outdated.length > 0)
       problems.push(
-        `${part.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}). Grade it with this one.`,
+        `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}). Grade it with this one.`,
       );
   }
   return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
@@ -69,6 +69,7 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
     ];
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
+  // `entrantPrints` are fingerprints of each submission's names, attempts and due time.
   if (differs('submissions') || differs('refused') || differs('entrantPrints'))
     return [
       `${first.name} and ${other.name} were graded from different submissions. Give each shard the whole folder.`,
@@ -76,18 +77,18 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
   return [];
 }
 
-function shardProblems(parts: readonly ShardFolder[]): readonly string[] {
-  const [{ settings: { shard = null } = {} } = {}] = parts as readonly Partial<ShardFolder>[];
-  const whole = parts.find(({ settings }) => settings.shard === null);
-  if (whole) return parts.length === 1 ? [] : [`${whole.name} already contains the whole class.`];
+function shardProblems(shardFolders: readonly ShardFolder[]): readonly string[] {
+  const [{ settings: { shard = null } = {} } = {}] = shardFolders as readonly Partial<ShardFolder>[];
+  const whole = shardFolders.find(({ settings }) => settings.shard === null);
+  if (whole) return shardFolders.length === 1 ? [] : [`${whole.name} already contains the whole class.`];
   const shardCount = shard?.of ?? 1;
-  const wrong = parts.filter(({ settings }) => settings.shard?.of !== shardCount);
+  const wrong = shardFolders.filter(({ settings }) => settings.shard?.of !== shardCount);
   if (wrong.length > 0)
     return [
-      `The parts have different shard counts: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
+      `The parts have different shard counts: ${shardFolders.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
     ];
   return Array.from({ length: shardCount }, (_, i) => i + 1).flatMap((index) => {
-    const names = parts.filter(({ settings }) => settings.shard?.index === index).map(({ name }) => name);
+    const names = shardFolders.filter(({ settings }) => settings.shard?.index === index).map(({ name }) => name);
     if (names.length === 0)
       return [`Part ${index}/${shardCount} is missing: grade it with --shard ${index}/${shardCount}.`];
     return names.length === 1 ? [] : [`Part ${index}/${shardCount} was given more than once: ${names.join(', ')}.`];

@@ -6,6 +6,7 @@ type Lookup = (text: string) => readonly Person[];
 
 /** Constant-time lookups in a roster. Each returns everyone who fits. */
 export interface PeopleIndex {
+  /** By the id that a course system such as Canvas puts into file names. */
   readonly bySystemId: Lookup;
   /** By any id, login or email. */
   readonly byId: Lookup;

@@ -13,10 +13,11 @@ export interface ClassPlan extends Pick<
   ClassSettings,
   'submissions' | 'refused' | 'members' | 'warnings' | 'entrantPrints'
 > {
+  /** The students or teams that submitted work, each with the attempts that count. */
   readonly entrants: readonly Entrant[];
 }
 
-/** Decides whose each submission is, and which of its attempts count. */
+/** Matches the downloaded submissions to the roster, and applies the deadline to decide which attempts count. */
 export function planClass(
   download: Download,
   { tasks, roster, deadline }: Pick<ClassSettings, 'tasks' | 'roster' | 'deadline'>,
@@ -27,6 +28,7 @@ export function planClass(
   return {
     ...plan,
     submissions: plan.entrants.map(({ id }) => id),
+    // These fingerprints let a later run detect stored results that are out of date.
     entrantPrints: plan.entrants.map((entrant) => fingerprintEntrant(entrant, tasks)),
   };
 }
@@ -44,7 +46,7 @@ function planWithRoster(
   const extensions = deadline ? readExtensions(table, people, deadline, warnings) : undefined;
   if (!deadline && people.some((person) => person.extensions.length > 0))
     warnings.push({ text: 'The roster has due dates or extensions, which have no effect without --due.' });
-  // Under a deadline, an unreadable time must not make late work punctual.
+  // With a deadline, an unreadable time is an error, because ignoring it could let late work count as on time.
   const readTimes = (person: Person): readonly WrittenTime[] =>
     withContext(
       `${describeRow(table, person)}: write the submission time like 2026-12-20 18:00, or export the roster again.`,

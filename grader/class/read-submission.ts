@@ -5,16 +5,16 @@ import { ignoredAmong } from '../runner/ignored-files.ts';
 import { missingFileProblem } from '../runner/read-source.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
-import type { Attempt, Entrant, Timing } from './download.ts';
+import type { Attempt, Entrant, SubmissionTiming } from './download.ts';
 import { fileTree } from './file-tree.ts';
 import { findFiles, isClutter, sortAndTruncate, type FoundFile, type WorkbookNames } from './find-files.ts';
 import { folderTree } from './folder-tree.ts';
 import type { SubmissionTree } from './tree.ts';
 import { zipTree } from './zip-tree.ts';
 
-/** The file that counts for a task. */
+/** The file to grade for a task, with its submission time and lateness if known. */
 export interface SubmittedFile extends SubmittedSource {
-  readonly timing?: Timing;
+  readonly timing?: SubmissionTiming;
 }
 
 /** The contents of a submission. Only the graded files are read. */
@@ -32,7 +32,10 @@ export interface Submission {
 /** A candidate file with its contents. */
 interface ReadFile extends FoundFile, SubmittedSource {}
 
-/** Reads the graded files of a submission. Each task uses the last attempt whose file is not a starter. */
+/**
+ * Reads the files to grade from the uploads (attempts) of one student or team. Each task uses the last attempt whose
+ * file is not just the unimplemented starter.
+ */
 export async function readSubmission(
   { attempts, tooLate }: Pick<Entrant, 'attempts' | 'tooLate'>,
   tasks: readonly Task[],

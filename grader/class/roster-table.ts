@@ -111,7 +111,7 @@ export function parseRosterTable(bytes: Uint8Array): RosterTable {
   return table;
 }
 
-/** Finds the first row with a known heading, and its delimiter. Title lines such as `Name:,Week 3` may come before it. */
+/** Finds the first row with a known heading, and its delimiter. Skips title lines such as `Name:,Week 3`. */
 function findHeader(text: string): { readonly delimiter: string; readonly at: number } {
   const [best] = DELIMITERS.flatMap((delimiter) =>
     Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: TITLE_ROWS_MAX }).data.map((row, at) => ({

@@ -7,14 +7,17 @@ import type { StoredSubmission } from './stored.ts';
 /** Submissions whose files for a task differ only in comments, layout and imports. */
 export interface SameCode {
   readonly task: string;
-  /** Numbers the sets of a class, from 1. */
+  /** The 1-based number that identifies this set of submissions in reports. */
   readonly set: number;
   readonly submissions: readonly StoredSubmission[];
   /** The name of the workbook's solution that has this code too, if any. */
   readonly solution: string | undefined;
 }
 
-/** Finds code that several submissions share, or that equals a solution in the workbook. Starters are ignored. */
+/**
+ * Finds code that several submissions share, or that equals one of the workbook's solutions (`designsIn`).
+ * Unimplemented starter files are ignored.
+ */
 export function findSameCode(
   root: string,
   tasks: readonly Task[],

@@ -17,26 +17,33 @@ const VERSION = 1;
  */
 export interface ClassSettings {
   readonly firstSeed: number;
+  /** Number of runs per simulated test; null for each test's default. */
   readonly seeds: number | null;
   /** Ids of the tasks to grade. */
   readonly tasks: readonly string[];
-  /** The shard graded into this folder; null for the whole class. */
+  /** The subset of the class that is graded into this folder; null for the whole class. */
   readonly shard: Shard | null;
   /** Ids of all submissions of the class. */
   readonly submissions: readonly string[];
+  /** Downloaded files and folders that were not accepted as submissions. */
   readonly refused: readonly RefusedEntry[];
   readonly deadline?: Deadline | undefined;
   readonly roster?: Roster | undefined;
   readonly members?: readonly Member[];
   readonly warnings?: readonly Warning[];
-  /** The entrant fingerprint of each of `submissions`. A stored result with a different one is out of date. */
+  /**
+   * For each of `submissions`, a fingerprint of its names, attempts, due time and assigned tasks. A stored result with
+   * a different fingerprint is out of date.
+   */
   readonly entrantPrints?: readonly string[];
 }
 
 /** The file given as `--people`, and the options that say how to use it. */
 export interface Roster {
   readonly table: RosterTable;
+  /** Whether a student's submission counts for their whole group. */
   readonly teams: boolean;
+  /** The Canvas gradebook column to fill in, from `--column`. */
   readonly column: string | null;
 }
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TaskResult } from '../results/model.ts';
 import { jsonWithRelativePaths } from '../report/json.ts';
-import type { Entrant, Timing } from './download.ts';
+import type { Entrant, SubmissionTiming } from './download.ts';
 import { putFile } from './put-file.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
@@ -10,10 +10,11 @@ import { selectShard } from './shard.ts';
 const VERSION = 1;
 
 /**
- * The contents of `results/<id>.json`. The file is replaced atomically and doesn't depend on when or where the
- * submission was graded.
+ * The graded submission of one student or team (`Entrant`), as stored in `results/<id>.json`. The file is replaced
+ * atomically and doesn't depend on when or where the submission was graded.
  */
 export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
+  /** Fingerprint of the names, attempts, due time and assigned tasks at the time of grading. */
   readonly entrantPrint?: string;
   /** The course system has marked one of its attempts as late. */
   readonly isMarkedLate?: boolean;
@@ -29,10 +30,12 @@ export interface StoredTask {
   readonly suites: string;
   /** Fingerprint of the code, the tests and the seeds together. */
   readonly print: string;
-  /** From `inspectSource`; absent if the file could not be read. */
+  /** Hash of the code without comments, layout and imports; absent if the file could not be read. */
   readonly codeHash?: string;
+  /** Whether the file is still the unimplemented stub. */
   readonly isStarter?: boolean;
-  readonly timing?: Timing;
+  /** The submission time, lateness and penalty, if known. */
+  readonly timing?: SubmissionTiming;
   readonly result: TaskResult;
 }
 

@@ -3,7 +3,7 @@ import { groupBy } from './group-by.ts';
 
 export type CourseSystem = 'moodle' | 'blackboard' | 'nbgrader' | 'brightspace' | 'canvas' | 'gradescope';
 
-/** The contents of a name that a course system has given to a file or folder. */
+/** The fields parsed from the name that a course system has given to a downloaded file or folder. */
 export interface SystemName {
   readonly system: CourseSystem;
   /** The same for all attempts of one person, and different for namesakes. */
@@ -14,6 +14,7 @@ export interface SystemName {
   readonly number: string | null;
   /** The name that the student gave the file; null for a folder. */
   readonly file: string | null;
+  /** The submission time, if the name contains one. */
   readonly at: WrittenTime | null;
   /** Canvas's attachment id, which grows with each upload; 0 elsewhere. */
   readonly order: number;
@@ -48,6 +49,7 @@ const patterns: readonly (readonly [CourseSystem, RegExp])[] = [
  * the download, so a student can't fake a time or identity by imitating another system's names.
  */
 export function parseSystemNames(names: readonly string[]): ReadonlyMap<string, SystemName> {
+  // `readings` are a name's possible interpretations, one for each pattern that matches.
   const parsed = names.map((name) => ({ name, readings: matchPatterns(name) }));
   const bySystem = groupBy(parsed, ({ readings }) => readings.map(({ system }) => system));
   const count = ({ system }: SystemName): number => bySystem.get(system)?.length ?? 0;
@@ -77,8 +79,8 @@ function matchPatterns(name: string): readonly SystemName[] {
 }
 
 /**
- * The name by which a bulk upload assigns a feedback file to this submission; undefined if there is none. Canvas shows
- * the file under the name of the student's own, so it gets Markdown, which is readable in a code editor.
+ * Returns the file name that makes a bulk upload attach feedback to this submission; undefined if unsupported. Canvas
+ * shows feedback under the name of the student's source file, so it gets Markdown, which is readable in a code editor.
  */
 export function feedbackName({ system, id, order }: SystemName): string | undefined {
   if (system === 'moodle') return `${id}_assignsubmission_file_feedback.html`;

@@ -6,7 +6,7 @@ import { tryParseTime, type WrittenTime } from './dates.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from './identify.ts';
 
-/** What a course system has recorded about a submission's folder, outside its name. */
+/** A submission's authors (`senders`) and time (`at`), from a course system's metadata files. */
 export interface SystemRecord {
   readonly senders?: readonly Sender[];
   readonly at: WrittenTime | null;
@@ -21,7 +21,7 @@ export const GRADESCOPE_METADATA = 'submission_metadata.yml';
 export const NBGRADER_FOLDER = 'submitted';
 const METADATA_BYTES_MAX = 100 * 1024 ** 2;
 
-/** Returns the records by folder name. `plainFolders` are the folders that no system has named. */
+/** Returns the records by folder name. `plainFolders` are those whose names fit no course system's pattern. */
 export async function readSystemRecords(
   download: string,
   plainFolders: readonly string[],
@@ -63,11 +63,11 @@ function toRecord({ ':submitters': submitters = [], ':created_at': at = '' }: Gr
  * with another name it counts only if there are several students and each has one.
  */
 async function readNbgrader(download: string, students: readonly string[]): Promise<ReadonlyMap<string, SystemRecord>> {
-  const isNamed = basename(download) === NBGRADER_FOLDER;
+  const isNbgraderFolder = basename(download) === NBGRADER_FOLDER;
   const records = new Map<string, SystemRecord>();
   for (const student of students) {
     const at = await latestTimestamp(join(download, student));
-    if (!isNamed && (!at || students.length === 1)) return new Map();
+    if (!isNbgraderFolder && (!at || students.length === 1)) return new Map();
     records.set(student, { at });
   }
   return records;

@@ -9,9 +9,10 @@ import type { SubmissionTree } from './tree.ts';
 const ENTRIES_MAX = 100_000;
 /** Enough for some wrapper folders plus `tasks/<task>/<file>`. Deeper names are not listed. */
 const DEPTH_MAX = 8;
-const LINK = 0o12;
-const STORED = 0;
-const DEFLATED = 8;
+/** The Unix file type of a symbolic link. */
+const SYMLINK_TYPE = 0o12;
+const METHOD_STORED = 0;
+const METHOD_DEFLATED = 8;
 
 /**
  * A tree backed by a zip. Nothing is extracted to disk, and files are read on demand up to a size limit, which defeats
@@ -37,7 +38,10 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Ent
   if (zip.entryCount > ENTRIES_MAX) throw new Error(`it has more than ${ENTRIES_MAX} entries`);
   const entries = new Map<string, Entry[]>();
   for await (const entry of zip.eachEntry()) {
-    if (partsOf(entry.fileName).length <= DEPTH_MAX && ![STORED, DEFLATED].includes(entry.compressionMethod))
+    if (
+      pathSegments(entry.fileName).length <= DEPTH_MAX &&
+      ![METHOD_STORED, METHOD_DEFLATED].includes(entry.compressionMethod)
+    )
       throw new Error('it uses an unsupported compression method, such as LZMA. Repack it as a standard zip');
     const same = entries.get(keyOf(entry.fileName));
     if (same) same.push(entry);
@@ -69,7 +73,8 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
 }
 
 async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promise<string | LoadProblem> {
-  if (entry.externalFileAttributes >>> 28 === LINK) return refusedFileProblem(displayPath, 'is a symbolic link');
+  if (entry.externalFileAttributes >>> 28 === SYMLINK_TYPE)
+    return refusedFileProblem(displayPath, 'is a symbolic link');
   if (entry.isEncrypted()) return refusedFileProblem(displayPath, 'is encrypted');
   if (entry.uncompressedSize > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
   try {
@@ -86,7 +91,7 @@ async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promi
 function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const folders = new Map<string, Set<string>>();
   for (const path of paths) {
-    const parts = partsOf(path).slice(0, DEPTH_MAX);
+    const parts = pathSegments(path).slice(0, DEPTH_MAX);
     for (let depth = 0; depth < parts.length; depth++) {
       const folder = parts.slice(0, depth).join('/');
       const names = folders.get(folder) ?? new Set();
@@ -97,6 +102,6 @@ function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<st
   return folders;
 }
 
-function partsOf(path: string): readonly string[] {
+function pathSegments(path: string): readonly string[] {
   return path.split('/').filter((part) => part !== '');
 }

@@ -42,7 +42,10 @@ export async function runCommand(environment: Environment, argv: readonly string
   }
 }
 
-/** Imports yargs and the grading code on demand, because loading them takes longer than drawing the task map. */
+/**
+ * Imports yargs and the grading code on demand, because loading them takes longer than printing the progress overview
+ * (`showMap`).
+ */
 async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
   if (argv.length === 0) return showMap(session);
   const onlyTasks = !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));

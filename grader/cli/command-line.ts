@@ -54,6 +54,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
 /** Parses the arguments with yargs and runs the command. */
 export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
   const [word = ''] = argv;
+  // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
   const available = availableCommands(hasArchive(session.root));
   if (isCommand(word) && !available.includes(word)) {
     throw new UsageError(

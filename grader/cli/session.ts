@@ -10,6 +10,7 @@ export interface Environment {
   /** The workbook's folder. */
   readonly root: string;
   readonly cwd: string;
+  /** Paths of the grader's compiled entry points. */
   readonly toolkit: Toolkit;
   readonly terminal: Terminal;
 }

@@ -2,7 +2,7 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { Cause, Diagnosis, LoadProblem, TaskResult, TestResult } from '../results/model.ts';
 
-/** The basis for the response to a request for a hint. */
+/** The classification of a task's latest result, which determines what `grade hint` shows. */
 export type Advice =
   | { readonly kind: 'passed' }
   | { readonly kind: 'not-loaded'; readonly problem: LoadProblem }
@@ -17,8 +17,9 @@ export type Advice =
   | { readonly kind: 'unknown'; readonly test: TestResult; readonly failure: Failure };
 
 /**
- * Ranks how reliably a failure identifies the violated rule. A violation in a simulated run is certain. A table row
- * cites the rule it was written for but may fail for another reason, so tables rank by their number of failed rows.
+ * Ranks how reliably a failure identifies the violated rule. A violation at a `step` of a simulated run is certain. A
+ * table-test row cites the rule it was written for but may fail for another reason, so table tests rank by their number
+ * of failed rows.
  */
 function ruleConfidence({ step, rows = [] }: Failure): number {
   return step === undefined ? rows.length : Number.MAX_SAFE_INTEGER;

@@ -4,11 +4,13 @@ import type { Code } from './code.ts';
 
 /**
  * Picks the function at fault for a whole task: the one blamed by the most failures, as described by the first of them.
- * Other functions often just propagate the bug, so those that fail in isolation (with references for all others) take
- * priority. Among these, failures in table rows take priority: a row checks the function's own contract, whereas in a
- * run it may merely behave differently from the reference.
+ *
+ * Functions often just propagate a bug, so priority goes to those that still fail when all others come from the
+ * reference solution (`isAlone`). Among these, failed table-test rows take priority: a row checks the function's own
+ * contract, whereas in a simulated run the function may merely differ from the reference.
  */
 export function findTaskCause({ task, tests }: Pick<TaskResult, 'task' | 'tests'>): Cause | undefined {
+  // If a test combines the learner's solutions to several tasks, `culprits` lists the tasks at fault.
   const all = tests.flatMap(({ failure }) =>
     failure?.cause && (failure.culprits?.includes(task) ?? true)
       ? [{ cause: failure.cause, isRow: failure.rows !== undefined }]
@@ -24,8 +26,8 @@ export function findTaskCause({ task, tests }: Pick<TaskResult, 'task' | 'tests'
 }
 
 /**
- * Blames the function that mutates module-level variables, if exactly one does. Rerunning with reference functions
- * can't find it, because the reruns share the variable across runs and servers just as the failed run did.
+ * Blames the function that mutates module-level variables, if exactly one does. Substituting the reference solution's
+ * functions can't find it, because those reruns share the variable across runs and servers just as the failed run did.
  */
 export function findHiddenStateCause({ changedGlobals }: Code): Cause | undefined {
   const [only, ...others] = new Set(changedGlobals.flatMap(({ by }) => by));
@@ -46,7 +48,7 @@ export async function withDeclarationLine(source: string, cause: Cause): Promise
   return { ...cause, ...(line !== undefined && { line }) };
 }
 
-/** Applies `reliableCause` to every test and adds line numbers. `known` is the task's cause. */
+/** Drops unreliable causes from the tests and adds line numbers to the rest. `known` is the whole task's cause. */
 export function withReliableCauses(
   tests: readonly TestResult[],
   { source, known }: { readonly source: string; readonly known: Cause | undefined },

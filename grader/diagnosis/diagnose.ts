@@ -9,7 +9,7 @@ import { rankMistakes } from './rank-mistakes.ts';
 import { decodeText } from '../support/decode-text.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
 
-/** Ten times the longest reference. Analysing much more would keep the learner waiting too long. */
+/** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
 const SOURCE_LENGTH_MAX = 32 * 1024;
 
 export interface DiagnoseOptions {
@@ -24,7 +24,7 @@ export interface DiagnoseOptions {
 
 /**
  * Adds the most likely mistakes and the function at fault to each task's result. Also corrects the rule cited by a
- * table row that failed because of a different rule.
+ * table-test row that failed because of a different rule.
  */
 export async function diagnose(result: RunResult, options: DiagnoseOptions): Promise<RunResult> {
   return { ...result, tasks: await Promise.all(result.tasks.map((task) => diagnoseTask(task, options))) };
@@ -43,9 +43,11 @@ async function diagnoseTask(
       () => undefined,
     ));
   const buildResult = async (code?: Code): Promise<TaskResult> => {
+    // The finding G-HIDDEN-STATE means that the code stores data outside the node's state.
     const found = (code && evidence.found('G-HIDDEN-STATE') ? findHiddenStateCause(code) : undefined) ?? evidence.cause;
     const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
-    // The function at fault is more reliable than any signal, so exclude mistakes that can't affect it.
+    // Locating the function at fault is more reliable than matching symptoms, so exclude mistakes that can't affect
+    // that function.
     const candidates = mistakes.filter(
       ({ task, affects }) =>
         (task === null || task === result.task) && (!cause || (affects?.includes(cause.function) ?? true)),

@@ -13,8 +13,8 @@ export type DiagnosisRequest = { readonly root: string } & (
 export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly problem: string };
 
 /**
- * Runs the diagnosis in a worker thread. The thread starts at the first failure, so the second it takes to load the
- * compiler and types overlaps with the remaining tests.
+ * Runs the diagnosis in a worker thread. The thread starts at the first failure, so that loading the TypeScript
+ * compiler (about a second) overlaps with the remaining tests.
  */
 export interface DiagnosisWorker {
   /** Creates a listener for the test events of one run. */
@@ -43,6 +43,7 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
     listener: () => {
       const failing = new Set<string>();
       return ({ submission }, line) => {
+        // `ended` carries a test's provisional verdict, and `end` its final one.
         const failure = line.kind === 'ended' || line.kind === 'end' ? line.failure : undefined;
         if (!failure || failure.finding === 'NOT-WRITTEN' || failing.has(submission)) return;
         failing.add(submission);

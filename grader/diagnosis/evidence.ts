@@ -11,34 +11,38 @@ import type { ThrownError } from '../harness/cluster/fault.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
 import { matchesSummary, matchesText, parseRowText, type TextFilter } from './text-evidence.ts';
 
-/** The intersection of all protocols' observation types. */
-type Observations = ObservationConsumer<DeclaredProtocol> extends (all: infer All) => void ? All : never;
+/** The facts that protocols derive from failing tests, as the intersection of all protocols' types. */
+type Observations = ObservationConsumer<DeclaredProtocol> extends (traces: infer All) => void ? All : never;
+/**
+ * Maps a protocol to a function that accepts its observations. `telling.read` is the deprecated name of
+ * `presentation.observe`.
+ */
 type ObservationConsumer<Protocol> = Protocol extends
   | { readonly presentation: { readonly observe: (input: ObservationInput) => infer Observed } }
   | { readonly telling: { readonly read: (input: ObservationInput) => infer Observed } }
   ? (observed: Observed) => void
   : never;
 
-/** The facts about one task's test run that a mistake's signals can query. */
+/** The facts about one task's test run, which the predicates (signals) of a catalogued mistake can query. */
 export interface Evidence extends Observations {
-  /** The failed table rows that match every field of the filter. */
+  /** The failed table-test rows that match every field of the filter. */
   readonly rows: (where?: RowFilter) => readonly WrongRow[];
   /**
    * Whether the named test ended with a wrong result or an error in the graded code. Timeouts and crashes don't count.
    */
   readonly failed: (test: string) => boolean;
   readonly passed: (test: string) => boolean;
-  /** Whether any test failed by violating this rule, such as `LC`. */
+  /** Whether any test failed by violating the rule with this id, such as `LC` (Leader Completeness). */
   readonly broke: (rule: string) => boolean;
   /** Whether a simulation failed in a scenario with this tag. */
   readonly failedScenario: (tag: string) => boolean;
-  /** The errors that ended tests, except those reported as a finding. */
+  /** The errors that ended tests, except those reported as a finding (see `found`). */
   readonly errors: readonly ThrownError[];
   /** Whether the message of such an error matches. This depends on wording: prefer `errors`. */
   readonly threw: (pattern: RegExp) => boolean;
-  /** Whether some test ended with this finding, such as `G-NONDET`. */
+  /** Whether some test ended with this finding: a general defect, such as `G-NONDET` for nondeterminism. */
   readonly found: (finding: string) => boolean;
-  /** The function at fault and how it differs from the reference; undefined if unknown. */
+  /** The function at fault and how it differs from the reference solution; undefined if unknown. */
   readonly cause: Cause | undefined;
 }
 
@@ -49,7 +53,7 @@ export interface RowFilter extends TextFilter {
   readonly tag?: string | readonly string[];
   readonly withoutTag?: string | readonly string[];
   readonly kind?: string | readonly string[];
-  /** Also matches nested paths: `promised` matches `promised.round`. */
+  /** The field whose value was wrong. Also matches nested paths: `promised` matches `promised.round`. */
   readonly field?: string | readonly string[];
   /** Details that must have exactly these values. */
   readonly details?: WrongRow['details'];
@@ -72,12 +76,15 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
   const thrown = failures.flatMap(({ verdict, failure }) =>
     verdict === 'learner-error' && !failure.finding ? [failure] : [],
   );
-  const all = failures.flatMap(({ test, failure }): TestTrace[] => {
+  const traces = failures.flatMap(({ test, failure }): TestTrace[] => {
     const events = failure.trace === undefined ? [] : (decode(failure.trace) as readonly TraceEvent[]);
     return isUsableTrace(failure, events) ? [[test, events]] : [];
   });
   const observations = protocols.map(({ presentation }) =>
-    presentation?.observe({ traces: all.filter(([, events]) => presentationOfTrace(events) === presentation), rows }),
+    presentation?.observe({
+      traces: traces.filter(([, events]) => presentationOfTrace(events) === presentation),
+      rows,
+    }),
   );
   return {
     ...(Object.assign({}, ...observations) as Observations),
@@ -101,7 +108,10 @@ function isUsableTrace({ finding }: Failure, [begin]: readonly TraceEvent[]): bo
   return begin !== undefined && !(begin.kind === 'begin' && begin.after) && finding !== 'G-HIDDEN-STATE';
 }
 
-/** In a capstone, another task's part may be at fault. This task's mistakes can't explain such a failure. */
+/**
+ * A test that combines the learner's solutions to several tasks lists the tasks at fault in `culprits`. If this task is
+ * not among them, its mistakes can't explain the failure.
+ */
 function blamesOtherTask({ culprits }: Failure, task: string): boolean {
   return culprits !== undefined && !culprits.includes(task);
 }

@@ -4,6 +4,7 @@ import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
 
+/** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
 export interface LoadedMistake extends Mistake {
   /** The id of the mistake's task; null for a shared mistake. */
   readonly task: string | null;
@@ -12,7 +13,7 @@ export interface LoadedMistake extends Mistake {
 }
 
 const SHARED = 'shared-mistakes';
-const CANNOT_READ = "The mistakes can't be read.";
+const CANNOT_READ = "The mistake definitions can't be loaded.";
 
 /**
  * Loads `tasks/<task>/mistakes/*.ts` and `tasks/shared-mistakes/*.ts`, sorted by path. Throws a single error that lists
@@ -50,7 +51,7 @@ function formatCompileError(error: unknown): string {
   if (errors.length === 0) return String(error);
   const lines = errors.map(({ text, location }) => {
     const where = location ? `${location.file}:${location.line}:${location.column + 1}` : 'a mistake';
-    return `${where} does not compile: ${text}. A mistake imports types of #mistake and nothing else.`;
+    return `${where} does not compile: ${text}. A mistake file may import only types from #mistake.`;
   });
   return [CANNOT_READ, ...lines].join('\n');
 }
@@ -63,21 +64,23 @@ function validateMistake(value: unknown): readonly string[] {
   const { hints, affects, signals } = mistake;
   const problems = textFields
     .filter((field) => !isText(mistake[field]))
-    .map((field) => `\`${field}\` must be a text that is not empty.`);
+    .map((field) => `\`${field}\` must be a non-empty string.`);
   if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
-    problems.push('`hints` must be three texts: the question to ask yourself, the rule, the fix.');
+    problems.push('`hints` must be three strings: a guiding question, the rule and the fix.');
   }
   if (affects !== undefined && (!Array.isArray(affects) || affects.length === 0 || !affects.every(isText))) {
-    problems.push('`affects` must name functions of the contract; leave it out where any may go wrong.');
+    problems.push('`affects` must name functions of the contract; omit it if any function can be affected.');
   }
   if (
     !Array.isArray(signals) ||
     !signals.some((signal) => isSignal(signal) && (signal as { kind: string }).kind !== 'code')
   ) {
-    problems.push('`signals` must have at least one of kind test, rule or trace: the code alone names no mistake.');
+    problems.push(
+      '`signals` must have at least one of kind test, rule or trace: code signals alone are not enough for a diagnosis.',
+    );
   } else if (!signals.every(isSignal)) {
     problems.push(
-      'each of `signals` needs a kind, a weight from -4 to 4 that is not 0, `says`, and `seen`; one of kind code `find` and `examples`.',
+      'each of `signals` needs a kind, a weight from -4 to 4 that is not 0, `says`, and `seen`; a code signal needs `find` and `examples` instead of `seen`.',
     );
   }
   return problems;

@@ -21,11 +21,11 @@ export interface Mistake extends DeprecatedFields {
   /** The paper and section of the violated rule. */
   readonly source: string;
   /**
-   * The contract functions that this mistake can affect; defaults to all. The mistake is ruled out if another function
-   * is found at fault.
+   * The task's functions that this mistake can affect; defaults to all. The mistake is ruled out if another function is
+   * found at fault.
    */
   readonly affects?: readonly string[];
-  /** Required, unless given under its deprecated name. */
+  /** Weighted predicates for or against this mistake. Required, unless given under the deprecated name `signs`. */
   readonly signals?: readonly (EvidenceSignal | CodeSignal)[];
 }
 
@@ -35,6 +35,7 @@ export interface EvidenceSignal {
   readonly weight: Weight;
   /** A short description of the observation, shown to the learner. */
   readonly says: string;
+  /** Whether the signal is present. */
   readonly seen: (evidence: Evidence) => boolean;
 }
 
@@ -50,9 +51,14 @@ export interface CodeSignal {
 }
 
 /**
- * 1: it fits, as it fits other mistakes. 2: it speaks for this one. 3: hardly anything else does this.
- * 4: nothing else that we know does this. Below 0: it speaks as much against it.
- * A mistake is named from a sum of 3 on, if at least one signal is of a run.
+ * How strongly a signal indicates its mistake:
+ * - 1: consistent with this mistake, and with others
+ * - 2: suggests this mistake
+ * - 3: rarely has another cause
+ * - 4: has no other known cause
+ *
+ * Negative weights count equally strongly against it. A mistake is reported if its matching signals sum to at least 3
+ * and include a positive `EvidenceSignal`.
  */
 export type Weight = -4 | -3 | -2 | -1 | 1 | 2 | 3 | 4;
 

@@ -3,7 +3,7 @@ import type { Code } from './code.ts';
 import type { Evidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 
-/** The minimum sum of signal weights for a mistake to be reported. */
+/** A mistake is reported if the weights of its matching signals (diagnostic predicates) sum to at least this. */
 const SCORE_MIN = 3;
 const DIAGNOSES_MAX = 3;
 
@@ -12,8 +12,8 @@ interface WeightedSignal extends MatchedSignal {
 }
 
 /**
- * Returns the mistakes that match the evidence, most likely first. Code signals alone are never enough, because the
- * code may be correct in an unforeseen way.
+ * Returns the mistakes that match the evidence, most likely first, each with its supporting signals (`signs`). Patterns
+ * in the source code alone are never enough, because the code may be correct in an unforeseen way.
  */
 export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, code?: Code): readonly Diagnosis[] {
   return (

@@ -2,9 +2,8 @@ import type { BrokenRule, Failure } from '../harness/suite/outcome.ts';
 import type { TestResult } from '../results/model.ts';
 
 /**
- * Corrects the rule cited by each table failure. A row is written for one rule but can fail because of another, so the
- * fields that differ from the reference select among the task's violated rules. Violations in simulated runs are
- * certain and stay unchanged.
+ * Corrects the protocol rule that each failed table test cites. A table row is written for one rule but can fail
+ * because of another. Violations in simulated runs are certain and stay unchanged.
  */
 export function reattributeRules(tests: readonly TestResult[]): readonly TestResult[] {
   const violatedRules = tests.flatMap(({ failure }) => failure?.rule ?? []);
@@ -14,6 +13,10 @@ export function reattributeRules(tests: readonly TestResult[]): readonly TestRes
   });
 }
 
+/**
+ * Picks a violated rule that governs a field in which the code differs from the reference solution. A rule lists the
+ * fields that it governs in `about`. Only failures of simulated runs have a `step`.
+ */
 function selectRule({ rule, step, cause }: Failure, violatedRules: readonly BrokenRule[]): BrokenRule | undefined {
   if (!rule || step !== undefined) return rule;
   for (const field of cause?.fields ?? []) {

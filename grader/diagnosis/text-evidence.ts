@@ -2,11 +2,11 @@ import type { WrongRow } from '../harness/protocol/observations.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 
 /*
- * The only diagnosis code that reads display text. It supports instructors' mistakes that match titles and messages,
- * and suites and results without structured evidence. The workbook's own mistakes must not depend on it.
+ * The only diagnosis code that parses display text. It supports instructors' mistake definitions that match on titles
+ * and messages, and suites and results that lack structured data. The built-in definitions must not depend on it.
  */
 
-/** Selects rows by wording, which an update may change. Prefer `tag` and `kind`. */
+/** Selects failed table-test rows by wording, which an update may change. Prefer `RowFilter`'s `tag` and `kind`. */
 export interface TextFilter {
   /** A substring of the row's title, or a pattern for it. */
   readonly name?: string | RegExp;
@@ -30,7 +30,8 @@ export function parseRowText({
   got = '',
   expected,
 }: FailedRow): Omit<WrongRow, 'test' | 'tags' | 'field' | 'details'> {
-  // Without `expected`, the message comes from a judge and has no fixed format.
+  // With `expected`, the message has the form `<about>: <actual value>`, where `about` names the compared value.
+  // Without it, the message comes from a suite's custom check and has no fixed format.
   const [, about = '', actual] = expected === undefined ? [] : (/^([^:]*): (.*)$/s.exec(got) ?? []);
   const kind = got.endsWith('is not written yet') ? 'not-written' : '';
   return {
@@ -44,12 +45,15 @@ export function parseRowText({
   };
 }
 
-/** `Evidence.wrongVotes` also includes rows that state the ends of both logs only in their title. */
+/**
+ * Parses the title of a Raft vote test, which names the last log entries of candidate and voter. Returns how far the
+ * candidate is ahead in term and in length. `Evidence.wrongVotes` needs this for rows without structured inputs.
+ */
 function parseVoteTitle(title: string): WrongRow['inputs'] {
   const ends = /index (\d+), term (\d+) asks index (\d+), term (\d+)/.exec(title);
   if (!ends) return {};
-  const [index = 0, term = 0, ownIndex = 0, ownTerm = 0] = ends.slice(1).map(Number);
-  return { byTerm: term - ownTerm, byLength: index - ownIndex };
+  const [index = 0, term = 0, voterIndex = 0, voterTerm = 0] = ends.slice(1).map(Number);
+  return { byTerm: term - voterTerm, byLength: index - voterIndex };
 }
 
 function parseJson(text: string | undefined): unknown {

@@ -10,6 +10,10 @@ import { findTypeErrors } from './syntax/type-errors.ts';
 const typeErrors = new Map<string, readonly TypeDiagnostic[]>();
 let mistakes: ReturnType<typeof loadMistakes> | undefined;
 
+/**
+ * Entry point of the diagnosis worker thread. It type-checks each failing file while the tests are still running, and
+ * diagnoses the run when it has finished.
+ */
 parentPort?.on('message', (request: DiagnosisRequest) => {
   const { root } = request;
   mistakes ??= loadMistakes(root);
@@ -33,6 +37,7 @@ async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisRe
   }
 }
 
+/** Returns a file's type errors under `typeSlips`, their key in a task's result. */
 function typeErrorFields(path: string): { readonly typeSlips?: readonly TypeDiagnostic[] } {
   const found = typeErrors.get(path) ?? [];
   return found.length > 0 ? { typeSlips: found } : {};

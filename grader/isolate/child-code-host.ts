@@ -20,7 +20,7 @@ import type { Configuration, HostedCode, NamedScript } from './protocol.ts';
 import { readLoadFault, readPureOutcome, type LocationMapper } from './read-responses.ts';
 import { openRemoteNode } from './remote-node.ts';
 
-/** The number of concurrent runs: enough that many steps share each round trip. */
+/** The number of concurrent simulation runs: enough that many steps share each round trip to the child process. */
 const CONCURRENCY = 32;
 
 export interface ChildCodeHostOptions {
@@ -34,22 +34,27 @@ export interface ChildCodeHostOptions {
   readonly onStatus: (status: 'loading' | 'loaded' | 'sign') => void;
 }
 
-/** Executes the submission in a child process. Only JSON is exchanged, and every response is validated. */
+/**
+ * Executes the submission in a child process. Only JSON is exchanged, and every response is validated. An `Instance`
+ * identifies one evaluation of the submission's module.
+ */
 export class ChildCodeHost implements CodeHost {
   readonly width = CONCURRENCY;
+  /** The tasks whose learner solution `openNode` can replace (`swapped`) with the reference solution. */
   readonly swappable: readonly string[];
   readonly #options: ChildCodeHostOptions;
   readonly #configuration: Configuration;
   readonly #mapLocation: LocationMapper;
   #connection: Connection | undefined;
   readonly #loading = new Map<Instance, Promise<LoadFault | undefined>>();
-  #handles = 0;
+  #lastHandle = 0;
   #pendingLoads = 0;
   #terminations = 0;
   /** Once set, all remaining tests fail with this error without running. */
   #fatalError: HostTerminated | undefined;
 
   constructor(options: ChildCodeHostOptions) {
+    // `own` holds the learner's solutions to earlier tasks, for tests that combine several.
     const { submission, own, ...rest } = options.code;
     this.#options = options;
     const toNamedScript = (name: string, { code }: { readonly code: string }): NamedScript => ({
@@ -86,6 +91,7 @@ export class ChildCodeHost implements CodeHost {
     return this.#open('node', instance, init, swapped);
   }
 
+  /** Opens a fixture that calls the submission's exports directly, without the rest of a node. */
   openBench(instance: Instance, init: NodeInit): Promise<HostedNode> {
     return this.#open('bench', instance, init);
   }
@@ -105,7 +111,7 @@ export class ChildCodeHost implements CodeHost {
   #open(kind: 'node' | 'bench', instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {
     const request = {
       op: 'open',
-      handle: ++this.#handles,
+      handle: ++this.#lastHandle,
       kind,
       instance,
       birth: encode(init),
@@ -150,8 +156,8 @@ export class ChildCodeHost implements CodeHost {
   }
 
   /**
-   * Returns the error for the current test. Abandons the remaining tests if the process ended while loading, or too
-   * often.
+   * Returns the error for the current test. Abandons the remaining tests if the process ended while loading, or has
+   * ended too often. `said` describes the child's protocol violation, if any.
    */
   #handleDisconnect({ kind, said }: DisconnectReason): Error {
     if (kind === 'done') return new Error('The process that runs the code was terminated.');

@@ -6,7 +6,7 @@ import { startHostProcess, type HostProcess } from './host-process.ts';
 import type { HostRequest, NumberedRequest } from './protocol.ts';
 import { requireArray, MalformedResponse, readJson, requireRecord, text } from './read-json.ts';
 
-const ERROR_CHARACTERS = 500;
+const ERROR_LENGTH_MAX = 500;
 
 /** Why the connection closed. `said` is the error message if the child violated the protocol. */
 export interface DisconnectReason {
@@ -68,7 +68,7 @@ export class Connection {
 
   /** Signals the start of a test. */
   begin(): void {
-    this.#process.begin();
+    this.#process.beginTest();
     this.request({ op: 'begin' }, () => undefined).catch(() => undefined);
   }
 
@@ -81,14 +81,14 @@ export class Connection {
     this.#outbox = [];
     if (this.#closeError || batch.length === 0) return;
     this.#process.send(JSON.stringify(batch));
-    this.#process.expect(true);
+    this.#process.setResponseDue(true);
   }
 
   #handleLine(line: string): void {
     try {
       for (const response of requireArray(readJson(line), 'list of answers'))
         this.#handleResponse(requireArray(response, 'answer'));
-      if (this.#pending.length === 0) this.#process.expect(false);
+      if (this.#pending.length === 0) this.#process.setResponseDue(false);
     } catch (error) {
       this.#protocolError =
         error instanceof MalformedResponse
@@ -102,9 +102,10 @@ export class Connection {
     const pending = this.#pending[0];
     if (pending === undefined) throw new MalformedResponse('an unsolicited answer');
     if (number !== pending.number) throw new MalformedResponse('an answer with the wrong sequence number');
+    // `is` holds the result of a successful request.
     const { is, error } = requireRecord(response, 'answer');
     if (error !== undefined)
-      throw new MalformedResponse(`an internal error: ${text(error, 'error', ERROR_CHARACTERS)}`);
+      throw new MalformedResponse(`an internal error: ${text(error, 'error', ERROR_LENGTH_MAX)}`);
     pending.onResponse(is as Json);
     this.#pending.shift();
   }

@@ -3,9 +3,9 @@ import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 
 /**
- * The changes to a state relative to a copy that both processes have, as JSON. Each change sets a field (`is`),
- * replaces an array's suffix (`from`), or deletes a field (`gone`). Copies share equal parts, so changes are detected
- * by identity.
+ * The changes to a node's state, as JSON, relative to a copy that both the grader and its child process have. Each
+ * change sets a field (`is`), replaces an array's suffix (`from`), or deletes a field (`gone`). Copies share unchanged
+ * values, so changes are detected by identity.
  */
 export type Delta = readonly Change[];
 

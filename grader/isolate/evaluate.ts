@@ -2,7 +2,7 @@ import { Script } from 'node:vm';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { NamedScript } from './protocol.ts';
 
-/** SES globals that submissions must not see. */
+/** Globals added by SES (Hardened JavaScript) that submissions must not see. */
 const hiddenGlobals = ['Compartment', 'lockdown', 'harden'];
 
 /** Evaluates untrusted code in an SES compartment that has only `globals` and the language's built-ins. */

@@ -8,7 +8,7 @@ import { readLines } from './read-lines.ts';
 import { createWatchdog } from './watchdog.ts';
 
 const POLL_MS = 50;
-const HEAD_CHARACTERS = 10_000;
+const SAVED_OUTPUT_LENGTH = 10_000;
 /** The descriptor for requests and responses: the first after the three standard ones. */
 const CONNECTION_FD = 3;
 /** The descriptor on which bubblewrap reports the sandboxed process's pid. */
@@ -17,9 +17,9 @@ const INFO_FD = 4;
 export interface HostProcess {
   readonly send: (line: string) => void;
   /** Sets whether a response is due, which enables the timeout. */
-  readonly expect: (isWaiting: boolean) => void;
+  readonly setResponseDue: (isWaiting: boolean) => void;
   /** Resets the CPU time budget for a new test. */
-  readonly begin: () => void;
+  readonly beginTest: () => void;
   /** Kills the process and everything in its sandbox. */
   readonly end: (kind: TerminationKind | 'done') => void;
 }
@@ -33,8 +33,8 @@ export interface HostProcessEvents {
 }
 
 /**
- * Starts the process that hosts a submission. Limits are enforced from outside, so an infinite loop or output flood
- * can't disable them.
+ * Starts the process that hosts a submission, inside a bubblewrap sandbox if `isFenced`. Limits are enforced from
+ * outside, so an infinite loop or output flood can't disable them.
  */
 export function startHostProcess(
   { command, args, env, isFenced }: HostCommand,
@@ -74,7 +74,12 @@ export function startHostProcess(
   child.on('error', fail);
   // An idle child must not prevent this process from exiting.
   child.unref();
-  return { send: (line) => void stream.write(`${line}\n`), expect: monitor.expect, begin: monitor.begin, end };
+  return {
+    send: (line) => void stream.write(`${line}\n`),
+    setResponseDue: monitor.expect,
+    beginTest: monitor.begin,
+    end,
+  };
 }
 
 /** Returns a getter for the sandboxed process's pid, which bubblewrap reports as JSON. */
@@ -118,13 +123,14 @@ function monitorResources(
   };
 }
 
+/** Calls `onFlood` if stdout and stderr exceed their limit. Returns a getter for the start of the output. */
 function watchOutput(child: ChildProcess, limits: HostLimits, onFlood: () => void): () => string {
   let head = '';
   let bytes = 0;
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (chunk: string) => {
       bytes += Buffer.byteLength(chunk);
-      if (head.length < HEAD_CHARACTERS) head += chunk;
+      if (head.length < SAVED_OUTPUT_LENGTH) head += chunk;
       if (bytes > limits.outputBytesMax) onFlood();
     });
   }

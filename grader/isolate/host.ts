@@ -24,7 +24,7 @@ import {
   type OpenResponse,
   type StepResponse,
 } from './protocol.ts';
-import { sharedWithCode } from './shared-with-code.ts';
+import { objectsSharedWithSubmission } from './shared-with-code.ts';
 
 /**
  * Entry point of the child process that hosts a submission and serves the grader's requests. The bundle runs
@@ -48,6 +48,11 @@ interface NodeEntry {
 const nodes = new Map<number, NodeEntry>();
 let codeHost: RealmCodeHost | undefined;
 
+/**
+ * Creates the object that executes the submission in this process. `part` names the node module that the task
+ * implements, and `own` holds the learner's solutions to earlier tasks. `isOnTrial` lets the reference solution handle
+ * selected calls, to locate a faulty function.
+ */
 function configure({
   task,
   part,
@@ -58,7 +63,7 @@ function configure({
   isOnTrial = false,
 }: Configuration): RealmCodeHost {
   installCompartmentGuard();
-  harden(sharedWithCode);
+  harden(objectsSharedWithSubmission);
   const globals = harden(createGuardedGlobals());
   const load = (script: NamedScript): Promise<LoadedModule> =>
     Promise.resolve(evaluateInCompartment(script, globals, harness));
@@ -85,6 +90,7 @@ function configure({
   });
 }
 
+/** Returns the request's result as `is`, or its error message. */
 async function respond(request: HostRequest): Promise<HostResponse> {
   try {
     return { is: await handleRequest(request) };
@@ -119,6 +125,10 @@ async function handleRequest(request: HostRequest): Promise<Json> {
   }
 }
 
+/**
+ * Creates a node, or for kind `bench` a fixture that calls the submission's exports directly. `birth` holds the startup
+ * arguments, `born` is the initial state, and `durable` is its persistent fields.
+ */
 async function open(
   { handle, kind, instance, birth, swapped }: Extract<HostRequest, { op: 'open' }>,
   realm: RealmCodeHost,
@@ -134,6 +144,7 @@ async function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }
   const entry = nodes.get(handle);
   if (!entry) throw new Error(`No node has the handle ${handle}.`);
   const decoded = frozenCopy(decode(input)) as Omit<StepInput, 'disk'>;
+  // If this step completes the oldest pending write, that write becomes the disk's contents.
   if (decoded.settle?.kind === 'written') entry.disk = entry.writes.shift() ?? entry.disk;
   if (disk !== undefined) entry.disk = frozenCopy(decode(disk)) as StateCopy;
   const output = await entry.node.step({ ...decoded, disk: entry.disk });
@@ -153,10 +164,10 @@ function encodeEffect(entry: NodeEntry, effect: Effect): EffectJson {
 }
 
 const connection = new Socket({ fd: CONNECTION_FD, readable: true, writable: true });
-let working = Promise.resolve();
+let batchQueue = Promise.resolve();
 const handleLine = (line: string): void => {
   // Handle batches sequentially, so that one request's asynchronous work can't overlap with the next.
-  working = working.then(async () => {
+  batchQueue = batchQueue.then(async () => {
     const requests = JSON.parse(line) as NumberedRequest[];
     // Respond in chunks, so that the grader can process the first responses while the rest are computed.
     for (let from = 0; from < requests.length; from += RESPONSES_PER_LINE) {

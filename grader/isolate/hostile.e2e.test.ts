@@ -21,7 +21,7 @@ import { runLines } from '../report/terminal/run-lines.ts';
 import { run } from '../runner/run.ts';
 import { sample } from '../testing/sample.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
-import { buildHostileSource, hostileRows, hostileTestNames, type HostileRow } from './testing/hostile.ts';
+import { buildHostileSource, hostileCases, hostileTestNames, type HostileCase } from './testing/hostile.ts';
 import { watchSandboxes } from './testing/sandboxed-processes.ts';
 import { sandboxForTests } from './testing/sandbox-for-tests.ts';
 
@@ -89,13 +89,13 @@ const oddFiles: readonly SubmissionCase[] = [
   { id: 'I09 is a folder', of: 'commitment', put: (file) => mkdirSync(file), expect: ['not-run'], says: /is a folder/ },
 ];
 
-const sampled = sample(hostileRows);
+const sampled = sample(hostileCases);
 const rows: readonly SubmissionCase[] = [
-  ...hostileRows.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(toSubmissionCase),
+  ...hostileCases.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(toSubmissionCase),
   ...oddFiles,
 ];
 
-function toSubmissionCase(row: HostileRow): SubmissionCase {
+function toSubmissionCase(row: HostileCase): SubmissionCase {
   const { id, of = 'commitment', expect: wanted, says } = row;
   return { id, of, text: buildHostileSource(row, reference[of]), expect: wanted, ...(says && { says }) };
 }

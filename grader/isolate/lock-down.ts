@@ -27,8 +27,8 @@ function formatErrorHeader(error: Error): string {
 }
 
 lockdown({
-  // Allow legitimate overrides such as `this.toString = …` or `error.name = …`. Case D11 in `testing/hostile.ts` has
-  // more examples.
+  // Allow legitimate overrides such as `this.toString = …` or `error.name = …`.
+  // Case D11 in `testing/hostile.ts` has more examples.
   overrideTaming: 'severe',
   // Use native stack traces, which are filtered above.
   errorTaming: 'unsafe-debug',

@@ -10,20 +10,25 @@ import type { Delta } from './delta.ts';
  */
 export type HostRequest =
   | ({ readonly op: 'configure' } & Configuration)
-  /** Starts a test, discarding output and guard violations left over from the previous one. */
+  /** Starts a test, discarding console output and recorded uses of forbidden globals from the previous one. */
   | { readonly op: 'begin' }
+  // Evaluates the submission's module. Each numbered instance has separate module-level variables.
   | { readonly op: 'load'; readonly instance: Instance }
   | {
       readonly op: 'open';
       readonly handle: number;
+      /** `bench` opens a fixture that calls the submission's exports directly, without the rest of a node. */
       readonly kind: 'node' | 'bench';
       readonly instance: Instance;
+      /** The node's startup arguments: an encoded `NodeInit`. */
       readonly birth: Json;
+      /** A task whose reference solution replaces the learner's on this node. */
       readonly swapped?: string;
     }
   /** `disk` is sent only if it differs from the contents that the child has tracked. */
   | { readonly op: 'step'; readonly handle: number; readonly input: Json; readonly disk?: Json }
   | { readonly op: 'close'; readonly handle: number }
+  // Calls an exported pure function, which needs no node.
   | { readonly op: 'pure'; readonly instance: Instance; readonly call: Json };
 
 export type NumberedRequest = readonly [number: number, ask: HostRequest];
@@ -31,14 +36,15 @@ export type NumberedRequest = readonly [number: number, ask: HostRequest];
 /** The code sent to the child. It contains script names instead of file paths. */
 export interface Configuration {
   readonly task: string;
+  /** The node module that the task implements, such as `commitment`. */
   readonly part: string;
   readonly exports: readonly string[];
   readonly submission: NamedScript;
-  /** In a capstone, the learner's own earlier solutions by task. */
+  /** The learner's solutions to earlier tasks, by task id, for tests that combine several. */
   readonly own: Readonly<Record<string, NamedScript>>;
   /** Scripts of the reference solutions that are needed, by task. */
   readonly references: Readonly<Record<string, string>>;
-  /** Enables trials, in which the task's reference handles selected calls. */
+  /** Lets the task's reference solution handle selected calls, to locate a faulty function. */
   readonly isOnTrial?: boolean;
 }
 
@@ -64,7 +70,9 @@ export interface HostedCode extends Omit<Configuration, 'submission' | 'own'> {
 }
 
 export interface OpenResponse {
+  /** The node's initial state. */
   readonly born: Json;
+  /** The persistent fields of the initial state. */
   readonly durable: Json;
   readonly fault?: Json;
 }
@@ -77,7 +85,9 @@ export interface StepResponse {
   readonly rest: Json;
 }
 
-/** A write is sent as a delta from the same fields of the new state, which is usually empty. */
+/**
+ * An encoded effect. A disk write is sent as a delta from the new state's persistent fields, so it is usually empty.
+ */
 export type EffectJson = { readonly persist: Delta } | { readonly effect: Json };
 
 /**

@@ -25,6 +25,7 @@ const verdicts: readonly unknown[] = [
   'crashed',
   'output-limit',
 ] satisfies readonly Fault['verdict'][];
+/** The defect codes that the child may report, such as `G-NONDET` for nondeterminism. */
 const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-NOT-PLAIN', 'G-SHAPE', 'G-FLOATING'];
 
 export function readFault(value: unknown, mapLocation: LocationMapper): Fault {
@@ -67,6 +68,7 @@ export function readState(value: unknown, before?: StateCopy): StateCopy {
   return frozenCopy<StateCopy>(requireRecord(value, 'state'), before);
 }
 
+/** Reads the outcome of a call to a pure function. */
 export function readPureOutcome(value: Json, mapLocation: LocationMapper): PureOutcome {
   const { result, fault, output, calls } = requireRecord(decode(value), 'outcome of a call');
   const common = { output: readOutput(output), ...readCalls(calls) };
@@ -75,7 +77,10 @@ export function readPureOutcome(value: Json, mapLocation: LocationMapper): PureO
     : { ...common, fault: readFault(fault, mapLocation) };
 }
 
-/** Reads a step's output apart from its state and effects. */
+/**
+ * Reads a step's output apart from its state and effects. `calls` and `doings` (the actions of one call) are recorded
+ * to locate a faulty function.
+ */
 export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<StepOutput, 'after' | 'effects'> {
   const { digest, output, pending, calls, doings, fault } = requireRecord(decode(value), 'outcome of a step');
   if (pending !== undefined && pending !== 'handler' && pending !== 'other')
@@ -86,14 +91,18 @@ export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<
     ...(pending !== undefined && { pending }),
     ...readCalls(calls),
     ...(doings !== undefined && {
-      doings: requireArray(doings, 'doings').map((action) => readAction(action, mapLocation)),
+      doings: requireArray(doings, 'actions').map((action) => readAction(action, mapLocation)),
     }),
     ...(fault !== undefined && { fault: readFault(fault, mapLocation) }),
   };
 }
 
+/**
+ * Reads one action of a call: a suspension (`wait`), a state change by the call (`change`) or by another handler
+ * (`meanwhile`), a disk write, or another emitted effect (`leave`). `says` describes the effect.
+ */
 function readAction(json: unknown, mapLocation: LocationMapper): CallAction {
-  const { kind, says, field, value, at } = requireRecord(json, 'doing');
+  const { kind, says, field, value, at } = requireRecord(json, 'action');
   if (kind === 'wait') return { kind };
   if (kind === 'change' || kind === 'meanwhile') return { kind, field: text(field, 'field'), value };
   if (kind !== 'write' && kind !== 'leave') throw new MalformedResponse('an unknown kind of action');
@@ -105,6 +114,7 @@ function readCalls(value: unknown): Pick<StepOutput, 'calls'> {
   return value === undefined ? {} : { calls: requireArray(value, 'calls').map(readCall) };
 }
 
+/** `isOwn` marks a function that the reference solution lacks, and `mayWait` a call that returned a promise. */
 function readCall(json: unknown): RecordedCall {
   const { function: name, isOwn, mayWait } = requireRecord(json, 'call');
   return {
@@ -128,6 +138,7 @@ function readEffectJson(value: unknown): StepResponse['effects'][number] {
   return 'effect' in effect ? { effect: effect['effect'] as Json } : { persist: readDelta(effect['persist']) };
 }
 
+/** Each change deletes a field (`gone`), sets it (`is`), or replaces an array's suffix (`from`). */
 function readDelta(value: unknown): Delta {
   return requireArray(value, 'changes').map((item) => {
     const change = requireRecord(item, 'change');
@@ -184,6 +195,6 @@ function readSend(effect: Readonly<Record<string, unknown>>, reachable: readonly
     to,
     message: message as Message,
     id: requireCount(effect['id'], 'number of a message'),
-    ...('timeoutMs' in effect && { timeoutMs: requireDuration(effect['timeoutMs'], 'patience') }),
+    ...('timeoutMs' in effect && { timeoutMs: requireDuration(effect['timeoutMs'], 'timeout') }),
   };
 }

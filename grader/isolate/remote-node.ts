@@ -25,7 +25,7 @@ import { requireRecord } from './read-json.ts';
 
 type OpenRequest = Extract<HostRequest, { op: 'open' }>;
 
-/** Opens a node in the child process and returns a proxy for it. */
+/** Opens a node in the child process and returns a local stub that forwards steps to it. */
 export function openRemoteNode(
   connection: Connection,
   open: OpenRequest,
@@ -40,7 +40,7 @@ export function openRemoteNode(
     const fault =
       response['fault'] === undefined ? undefined : readFault(decode(response['fault'] as Json), mapLocation);
     return new RemoteNode(
-      { connection, handle: open.handle, reachable, placeOf: mapLocation },
+      { connection, handle: open.handle, reachable, mapLocation },
       { born: initialState, durable, ...(fault && { fault }) },
     );
   });
@@ -49,12 +49,15 @@ export function openRemoteNode(
 interface Channel {
   readonly connection: Connection;
   readonly handle: number;
+  /** The nodes that this one may send to. */
   readonly reachable: readonly string[];
-  readonly placeOf: LocationMapper;
+  readonly mapLocation: LocationMapper;
 }
 
 class RemoteNode implements HostedNode {
+  /** The initial state. */
   readonly born: StateCopy;
+  /** The persistent fields of the initial state. */
   readonly durable: StateCopy;
   readonly fault?: Fault;
   readonly #channel: Channel;
@@ -71,10 +74,11 @@ class RemoteNode implements HostedNode {
   }
 
   step({ disk, ...input }: StepInput): Promise<StepOutput> {
+    // The child tracks completed writes in the same way, so the disk is sent only if it differs.
     if (input.settle?.kind === 'written') this.#disk = this.#writes.shift() ?? this.#disk;
     const childHasDisk = disk === this.#disk;
     this.#disk = disk;
-    const { connection, handle, placeOf } = this.#channel;
+    const { connection, handle, mapLocation: placeOf } = this.#channel;
     const request: HostRequest = {
       op: 'step',
       handle,

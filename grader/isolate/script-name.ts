@@ -1,3 +1,4 @@
+/** Marks a compiled learner file, which implements one part of a node. */
 const PREFIX = 'part:';
 
 /** Returns the name of a task's script in stack traces. It reveals no path and can't be confused with other frames. */

@@ -5,10 +5,10 @@ import { frozenCopy, NotPlain } from '../harness/kernel/plain.ts';
 import { protocols } from '../protocols/index.ts';
 
 /**
- * Harness objects that all nodes share and that a submission can reach. They must be frozen: data attached to them
- * would bypass the simulated network and the check for hidden state.
+ * Harness objects that all nodes share and that a submission can reach. They must be frozen: by attaching data to them,
+ * a submission could bypass the simulated network or store data outside its node's state undetected.
  */
-export const sharedWithCode: readonly unknown[] = [
+export const objectsSharedWithSubmission: readonly unknown[] = [
   harness,
   NodeContext,
   ...protocols.flatMap((protocol) => ('shared' in protocol ? protocol.shared : [])),

@@ -12,7 +12,7 @@ const IDLE_SHARE = 0.01;
 export interface WatchdogLimits {
   /** The limit during startup, which is never charged to the learner. */
   readonly startMsMax: number;
-  /** The limit after startup. */
+  /** The maximum time without a heartbeat after startup. */
   readonly silenceMsMax: number;
 }
 

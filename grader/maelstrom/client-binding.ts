@@ -1,7 +1,10 @@
 import type { Message } from '../harness/node/node.ts';
 import type { Body } from './wire.ts';
 
-/** Translates between the client messages of one Maelstrom workload and those of a node program. */
+/**
+ * Translates between a node program's messages and the client messages of one workload of Maelstrom, Jepsen's test tool
+ * for distributed systems.
+ */
 export interface ClientBinding {
   /** The workload's name in Maelstrom. */
   readonly workload: string;

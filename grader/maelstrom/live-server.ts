@@ -11,13 +11,14 @@ import type { RealTime } from './real-time.ts';
 /** Limit on tracked requests in each direction. The oldest are evicted first. */
 const REQUESTS_MAX = 20_000;
 
-/** Each incarnation gets its own range of message ids, so ids are never reused after a restart. */
+/** Each start of the server (incarnation) gets its own range of message ids, so a restart never reuses an id. */
 const IDS_PER_INCARNATION = 2 ** 32;
 
 export interface LiveServerOptions {
   readonly id: NodeId;
   /** All servers, including this one. */
   readonly servers: readonly NodeId[];
+  /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
   readonly disk: NodeDisk;
   readonly seed: number;
@@ -35,8 +36,8 @@ export interface LiveServerOptions {
 }
 
 /**
- * Runs one server in real time. It gives a single-node `Fleet` a real clock, disk and network, so effects behave as
- * they do in a simulation.
+ * Runs one server in real time. It reuses `Fleet`, the simulator's component that steps nodes and carries out their
+ * effects, with a single node and a real clock, disk and network. Effects therefore behave as they do in a simulation.
  */
 export class LiveServer implements FleetEnvironment {
   readonly #options: LiveServerOptions;
@@ -50,6 +51,7 @@ export class LiveServer implements FleetEnvironment {
 
   constructor(options: LiveServerOptions) {
     this.#options = options;
+    // `life` is the number of earlier incarnations.
     this.#firstId = options.disk.life * IDS_PER_INCARNATION;
   }
 
@@ -75,6 +77,7 @@ export class LiveServer implements FleetEnvironment {
         servers: selfFirst,
         open,
         start: {},
+        // Minimize the simulated disk and processing delays, since real ones apply.
         disk: instantDisk,
         machine: fastMachine,
         exchangeStates: false,
@@ -112,7 +115,7 @@ export class LiveServer implements FleetEnvironment {
     const fleet = this.#fleet;
     if (!fleet) return;
     await fleet.settle();
-    // A live run is never replayed, so discard the schedule.
+    // A live run is never replayed, so discard the recorded steps.
     fleet.schedule.length = 0;
     const { callers, rpcs } = fleet.node(this.#options.id);
     for (const requests of [callers, rpcs, this.#pendingRequests]) evictOldest(requests);
@@ -129,12 +132,14 @@ export class LiveServer implements FleetEnvironment {
     return this.#options.time.now();
   }
 
+  /** Sends a request or reply over the real network. */
   post({ to, message, id, reply }: Parcel): void {
     if (reply) return this.#options.onReply(to, message, reply.value, id);
     this.#pendingRequests.set(id, { to, message });
     this.#options.onRequest(to, message, this.#firstId + id);
   }
 
+  /** Schedules a timer, an RPC timeout (`give-up`) or a disk write (`written`). */
   plan(afterMs: Milliseconds, due: PendingEvent): void {
     switch (due.kind) {
       case 'timer':
@@ -176,6 +181,7 @@ export class LiveServer implements FleetEnvironment {
 
   #receive(incoming: Pick<Parcel, 'from' | 'message' | 'id' | 'reply'>): void {
     const { id: to } = this.#options;
+    // A placeholder: the simulator needs this message identifier only for replay.
     const name = { cause: 0, to, nth: 0 };
     this.#enqueue(() =>
       this.#fleet?.handle({

@@ -12,7 +12,7 @@ export class DiskProblem extends Error {}
 
 /** One server's durable fields, stored in a file that is replaced atomically. */
 export interface NodeDisk {
-  /** The number of earlier incarnations. */
+  /** The incarnation number: how many times the server has started with this disk before. */
   readonly life: number;
   /** The contents at startup. Empty for the first incarnation. */
   readonly contents: StateCopy;

@@ -18,7 +18,9 @@ const MAX_WARNINGS = 50;
 const EXCERPT_LENGTH = 120;
 
 export interface SessionOptions {
+  /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
+  /** Translates between Maelstrom's client messages and the node's own. */
   readonly binding: ClientBinding;
   readonly openDisk: (node: string) => Promise<NodeDisk>;
   readonly seed: number;
@@ -104,6 +106,7 @@ export class NodeSession {
     if ('problem' in parsed) {
       const { problem, asked } = parsed;
       this.#warn(`Ignored an invalid line, because ${problem}: ${excerpt(line)}`);
+      // `asked` holds the sender and message id, if the line was intact enough to reply to.
       if (asked) this.#respond(asked.by, asked.msgId, errorBody('malformed-request', problem));
       return;
     }

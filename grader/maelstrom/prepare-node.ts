@@ -7,29 +7,28 @@ import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {
+  /** The compiled code that the node runs. */
   readonly held: CompiledNodeCode;
-  /** In a capstone, the earlier tasks for which the reference is used instead of the learner's part. */
+  /** For a task that builds on earlier ones: those for which the reference solution replaces the learner's code. */
   readonly standIns: readonly ReplacedPart[];
   /** Deletes the compiled files. A process that has already loaded them is unaffected. */
   readonly remove: () => void;
 }
 
-/** Compiles a task's submission and the other parts of its node, without running them. */
+/**
+ * Compiles a task's submission and the other modules of its node, without running them. Those come from the learner's
+ * solutions to earlier tasks (`own`) or from the reference solutions.
+ */
 export async function prepareNode(root: string, task: Task, toolkit: Toolkit): Promise<PreparedNode | LoadProblem> {
   // Import lazily: the compiler takes longer to load than most commands take to run.
-  const [
-    { stop },
-    { compileEarlierParts: compileOwn },
-    { compileReferences },
-    { compileSubmission },
-    { exportedNames },
-  ] = await Promise.all([
-    import('esbuild'),
-    import('../runner/compile/compile-earlier-parts.ts'),
-    import('../runner/compile/compile-references.ts'),
-    import('../runner/compile/compile-submission.ts'),
-    import('../runner/compile/exported-names.ts'),
-  ]);
+  const [{ stop }, { compileEarlierParts }, { compileReferences }, { compileSubmission }, { exportedNames }] =
+    await Promise.all([
+      import('esbuild'),
+      import('../runner/compile/compile-earlier-parts.ts'),
+      import('../runner/compile/compile-references.ts'),
+      import('../runner/compile/compile-submission.ts'),
+      import('../runner/compile/exported-names.ts'),
+    ]);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'grade-node-'));
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.once('exit', remove);
@@ -42,7 +41,7 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
   const [{ problem }, references, { own, standIns }] = await Promise.all([
     compileSubmission({ ...target, task, outfile }),
     compileReferences(root, folder, target),
-    compileOwn(task, join(folder, 'own'), target),
+    compileEarlierParts(task, join(folder, 'own'), target),
   ]);
   // Otherwise esbuild's service process would keep running alongside the node.
   await stop();

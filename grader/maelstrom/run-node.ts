@@ -11,8 +11,8 @@ import { NodeSession } from './node-session.ts';
 import { realTime } from './real-time.ts';
 import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
 
-/** The client binding for each part that can serve Maelstrom's clients. */
-export const bindings: Readonly<Record<string, ClientBinding>> = { store: linKv };
+/** The translator of Maelstrom's client messages for each task module (part) that can serve clients. */
+export const clientBindings: Readonly<Record<string, ClientBinding>> = { store: linKv };
 
 export interface NodeSettings {
   /** The folder for the disk file, which is named after the server. */
@@ -31,11 +31,12 @@ export async function runTaskNode(
   settings: NodeSettings,
   onLoaded: () => void = () => undefined,
 ): Promise<ExitCode> {
-  const binding = bindings[code.part];
+  const binding = clientBindings[code.part];
   if (!binding) throw new Error(`The part ${code.part} has no Maelstrom workload.`);
   const outputClosed = new AbortController();
   const stdio = takeOverStdio(() => outputClosed.abort());
   process.setSourceMapsEnabled(true);
+  // The host runs the code in this process. It can load several numbered module instances; only instance 0 is used.
   const host = hostInRealm(code);
   const fault = await host.load(0);
   onLoaded();
@@ -47,6 +48,7 @@ export async function runTaskNode(
 }
 
 export interface ServeOptions {
+  /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
   readonly binding: ClientBinding;
   readonly stdio: Stdio;

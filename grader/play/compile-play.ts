@@ -21,7 +21,10 @@ import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
-/** Describes the task to the engine, the web worker that runs the cluster. */
+/**
+ * Describes the task to the engine, the web worker that runs the cluster. `part` names the node module that the task
+ * implements.
+ */
 export interface EngineSetup {
   readonly task: string;
   readonly part: string;
@@ -46,7 +49,7 @@ export interface PlaySetup {
   readonly task: string;
   /** The starting points. The first is used if the URL has no fragment. */
   readonly places: readonly [StartingPoint, ...StartingPoint[]];
-  /** Whether the learner's code runs, which enables comparison with the reference. */
+  /** Whether the learner's code runs, which enables comparison with the reference solution. */
   readonly isYours: boolean;
   readonly puzzle?: PuzzleView;
 }
@@ -71,12 +74,13 @@ export interface PlayScripts {
   /** The user interface's script. */
   readonly page: string;
   /**
-   * Which code runs: the learner's file, that file plus their earlier parts (in a capstone), or the reference if the
-   * file still has stubs.
+   * Which code runs: the learner's file, that file plus their solutions to earlier tasks (if the task combines them),
+   * or the reference solution if the file still has stubs.
    */
   readonly player: 'yours' | 'all yours' | 'reference';
 }
 
+/** Builds the scripts of the `grade play` page, in which the user schedules a cluster's events by hand. */
 export async function compilePlay(
   root: string,
   task: Task,
@@ -133,7 +137,10 @@ function leadingStartSteps(schedule: Schedule): Schedule {
   return schedule.slice(0, first);
 }
 
-/** Compiles the learner's files, keyed by task id. They become scripts, because the page can't import modules. */
+/**
+ * Compiles the learner's files for this task and the earlier tasks that it uses (`task.own`), keyed by task id. They
+ * become scripts, because the page can't import modules.
+ */
 async function compileLearnerFiles(
   root: string,
   task: Task,
@@ -146,15 +153,15 @@ async function compileLearnerFiles(
       form: 'script',
       harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) },
     } as const;
-    const read = async (one: Task): Promise<Task> => ({
+    const withSource = async (one: Task): Promise<Task> => ({
       ...one,
       handedIn: { source: await readSource(one.submission, one.submission), ignored: [] },
     });
     const outfile = join(folder, 'yours.json');
-    const { problem } = await compileSubmission({ ...target, task: await read(task), outfile });
+    const { problem } = await compileSubmission({ ...target, task: await withSource(task), outfile });
     if (problem) return problem;
     const { own } = await compileEarlierParts(
-      { ...task, own: await Promise.all((task.own ?? []).map(read)) },
+      { ...task, own: await Promise.all((task.own ?? []).map(withSource)) },
       join(folder, 'own'),
       target,
     );
@@ -197,6 +204,7 @@ function pageScript(root: string, setup: PlaySetup): Promise<string> {
   return bundleForBrowser(root, [`import { start } from ${at(root, 'main.ts')};`, `start(${JSON.stringify(setup)});`]);
 }
 
+/** Returns the path of a browser source file as a string literal, for use in a generated import. */
 function at(root: string, file: string): string {
   return JSON.stringify(join(root, 'grader/web/play', file));
 }

@@ -41,8 +41,9 @@ export interface StepOption {
   readonly label: string;
 }
 
-export function positionOf(open: StepwiseRun): PlayPosition {
-  const { run } = open;
+/** Builds the data that the `grade play` page displays for a run in progress. */
+export function positionOf(stepwiseRun: StepwiseRun): PlayPosition {
+  const { run } = stepwiseRun;
   const all = run.trace.events;
   const events = traceTail(all, DRAWN_EVENTS + (all.length % DRAWN_EVENTS));
   const ending = endingOf(run);
@@ -79,8 +80,8 @@ export function positionOf(open: StepwiseRun): PlayPosition {
         : linesAfter(run.schedule.at(-1)?.choice, diagram?.moments.at(-1)?.lines ?? []),
     ending,
     hash: run.trace.hash(),
-    options: optionsIn(open.next()),
-    faults: optionsIn(limitRedeliveries(open.faults())).map((one) =>
+    options: optionsIn(stepwiseRun.next()),
+    faults: optionsIn(limitRedeliveries(stepwiseRun.faults())).map((one) =>
       one.step.choice.do === 'deliver' ? { ...one, label: `once more ${one.label}` } : one,
     ),
   };
@@ -111,11 +112,11 @@ function linesAfter(choice: Choice | undefined, lines: readonly string[]): reado
  * Limits duplicate deliveries to each node's latest distinct messages. Otherwise the list would grow with every step.
  */
 function limitRedeliveries(faults: readonly NextStep[]): readonly NextStep[] {
-  const repeated = new Map<NodeId, Set<string>>();
+  const labelsByNode = new Map<NodeId, Set<string>>();
   const isKept = (one: NextStep): boolean => {
     if (one.step.choice.do !== 'deliver') return true;
-    const labels = repeated.get(one.node) ?? new Set();
-    repeated.set(one.node, labels);
+    const labels = labelsByNode.get(one.node) ?? new Set();
+    labelsByNode.set(one.node, labels);
     return labels.size < REDELIVERIES_MAX && labels.size < labels.add(labelFor(one, formatFull)).size;
   };
   return faults.toReversed().filter(isKept).reverse();

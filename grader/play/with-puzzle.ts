@@ -4,7 +4,10 @@ import type { Task } from '../results/model.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 
-/** Calls `use` with a temporary copy of the task whose submission is the puzzle's code. */
+/**
+ * Calls `use` with a temporary copy of the task whose submission is the puzzle's deliberately buggy code. The copy
+ * omits `own`, the learner's solutions to earlier tasks.
+ */
 export async function withPuzzle<T>(
   { own: _own, ...task }: Task,
   { code }: Puzzle,

@@ -7,8 +7,10 @@ import { newWorkFolder } from '../runner/work-folder.ts';
 
 const TEST_NAME = 'a run played by hand';
 
+/** A run saved from the `grade play` page. */
 export interface RunToReplay {
   readonly schedule: Schedule;
+  /** The text shown in place of the test's paper citation. */
   readonly source: string;
   /** The cluster's settings. Defaults to the protocol's. */
   readonly stage?: Stage;

@@ -10,7 +10,7 @@ import { writeFileWithParents } from '../support/replace-file.ts';
 export type ImportOutcome =
   /** Imported. `backup` is the path of the replaced work, or null if there was none. */
   | { readonly kind: 'taken'; readonly backup: string | null }
-  /** The old file is missing, a starter, or identical to the current file. */
+  /** The old file is missing, an unedited stub (starter), or identical to the current file. */
   | { readonly kind: 'nothing-new' }
   /** Skipped, because the current file has been edited and `force` is off. */
   | { readonly kind: 'kept' }
@@ -19,7 +19,7 @@ export type ImportOutcome =
 export interface ImportRequest {
   readonly root: string;
   readonly task: Task;
-  /** This workbook's starter; null if unknown. */
+  /** The text of this workbook's starter for the task; null if unknown. */
   readonly starter: string | null;
   /** Path of the learner's file in the older workbook. */
   readonly from: string;

@@ -4,12 +4,13 @@ import { resetFile, compareWithStarter } from './reset-file.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
 import { ARCHIVE_PATH, loadArchive, unpackArchive } from '../workbook/archive.ts';
 
-/** A copy of the archive whose starters were installed last. */
+/** A copy of the workbook archive (the learner edition's packed files) as of the last installation. */
 const INSTALLED_ARCHIVE = '.grade/laid-out';
 
 /**
- * Writes the archive's starters into the task folders, once per archive version. Only missing files and unmodified
- * older starters are written. Returns an error message, or null.
+ * Writes the archive's starters, the stub files that learners edit, into the task folders once per archive version.
+ * Only missing files and unmodified older starters are written. Returns an error message, or null.
+ *
  * The learner edition ships without these files, so that unpacking an update over it can't overwrite the learner's
  * work.
  */

@@ -5,11 +5,13 @@ import type { Stage } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import { shortId } from '../workbook/task-id.ts';
 
-/** A run from `grade play`, as saved in a file or in the page's URL. */
+/**
+ * A cluster run whose events the learner scheduled by hand in `grade play`, as saved in a file or in the page's URL.
+ */
 export interface PlayedRun {
   /** The task id. */
   readonly task: string;
-  /** The puzzle's name; absent if the run used the learner's code. */
+  /** The name of the puzzle (a cluster with a deliberate bug); absent if the run used the learner's code. */
   readonly puzzle?: string;
   /** Non-default cluster settings, such as those of a failed test or Byzantine nodes. */
   readonly stage?: Stage;
@@ -22,9 +24,10 @@ export const NODES_MAX = 9;
 /** A trailing `?` marks an optional field. */
 type FieldType = 'node' | 'node?' | 'number' | 'number?' | 'text' | 'request';
 
+/** A message is identified by the step that sent it (`cause`), its receiver, and its ordinal (`nth`). */
 const messageFields: Readonly<Record<string, FieldType>> = { cause: 'number', to: 'node', nth: 'number' };
 
-/** The fields of each kind of choice that a saved run may contain. */
+/** The fields of each kind of scheduling choice that a saved run may contain. See `Choice` for their meanings. */
 const choiceFields: Readonly<Partial<Record<Choice['do'], Readonly<Record<string, FieldType>>>>> = {
   'start': { node: 'node' },
   'deliver': messageFields,
@@ -58,6 +61,7 @@ export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> 
   return { ...(typeof puzzle === 'string' && { puzzle }), ...(isStage(stage) && { stage }) };
 }
 
+/** A validator for each cluster setting. */
 const stageValidators: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
   seed: isCount,
   servers: (value) => isCount(value) && value > 0 && value <= NODES_MAX,
@@ -65,8 +69,8 @@ const stageValidators: Readonly<Record<keyof Stage, (value: unknown) => boolean>
   start: isRecordOfRecords,
   adversaries: isRecordOfRecords,
   clockRates: (value) => isRecord(value) && Object.values(value).every((rate) => typeof rate === 'number' && rate > 0),
-  checkers: isNames,
-  atOnce: (value) => isRecord(value) && isNames(value['timers']),
+  checkers: isStringList,
+  atOnce: (value) => isRecord(value) && isStringList(value['timers']),
 };
 
 function isStage(value: unknown): value is Stage {
@@ -92,7 +96,7 @@ function isRecordOfRecords(value: unknown): boolean {
   return isRecord(value) && Object.values(value).every(isRecord);
 }
 
-function isNames(value: unknown): boolean {
+function isStringList(value: unknown): boolean {
   return Array.isArray(value) && value.every((name) => typeof name === 'string');
 }
 

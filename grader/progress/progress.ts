@@ -83,6 +83,7 @@ export function progressAfterRun(tasks: readonly Task[], progress: Progress, gra
   return wasUnfinished ? withCurrentTask(merged, one.task) : merged;
 }
 
+/** Moves the `here` flag, which marks the learner's current task, to `taskId`. */
 function withCurrentTask(progress: Progress, taskId: string): Progress {
   const others = Object.entries(progress).map(([task, { best, last }]) => [task, { best, last }] as const);
   return { ...Object.fromEntries(others), [taskId]: { best: 0, last: 0, ...progress[taskId], here: true } };

@@ -4,7 +4,7 @@ import { backUp } from './backup.ts';
 import { differingLines } from '../support/differing-lines.ts';
 import { replaceFile } from '../support/replace-file.ts';
 
-/** How a learner's file compares with its starter. */
+/** How a learner's file compares with its starter, the stub that the task began with. */
 export type StarterComparison =
   | { readonly kind: 'same' }
   | { readonly kind: 'missing' }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { openTaskStore, toSaveFailure, type ByTask } from './task-store.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 
-/** The best step count for each solved puzzle of a task, by puzzle name. */
+/** The fewest steps in which the learner solved each of a task's `grade play` puzzles, by puzzle name. */
 type PuzzleScores = Readonly<Record<string, number>>;
 
 /** Returns a puzzle's best step count; undefined if it is unsolved. */

@@ -24,22 +24,21 @@ export function taskStatuses(tasks: readonly Task[], progress: Progress): readon
 }
 
 /**
- * Suggests the task to work on next, or null if none is left.
- * The current task comes first, then started tasks, then the others in numeric order. Tasks that the learner skipped
- * come last. If `leaving` is an unfinished task, returns the next unfinished one after it.
+ * Suggests the task to work on next, or null if none is left. The current task comes first, then started tasks, then
+ * the others in numeric order. Tasks that the learner skipped come last. If `taskToSkip` is unfinished, returns the
+ * next unfinished task after it.
  */
-export function nextTask(statuses: readonly TaskStatus[], leaving?: Task): TaskStatus | null {
-  const leavingIndex = statuses.findIndex(({ task, isDone }) => task.id === leaving?.id && !isDone);
-  if (leavingIndex >= 0)
-    return (
-      [...statuses.slice(leavingIndex + 1), ...statuses.slice(0, leavingIndex)].find(({ isDone }) => !isDone) ?? null
-    );
-  const currentIndex = statuses.findIndex(({ isCurrent: isCurrent }) => isCurrent);
+export function nextTask(statuses: readonly TaskStatus[], taskToSkip?: Task): TaskStatus | null {
+  const skipIndex = statuses.findIndex(({ task, isDone }) => task.id === taskToSkip?.id && !isDone);
+  if (skipIndex >= 0)
+    return [...statuses.slice(skipIndex + 1), ...statuses.slice(0, skipIndex)].find(({ isDone }) => !isDone) ?? null;
+  const currentIndex = statuses.findIndex(({ isCurrent }) => isCurrent);
+  // The last unstarted task before the current one counts as skipped, as does everything before it.
   const from = statuses.findLastIndex(({ started }, i) => i < currentIndex && !started) + 1;
   const [ahead = [], skipped = []] = [statuses.slice(from), statuses.slice(0, from)].map((part) =>
     part.filter(({ isDone }) => !isDone),
   );
-  return ahead.find(({ isCurrent: isCurrent }) => isCurrent) ?? preferStarted(ahead) ?? preferStarted(skipped);
+  return ahead.find(({ isCurrent }) => isCurrent) ?? preferStarted(ahead) ?? preferStarted(skipped);
 }
 
 function preferStarted(unfinished: readonly TaskStatus[]): TaskStatus | null {

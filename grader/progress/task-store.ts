@@ -96,6 +96,7 @@ function unusedBackupPath(file: string): string {
 
 /** A failure to write a file in `.grade/`. */
 export interface SaveFailure {
+  /** The message for the user. */
   readonly sentence: string;
   /** A full disk is treated as an error, whereas a read-only workbook may be deliberate. */
   readonly isDiskFull: boolean;

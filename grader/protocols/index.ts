@@ -2,7 +2,10 @@ import { useProtocols } from '../harness/protocol/registry.ts';
 import { normalizeProtocol, type ProtocolDefinition } from '../harness/protocol/protocol.ts';
 import * as all from './all.ts';
 
-/** The protocols with their exact types, from which diagnosis derives the types of their observations. */
+/**
+ * The union of the protocols' exact types. Mistake diagnosis derives from it the types of the facts that each protocol
+ * extracts from traces.
+ */
 export type DeclaredProtocol = (typeof all)[keyof typeof all];
 
 const sortKey = ({ factories }: ProtocolDefinition): string =>

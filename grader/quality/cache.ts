@@ -32,7 +32,10 @@ export function openMeasurementCache(root: string, { onlyKnown }: { readonly onl
 
 const GRADING_SOURCES = 'grader/{api,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts';
 
-/** Returns the inputs of a task's verdicts, apart from the submission: the grader, the suites and the references. */
+/**
+ * Returns the sources that a task's verdicts depend on, apart from the submission: the grader, the test suites and the
+ * reference solutions.
+ */
 export function gradingInputs(root: string, task: string): Promise<string> {
   return readInputs(root, {
     required: [
@@ -54,10 +57,13 @@ export async function diagnosisInputs(root: string, task: string): Promise<strin
   return (await gradingInputs(root, task)) + diagnosis;
 }
 
-/** Returns the inputs of `dev check` for a task. They include all designs, since capstones use those of other tasks. */
+/**
+ * Returns the inputs of `dev check` for a task. They include the alternative correct solutions of all tasks, since some
+ * tasks are checked in combination with others.
+ */
 export async function checkInputs(root: string, task: string): Promise<string> {
-  const designs = await readInputs(root, { required: ['solutions/*/accepted/*.ts'] });
-  return process.version + (await diagnosisInputs(root, task)) + designs;
+  const alternativeSolutions = await readInputs(root, { required: ['solutions/*/accepted/*.ts'] });
+  return process.version + (await diagnosisInputs(root, task)) + alternativeSolutions;
 }
 
 /** Concatenates the paths and contents of the matching files, leaving out the grader's own tests. */

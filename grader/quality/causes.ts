@@ -8,10 +8,13 @@ import { countAccuracy, type Accuracy } from './accuracy.ts';
 import { humanErrorMutations } from './human-errors.ts';
 import { mutateDesigns, mutateReference, readDesigns } from './suites.ts';
 
-/** A killed mutation and the function that the grader blamed for it. */
+/**
+ * A mutation that the tests detected. `design` names the correct solution that was mutated, and `in` the mutated
+ * function.
+ */
 interface Attribution extends Pick<Mutation, 'in' | 'change'> {
   readonly design: string;
-  /** The blamed function; null if there is none. */
+  /** The function that the grader blamed; null if there is none. */
   readonly named: string | null;
 }
 
@@ -19,7 +22,10 @@ interface Attribution extends Pick<Mutation, 'in' | 'change'> {
 const SAMPLE_SIZE = 10;
 const SEED = 1;
 
-/** Mutates exported functions of a task's designs, and measures how often the grader blames the mutated function. */
+/**
+ * Mutates exported functions of a task's correct solutions, and measures how often the grader blames the mutated
+ * function.
+ */
 export async function measureCauses(
   root: string,
   task: string,

@@ -5,11 +5,14 @@ import { runVariants, type Variant, type VariantOptions } from '../testing/harne
 import { gradingInputs, type MeasurementCache } from './cache.ts';
 import { readDesigns } from './suites.ts';
 
-/** Results of grading a task's correct designs with seeds that were not used to develop the suites. */
+/**
+ * Results of grading a task's designs (its reference solution and alternative correct solutions) with seeds that were
+ * not used to develop the test suites.
+ */
 export interface DesignStats {
   readonly designs: number;
   readonly tests: number;
-  /** Total simulations and table rows in those tests. */
+  /** Total simulations and table-test cases in those tests. */
   readonly runs: number;
   /** Descriptions of the failures, all of which are false since the designs are correct. */
   readonly failed: readonly string[];
@@ -28,6 +31,7 @@ export const IDLE: MachineLoad = { concurrency: availableParallelism(), firstSee
 /** Seeds per scenario, divided among the gradings. */
 export const SEEDS = 1000;
 
+/** Creates a measurement of how often correct solutions fail under the given load. */
 export function measureDesigns(load: MachineLoad) {
   return async (
     root: string,

@@ -13,7 +13,10 @@ export interface Sample {
   readonly limit: number;
 }
 
-/** Grades a sample of generated mutants of a task's designs and lists their diagnoses, for an author to review. */
+/**
+ * Grades a sample of generated mutants of a task's correct solutions ("designs") and lists their diagnoses, for an
+ * author to review.
+ */
 export async function listDiagnoses(root: string, task: string, { seed, limit }: Sample): Promise<readonly string[]> {
   const all = await mutateDesigns(readDesigns(root, task), async ({ file, program }) => [
     ...(await strykerMutations(file, program)),

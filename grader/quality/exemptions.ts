@@ -4,8 +4,8 @@ import type { DesignMutation, MutationResults } from './suites.ts';
 
 /**
  * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
- * one edit, a line or a function, in one design or all. It matches by text, so edits elsewhere in the file don't
- * invalidate it.
+ * one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by text, so
+ * edits elsewhere in the file don't invalidate it.
  */
 export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {
   readonly why: string;
@@ -14,6 +14,7 @@ export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' 
 type ExemptMutation = DesignMutation & Pick<Exemption, 'why'>;
 
 export interface ClassifiedMutations {
+  /** Survivors (mutations that pass all tests) that have an exemption. */
   readonly correct: readonly ExemptMutation[];
   /** Survivors without an exemption: bugs that the suites miss, or mutations not yet reviewed. */
   readonly gaps: readonly DesignMutation[];
@@ -21,6 +22,7 @@ export interface ClassifiedMutations {
   readonly disputed: readonly ExemptMutation[];
 }
 
+/** Checks a task's killed (`found`) and surviving mutations against its exemptions. */
 export function classifyMutations(
   root: string,
   task: string,

@@ -12,7 +12,10 @@ import { runVariants, type Variant } from '../testing/harness/variants.ts';
 import { diagnosisInputs, type MeasurementCache } from './cache.ts';
 import { countAccuracy, type Accuracy } from './accuracy.ts';
 
-/** Two mistakes applied to one design (`planted`), and the resulting diagnoses, most likely first (`named`). */
+/**
+ * Two mistakes injected into one correct solution (`planted`), and the resulting diagnoses, most likely first
+ * (`named`).
+ */
 interface PairDiagnosis {
   readonly planted: readonly [string, string];
   readonly named: readonly string[];
@@ -22,16 +25,22 @@ type Check = Pick<TaskCheck, 'designs' | 'mutants'>;
 
 /** Accuracy of the top diagnosis for a task's mutants. */
 export interface HintStats {
-  /** Without analysing the source code. */
+  /** Using only test results and traces. */
   readonly alone: Accuracy;
+  /** Also using analysis of the source code. */
   readonly withCode: Accuracy;
-  /** Like `withCode`, but for held-out mutants only. */
+  /** Like `withCode`, but only for "second" mutants, which make a catalogued mistake in another way. */
   readonly second: Accuracy;
+  /** Number of correct solutions graded. */
   readonly designs: number;
   readonly designsWithFullPoints: number;
+  /** Number of programs with two injected mistakes. */
   readonly pairs: number;
+  /** Pairs for which one of the two mistakes is the top diagnosis. */
   readonly pairsNamedFirst: number;
+  /** Pairs for which one of the two mistakes is among the diagnoses. */
   readonly pairsNamed: number;
+  /** Descriptions of the mutants that got a wrong diagnosis or none. */
   readonly confused: readonly string[];
 }
 
@@ -112,7 +121,7 @@ async function diagnosePairs(root: string, task: string): Promise<readonly PairD
   return sample.map(({ planted }, i) => ({ planted, named: tasks[i]?.diagnoses?.map(({ mistake }) => mistake) ?? [] }));
 }
 
-/** Samples pairs of mutants of the same design whose edits can both be applied. */
+/** Samples pairs of mutants of the same solution whose edits can both be applied. */
 async function samplePairs(root: string, task: string): Promise<readonly (Variant & Pick<PairDiagnosis, 'planted'>)[]> {
   const designs = designsIn(root, task) ?? new Map<string, string>();
   const mutants = (await readMutants(root, task)) ?? [];

@@ -10,7 +10,12 @@ import type { Tallies, Tally } from './tallies.ts';
 export interface QualityPageData {
   /** Ids of all tasks. */
   readonly tasks: readonly string[];
+  /**
+   * Results by measurement and task. `suites` holds Stryker mutations and `slips` semantic ones; `designs` and `idle`
+   * hold gradings of correct solutions on a busy and an idle computer.
+   */
   readonly tallies: Tallies;
+  /** How many seeds each task's scripted cluster scenarios have passed. */
   readonly scripts: ScriptProgress;
 }
 
@@ -19,7 +24,10 @@ type Row = readonly (string | number)[];
 
 const ADJUSTED_KILL_RATE_TARGET = 0.95;
 
-/** Renders PROOF.md. Figures written out in the text are one-off measurements, and each names its commit. */
+/**
+ * Renders PROOF.md, the report on the grader's quality. Figures written out in the text are one-off measurements, and
+ * each names its commit.
+ */
 export function renderQualityPage(stats: QualityPageData): string {
   const blocks = [
     '# Quality measurements',

@@ -47,8 +47,8 @@ async function main(root: string, args: readonly string[]): Promise<void> {
     openMeasurementCache(root, { onlyKnown: false }),
     openMeasurementCache(root, { onlyKnown: true }),
   ];
-  const isSelected = (section: string, taskOrBench: string): boolean =>
-    parts.includes(section) && (chosen.length === 0 || chosen.includes(taskOrBench));
+  const isSelected = (section: string, taskOrBenchmark: string): boolean =>
+    parts.includes(section) && (chosen.length === 0 || chosen.includes(taskOrBenchmark));
   const writePage = (tallies: Tallies): void => {
     writeFileSync(join(root, PAGE), renderQualityPage({ tasks: ids, tallies, scripts: readScriptProgress(root) }));
     console.log(`Wrote ${PAGE}.`);
@@ -79,11 +79,11 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   for (const task of tasks)
     if (isSelected('scripts', task.id)) await soakTestScripts(root, task, provenance, (text) => console.error(text));
   const speed: Record<string, readonly string[]> = {};
-  for (const bench of benchmarks) {
-    const printed = await measureSpeed(root, bench, isSelected('speed', bench.name) ? cache : lookupOnlyCache);
+  for (const benchmark of benchmarks) {
+    const printed = await measureSpeed(root, benchmark, isSelected('speed', benchmark.name) ? cache : lookupOnlyCache);
     if (printed === undefined) continue;
-    if (isSelected('speed', bench.name)) console.log(`${bench.description}:\n${printed}`);
-    speed[bench.name] = printed.trimEnd().split('\n');
+    if (isSelected('speed', benchmark.name)) console.log(`${benchmark.description}:\n${printed}`);
+    speed[benchmark.name] = printed.trimEnd().split('\n');
   }
   const classify = (task: string, mutations: MutationResults | undefined): MutationStats | undefined =>
     mutations && { ...mutations, ...classifyMutations(root, task, mutations) };
@@ -101,7 +101,8 @@ async function main(root: string, args: readonly string[]): Promise<void> {
 }
 
 /**
- * Prints the mutations that need an author's attention. Each gap needs a new test or an exemption in survivors.json.
+ * Prints the Stryker (`suites`) and semantic (`slips`) mutations that need an author's attention. A gap is a mutation
+ * that no test detects; it needs a new test or an exemption in survivors.json.
  */
 function printSurvivors(root: string, { id, suites, slips }: TaskStats): void {
   for (const { design, line, at, change } of [...(suites?.gaps ?? []), ...(slips?.gaps ?? [])]) {

@@ -7,14 +7,17 @@ import { readInputs } from './cache.ts';
 import { correctDesigns, describeFalseFailures, gradeDesigns, type DesignTest } from './designs.ts';
 import type { Provenance } from './provenance.ts';
 
-/** Seeds per scripted scenario for the reference. The other correct designs share the same number of runs. */
+/**
+ * Seeds with which the reference solution runs each script, a cluster scenario with handwritten steps. The task's other
+ * correct solutions ("designs") share the same number of runs.
+ */
 export const TARGET_SEEDS = 10_000;
 const SEEDS_PER_BATCH = 500;
 /** Seed ranges that were not used to develop the suites. */
 const FIRST_SEEDS = { reference: 50_000_000, others: 60_000_000 } as const;
 const PROGRESS_FILE = 'grader/quality/scripts.json';
 
-interface ScriptsProgress extends Provenance {
+interface TaskProgress extends Provenance {
   /** Seeds completed without a false failure. */
   readonly seeds: number;
   /** Hash of the suites and designs that ran. Without it, the count may not cover every script. */
@@ -22,7 +25,7 @@ interface ScriptsProgress extends Provenance {
 }
 
 /** Progress by task. A sweep takes hours, so it resumes from here unless the task's suites or designs have changed. */
-export type ScriptProgress = Readonly<Record<string, ScriptsProgress>>;
+export type ScriptProgress = Readonly<Record<string, TaskProgress>>;
 
 export function readScriptProgress(root: string): ScriptProgress {
   return JSON.parse(readFileSync(join(root, PROGRESS_FILE), 'utf8')) as ScriptProgress;
@@ -77,7 +80,7 @@ export async function soakTestScripts(
     for (const text of failed) log(`${id}: ${text}`);
     const hasScripts = results[0].some(({ runs }) => runs >= SEEDS_PER_BATCH);
     if (failed.length > 0 || !hasScripts) return;
-    const progress: ScriptsProgress = { seeds: done + SEEDS_PER_BATCH, fingerprint, ...provenance };
+    const progress: TaskProgress = { seeds: done + SEEDS_PER_BATCH, fingerprint, ...provenance };
     writeFileSync(
       join(root, PROGRESS_FILE),
       `${JSON.stringify({ ...readScriptProgress(root), [id]: progress }, null, 2)}\n`,

@@ -6,7 +6,7 @@ import { gradingInputs, type MeasurementCache } from './cache.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
 import { humanErrorMutations } from './human-errors.ts';
 
-/** A mutation of a design, without the mutated source. */
+/** A mutation, without the mutated source. `design` names the correct solution that it applies to. */
 export interface DesignMutation extends Omit<Mutation, 'code'> {
   readonly design: string;
 }
@@ -21,6 +21,7 @@ export interface MutationResults {
 /** Results are cached per batch, so an interruption loses at most this many. */
 const BATCH_SIZE = 60;
 
+/** A correct solution of a task: the reference solution or an alternative. `program` is its source code. */
 export interface Design {
   readonly name: string;
   readonly file: string;

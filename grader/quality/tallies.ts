@@ -16,7 +16,9 @@ export type MutationKind = 'suites' | 'slips';
 export interface Tally {
   readonly found: number;
   readonly correct: number;
+  /** Mutations that pass all tests and have no exemption. */
   readonly gaps: readonly string[];
+  /** Mutations that fail a test despite an exemption. */
   readonly disputed: readonly string[];
 }
 
@@ -28,9 +30,11 @@ interface StoredStats {
   readonly suites: Tally;
   readonly slips: Tally;
   readonly hints: HintStats;
+  /** How often the grader blames the function that was mutated. */
   readonly causes: Accuracy;
-  /** Correct designs graded on an overloaded machine. */
+  /** Correct solutions graded on an overloaded computer. */
   readonly designs: DesignStats;
+  /** Correct solutions graded without overload. */
   readonly idle: DesignStats;
 }
 

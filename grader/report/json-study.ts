@@ -32,7 +32,10 @@ export function jsonConcepts(concepts: readonly GlossaryEntry[]): string {
   return documentOf('concepts', { concepts });
 }
 
-/** Serializes the recommended next task, which is null when all are solved. */
+/**
+ * Serializes the recommended next task, which is null when all are solved. `missing` lists the unsolved ones among its
+ * prerequisites (`needs`).
+ */
 export function jsonNext({ next, missing, due }: NextTaskAdvice): string {
   const task = next && {
     task: next.task.id,

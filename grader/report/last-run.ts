@@ -28,11 +28,11 @@ export async function readLastRun(root: string, task: string): Promise<LastRun |
   }
 }
 
-/** Saves each judged task's result in its own file. Returns the first write error, or null. */
+/** Saves each conclusive task result in its own file. Returns the first write error, or null. */
 export async function saveLastRun(root: string, { tasks }: Results): Promise<SaveFailure | null> {
   const graded = tasks.filter(isConclusive);
-  const unsaved = await Promise.all(graded.map((result) => save(fileOf(root, result.task), result)));
-  return unsaved.find((one) => one !== null) ?? null;
+  const saveFailures = await Promise.all(graded.map((result) => save(fileOf(root, result.task), result)));
+  return saveFailures.find((one) => one !== null) ?? null;
 }
 
 /** Replaces the file atomically, so concurrent graders need no lock; the last write wins. */
@@ -41,7 +41,7 @@ async function save(file: string, result: TaskResult): Promise<SaveFailure | nul
     await writeFileWithParents(file, `${JSON.stringify({ version: VERSION, result: await withDiagrams(result) })}\n`);
     return null;
   } catch (error) {
-    return toSaveFailure('The result is not saved for `grade hint`', file, error);
+    return toSaveFailure('The result was not saved for `grade hint`', file, error);
   }
 }
 
@@ -92,6 +92,7 @@ function isFailure(value: unknown): boolean {
   );
 }
 
+/** `signs` lists the evidence for the mistake, each item with its description in `says`. */
 function isDiagnosis(value: unknown): boolean {
   return (
     hasFields(value, { mistake: 'string', title: 'string' }) &&

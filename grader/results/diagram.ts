@@ -2,13 +2,14 @@ import type { EraRole, DiagramValue } from '../harness/protocol/diagram-adapter.
 import type { HistoryView } from './history.ts';
 
 /**
- * The data for a run's sequence diagram: one column per node, one row per "moment", and arrows for messages. Nodes and
+ * The data for a run's sequence diagram: one column per node, one row per event, and arrows for messages. Nodes and
  * rows are referred to by index. Plain JSON, with all text already escaped.
  */
 export interface Diagram {
   readonly nodes: readonly DiagramNode[];
   /** The terms, ballots, views or rounds, in order of appearance. An era's index determines its colour. */
   readonly eras: readonly string[];
+  /** The rows, in order of time. */
   readonly moments: readonly DiagramRow[];
   readonly arrows: readonly Arrow[];
   readonly partitions: readonly Partition[];
@@ -49,6 +50,7 @@ export type RowKind =
 
 /** One row of a diagram: an event and its immediate effects. */
 export interface DiagramRow {
+  /** Virtual time in ms. */
   readonly at: number;
   /** The event's number in reports, if it has one. */
   readonly number?: number;
@@ -71,6 +73,7 @@ export interface NodeChange {
   readonly node: number;
   readonly state?: Fields;
   readonly disk?: Fields;
+  /** The node's current era and its role in it, such as leader. */
   readonly standing?: EraRole;
 }
 
@@ -86,8 +89,8 @@ export interface Arrow {
   /** Absent if the message was never delivered. */
   readonly to?: number;
   /**
-   * The network fault that affected the message. Absent if it was merely still in flight, or its delivery was removed
-   * by shrinking.
+   * The network fault that affected the message: it was lost, dropped on a cut link or held back. Absent if it was
+   * merely still in flight, or its delivery was removed when the run was minimized.
    */
   readonly fate?: 'lost' | 'cut' | 'held';
 }
@@ -106,6 +109,7 @@ export interface FaultyCall {
   readonly moment: number;
   /** The function, line and node, as display text. */
   readonly place: string;
+  /** The call's actual behaviour. */
   readonly did?: string;
   /** The correct behaviour, in contrast to `did`. */
   readonly should?: string;

@@ -16,5 +16,6 @@ export interface BarView {
   readonly from: number;
   /** Null if the operation never returned. */
   readonly to: number | null;
+  /** Marks the operation that can't be linearized. */
   readonly isWrong: boolean;
 }

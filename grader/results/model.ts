@@ -14,6 +14,7 @@ import type { Diagram } from './diagram.ts';
 /** Contents of a task's `task.json`. */
 export interface TaskManifest {
   readonly title: string;
+  /** The group of related tasks under which this one is listed. */
   readonly subtrack: string;
   readonly difficulty: 'intermediate' | 'advanced';
   readonly concepts: readonly string[];
@@ -25,11 +26,14 @@ export interface TaskManifest {
   readonly part: string;
   /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
-  /** For a capstone: ids of the earlier tasks whose parts also come from the learner. */
+  /**
+   * For a capstone (a task whose tests combine several of the learner's solutions): ids of the earlier tasks whose
+   * solutions it uses.
+   */
   readonly own?: readonly string[];
-  /** Coverage goals, such as `elections won`, that the suites must reach when run on the reference. */
+  /** Coverage goals, such as `elections won`, that the suites must reach when run on the reference solution. */
   readonly reaches?: readonly string[];
-  /** The suites included in a handout that has only public tests. Defaults to `["unit"]`. */
+  /** The suites included in a learner edition that has only public tests. Defaults to `["unit"]`. */
   readonly publicSuites?: readonly string[];
   /** Every hidden test, in the order in which it is shown. The suites must report exactly these. */
   readonly tests: readonly ManifestTest[];
@@ -55,7 +59,7 @@ export interface Task {
   /** Absolute path of the task's folder. */
   readonly folder: string;
   readonly manifest: TaskManifest;
-  /** Absolute path of the file to be graded: the learner's, the reference, or another design. */
+  /** Absolute path of the file to be graded: the learner's, the reference, or an alternative solution. */
   readonly submission: string;
   /** For a capstone: the earlier tasks whose files it uses. If absent, the references are used. */
   readonly own?: readonly Task[];
@@ -98,13 +102,14 @@ export interface TestResult {
   readonly output?: readonly string[];
   /** The failing run's diagram, which replaces the trace in stored results. */
   readonly diagram?: Diagram;
+  /** Coverage counters: how often situations such as elections or crashes occurred. */
   readonly reach?: Reach;
   readonly hash?: string;
   /** Runs that were discarded because the reference fails them too. */
   readonly suiteFaults?: readonly SuiteFault[];
   /** Mistakes in how the test is written. Only `grade dev check` looks for them. */
   readonly suiteProblems?: readonly string[];
-  /** The rows and scenarios of the test. Only `grade dev check` collects them. */
+  /** The test's table rows and scenarios. Only `grade dev check` collects them. */
   readonly cases?: readonly DeclaredCase[];
   /** Full transcripts of the runs, if requested. */
   readonly told?: readonly RunTranscript[];
@@ -123,6 +128,7 @@ export interface LoadProblem {
   readonly line?: number;
 }
 
+/** An earlier solution by the learner that a capstone replaced with the reference solution. */
 export interface ReplacedPart {
   readonly task: string;
   /** Why the learner's part can't be loaded. If both this and `fails` are absent, the part still has stubs. */
@@ -148,7 +154,7 @@ export interface TaskResult {
   readonly typeSlips?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
-  /** Which common mistakes the failures most likely come from, best first; absent before diagnosis, empty when none fits. */
+  /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
   readonly points: number;
   readonly maxPoints: number;
@@ -172,7 +178,7 @@ export interface Diagnosis {
   readonly mistake: string;
   /** A one-line description of the mistake. */
   readonly title: string;
-  /** The matching signals, strongest first. At least one is not of kind `code`. */
+  /** The evidence for the mistake, strongest first. At least one signal is not of kind `code`. */
   readonly signs: readonly MatchedSignal[];
 }
 

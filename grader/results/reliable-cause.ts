@@ -2,8 +2,9 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause } from './model.ts';
 
 /**
- * Returns the cause of one failure, unless it conflicts with the task's cause and doesn't fail in isolation: such a
- * function may only be propagating the bug.
+ * Returns the function blamed for one failure, if that is reliable. A function other than the one blamed for the whole
+ * task may only be propagating the bug, so it counts only if it still fails when all other functions come from the
+ * reference solution (`isAlone`).
  */
 export function reliableCause({ cause }: Failure, taskCause: Cause | undefined): Cause | undefined {
   if (!cause || !taskCause) return cause;

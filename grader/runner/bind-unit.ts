@@ -17,7 +17,7 @@ const HEARTBEAT_INTERVAL_MS = 250;
 /** Faster progress updates would be unreadable, and each one wakes the parent process. */
 const PROGRESS_INTERVAL_MS = 50;
 
-/** Captured before the determinism guard replaces the clock. */
+/** Captured before the harness replaces the clock to keep submissions deterministic. */
 const nowMs = performance.now.bind(performance);
 
 /** Creates a function that returns true at most once every `ms` milliseconds. */
@@ -34,14 +34,18 @@ function throttle(ms: number): () => boolean {
 const isHeartbeatDue = throttle(HEARTBEAT_INTERVAL_MS);
 const isProgressDue = throttle(PROGRESS_INTERVAL_MS);
 
+/** Sends a rate-limited heartbeat, whose message kind is `sign`. */
 function sendHeartbeat(): void {
   if (isHeartbeatDue()) writeLine({ kind: 'sign' });
 }
 
-/** With `untilFailure`: the units that have failed a test, whose remaining tests are skipped. */
+/** With `untilFailure`: the indexes of submissions that have failed a test, whose remaining tests are skipped. */
 const failedUnits = new Set<number>();
 
-/** Connects a suite to a unit's submission and to the parent's message channel. */
+/**
+ * Connects a suite to its submission and to the parent's message channel. A unit is one submission with its task's
+ * suites. Its `part` names the node module that the task implements, and `own` holds the learner's earlier solutions.
+ */
 export function bindUnit(job: Job, unitIndex: number, suiteName: string, register: RegisterTest): SuiteBinding {
   const unit = job.units[unitIndex];
   const suite = unit?.suites.find(({ name }) => name === suiteName);
@@ -85,8 +89,9 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
 }
 
 /**
- * Code hosts for the submission (`holder`), the reference, and the mix of both that locates a faulty function
- * (`onTrial`). Each starts its own process on demand, so code that escapes its realm during grading finds no solution.
+ * The isolated processes (hosts) that execute the submission (`holder`), the reference solution, and the mix of both
+ * that locates a faulty function (`onTrial`). They are separate so that code that escapes its compartment during
+ * grading can't read the solution. Each starts on demand.
  */
 type UnitHosts = Readonly<Record<'holder', ChildCodeHost> & Partial<Record<'reference' | 'onTrial', ChildCodeHost>>>;
 

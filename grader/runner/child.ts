@@ -5,13 +5,15 @@ import { locateHang } from './locate-hang.ts';
 import { writeLine } from './write-line.ts';
 
 /**
- * Entry point of the suite process. The first line on stdin is the job, which runs in a worker thread; later lines are
- * commands (see job.ts). A process runs only one job, so the code under test can't affect later runs.
+ * Entry point of the child process that runs test suites. The first line on stdin is the job, which runs in a worker
+ * thread; later lines are commands (see job.ts). A process runs only one job, so the code under test can't affect later
+ * runs.
  */
 
 function start(job: Job): Worker {
   const thread = new Worker(new URL('./suites-thread.js', import.meta.url), { workerData: job });
   thread.on('error', (error: NodeJS.ErrnoException) => {
+    // Send the final message on the dead thread's behalf. `broken` lists suites that failed to load.
     writeLine({ kind: 'over', died: error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'memory' : 'crashed', broken: [] });
     process.exit(1);
   });

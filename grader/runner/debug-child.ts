@@ -13,18 +13,24 @@ import { writeLine } from './write-line.ts';
  * and wraps the learner's functions to count their calls.
  */
 
-/** The generated module that contains the `debugger` statement. */
+/**
+ * The generated module (at the URL `debug.stopper`) whose `callYours` executes a `debugger` statement and then calls
+ * the learner's function.
+ */
 interface BreakpointModule {
   readonly callYours: NonNullable<ReturnType<CallObserver>>;
 }
 
 let job: Job | undefined;
-const bodies: (() => Promise<void>)[] = [];
+const testBodies: (() => Promise<void>)[] = [];
 
-/** Binds a suite to a submission. Called by the generated `#harness/suite` modules. */
+/**
+ * Binds a suite to the job's submission at `unitIndex`, counting calls to it and to the learner's earlier solutions
+ * (`own`). Called by the generated `#harness/suite` modules.
+ */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   if (!job) throw new Error('There is no job yet.');
-  const { own = {}, ...binding } = bindUnit(job, unitIndex, suiteName, (_test, body) => bodies.push(body));
+  const { own = {}, ...binding } = bindUnit(job, unitIndex, suiteName, (_test, body) => testBodies.push(body));
   return {
     ...binding,
     submission: async (instance) => countModuleCalls(await binding.submission(instance)),
@@ -45,23 +51,27 @@ async function runJob(newJob: Job): Promise<void> {
   for (const [index, unit] of units.entries()) {
     for (const { name } of unit.suites) await import(pathToFileURL(suiteFile(folder, index, name)).href);
   }
-  for (const body of bodies) await body();
+  for (const body of testBodies) await body();
   writeLine({ kind: 'over', broken: [] });
 }
 
+/**
+ * Returns the hook that runs before each call to the learner's code. In `count` mode, it writes the number of each
+ * step's first call to a file, where it survives a hang. In `stop` mode, it pauses at the chosen call.
+ */
 async function observerFor(debug: DebugMode): Promise<CallObserver> {
   if (debug.do === 'count') {
     const file = openSync(debug.file, 'w');
     const buffer = Buffer.alloc(8);
-    return (call, isFirst) => {
-      if (isFirst) buffer.writeDoubleLE(call);
-      if (isFirst) writeSync(file, buffer, 0, buffer.length, 0);
+    return (callNumber, isFirstInStep) => {
+      if (isFirstInStep) buffer.writeDoubleLE(callNumber);
+      if (isFirstInStep) writeSync(file, buffer, 0, buffer.length, 0);
       return undefined;
     };
   }
   const { callYours } = (await import(debug.stopper)) as BreakpointModule;
-  return (call) => {
-    if (call !== debug.call) return undefined;
+  return (callNumber) => {
+    if (callNumber !== debug.call) return undefined;
     waitForDebugger(debug.port);
     return callYours;
   };
@@ -71,6 +81,7 @@ async function observerFor(debug: DebugMode): Promise<CallObserver> {
 function waitForDebugger(port: number): void {
   if (inspector.url() === undefined) inspector.open(port, '127.0.0.1');
   const url = inspector.url();
+  // A debug job has a single submission, whose index is 0.
   writeLine({ kind: 'waiting', unit: 0, ...(url !== undefined && { url }) });
   if (url === undefined) process.exit(1);
   inspector.waitForDebugger();

@@ -54,6 +54,7 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
   const folder = newWorkFolder();
   const callCountFile = join(folder, 'calls');
   const limits = stop ? interactiveLimits : { ...defaultLimits, ...request.limits };
+  // The ledger collects the test's result. The job has a single submission (unit), whose index is 0.
   const ledger = createLedger(0, task.id, task.manifest, limits, (name) => name === test.name);
   const tools = { ...toolkit, child: toolkit.debug, worker: toolkit.debug };
   const child = launchChild({

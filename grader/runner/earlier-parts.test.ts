@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { Verdict } from '../results/model.ts';
-import { standInsOf } from '../report/views/view.ts';
+import { describeReplacedSolutions } from '../report/views/view.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
 
 const first = 'task-01-first';
@@ -60,7 +60,7 @@ test('replaces a faulty earlier part immediately and for all remaining tests', (
   expect([finishTest(ledger, 'a'), finishTest(ledger, 'b')]).toEqual([true, true]);
   expect(verdicts(ledger)).toEqual(['pass', 'pass']);
   expect(ledger.replacedParts()).toEqual([{ task: second, fails: { test: 'a', summary: 'It broke.' } }]);
-  expect(standInsOf({ standIns: ledger.replacedParts() })).toEqual([
+  expect(describeReplacedSolutions({ standIns: ledger.replacedParts() })).toEqual([
     'The reference stands in for your task-02: with that part, “a” fails. It broke. That costs no points here.',
   ]);
 });
@@ -79,7 +79,7 @@ test('if no single part is at fault, a failure counts only if it recurs with ref
   expect(begin(ledger)).toEqual([]);
   expect([finishTest(ledger, 'a', 'fail', {}), finishTest(ledger, 'b')]).toEqual([true, true]);
   expect(verdicts(ledger)).toEqual(['fail', 'pass', 'pass']);
-  expect(standInsOf({ standIns: ledger.replacedParts() })).toEqual([
+  expect(describeReplacedSolutions({ standIns: ledger.replacedParts() })).toEqual([
     'The reference stands in for your task-01, task-02: with these together, “b” fails. It broke. That costs no points here.',
   ]);
 });

@@ -2,6 +2,7 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import type { ReplacedPart, Verdict } from '../results/model.ts';
 import type { JobUnit } from './job.ts';
 
+/** The learner's compiled solutions to earlier tasks, by task id. Each implements one part of a node. */
 type PartFiles = JobUnit['own'];
 type TestFailure = NonNullable<ReplacedPart['fails']>;
 
@@ -9,9 +10,11 @@ type TestFailure = NonNullable<ReplacedPart['fails']>;
 const abortedVerdicts: readonly Verdict[] = ['timeout', 'memory', 'output-limit', 'crashed', 'not-run'];
 
 /**
- * Decides which of the learner's earlier parts a capstone uses. Bugs in them must not cost capstone points, so a
- * failure that they may have caused is retried with references, and a part found at fault stays replaced.
- * No saved progress is consulted, so local, isolated and class grading agree.
+ * Decides which of the learner's earlier parts to use in a task whose tests combine several. Bugs in them must not cost
+ * points in this task, so a failure that they may have caused is retried with reference solutions, and a part found at
+ * fault stays replaced.
+ *
+ * No saved progress is consulted, so a learner and an instructor get the same result.
  */
 export class EarlierParts {
   /** The replaced parts by task id, each with the failure that it caused. */
@@ -51,7 +54,10 @@ export class EarlierParts {
     return true;
   }
 
-  /** The earlier parts suspected of a failure: empty if the graded file caused it, undefined if unknown. */
+  /**
+   * Returns the earlier parts suspected of a failure: empty if the graded file caused it, undefined if unknown.
+   * `culprits` lists the tasks for which substituting the reference solution makes the test pass.
+   */
   #suspects(verdict: Verdict, { atLoad, location, culprits }: Partial<Failure> = {}): readonly string[] | undefined {
     const inUse = Object.entries(this.#inUse);
     const tasks = inUse.map(([task]) => task);

@@ -5,7 +5,10 @@ import type { Task } from '../results/model.ts';
 /** The standard contents of a task's folder, apart from the learner's file. */
 const standardNames = ['README.md', 'contract.ts', 'interview.md', 'task.json', 'hidden', 'mistakes'];
 
-/** Lists the files to report as not graded: copies of the task's file and, in isolation, extra files in its folder. */
+/**
+ * Lists the files to report as not graded: copies of the task's file and, in sandboxed grading, extra files in its
+ * folder. A submission that has already been read (`handedIn`) comes with its own list.
+ */
 export function ignoredFiles(
   { folder, submission, handedIn, copies = [] }: Task,
   isIsolated: boolean,

@@ -1,6 +1,9 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 
-/** Node.js globals that isolated code lacks. Those that are also forbidden outside isolation are not listed. */
+/**
+ * Node.js globals that a submission lacks in isolated (sandboxed) grading. Those that are forbidden in all grading are
+ * not listed.
+ */
 const unavailableGlobals = [
   'AbortController',
   'AbortSignal',

@@ -8,7 +8,7 @@ import type { HostLimits } from '../isolate/host-limits.ts';
 /** File descriptor on which the child writes its lines: the first after the three standard ones. */
 export const MESSAGE_FD = 3;
 
-/** The work for a suite process, sent as the first JSON line on its stdin. */
+/** The work for a child process that runs test suites, sent as the first JSON line on its stdin. */
 export interface Job {
   /** Folder of the compiled suites and submissions. */
   readonly folder: string;
@@ -31,7 +31,7 @@ export type DebugMode =
   /** `stopper` is the URL of the module with the `debugger` statement. Port 0 picks a free port. */
   | { readonly do: 'stop'; readonly call: number; readonly stopper: string; readonly port: number };
 
-/** The command and resource limits for code host processes. */
+/** The command and resource limits for the processes that execute submissions. */
 export interface Isolation {
   readonly host: HostCommand;
   readonly limits: HostLimits;
@@ -40,12 +40,16 @@ export interface Isolation {
 /** A unit is one submission together with its task's suites. */
 export interface JobUnit {
   readonly task: string;
+  /** The node module that the task implements, such as `commitment`. */
   readonly part: string;
   readonly exports: readonly string[];
   readonly submissionFile: string;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;
-  /** For a capstone: the source paths and compiled URLs of the learner's earlier parts, by task id. */
+  /**
+   * For tests that combine several of the learner's solutions: the source paths and compiled URLs of the earlier ones,
+   * by task id.
+   */
   readonly own: Readonly<Record<string, { readonly file: string; readonly url: string }>>;
   readonly suites: readonly JobSuite[];
   /** Skips the search for the faulty function, because an earlier process died during it. */
@@ -54,7 +58,7 @@ export interface JobUnit {
 
 /** Command: start the tests of a waiting job. */
 export const GO = 'go';
-/** Command: warm up the JIT by running the tests on the reference until `GO` arrives. */
+/** Command: warm up the JIT by running the tests on the reference solution until `GO` arrives. */
 export const WARM_UP = 'practise';
 /** Command: report where the suite thread hangs. */
 export const REPORT_HANG = 'what hangs?';
@@ -83,7 +87,7 @@ export type ChildLine =
   | { readonly kind: 'loaded'; readonly unit: number }
   /** The process is waiting for a debugger. `url` is absent if the inspector could not be opened. */
   | { readonly kind: 'waiting'; readonly unit: number; readonly url?: string }
-  /** Heartbeat: the code under test has responded recently, or its host is enforcing the timeout. */
+  /** Heartbeat: the code under test has responded recently, or runs in a separate process with its own timeout. */
   | { readonly kind: 'sign' }
   /** The reply to `REPORT_HANG`. */
   | { readonly kind: 'stuck'; readonly stuck: HangReport }

@@ -13,8 +13,8 @@ const TAIL_CHARACTERS = 2000;
 const POLL_MS = 200;
 
 /**
- * How a suite process ended. `over` means that it sent its final message, `silent` that it timed out, and `stopped`
- * that the grader cancelled it.
+ * How a child process that runs test suites ended. `over` means that it sent its final message, `silent` that it timed
+ * out, and `stopped` that the grader cancelled it.
  */
 export interface ChildExit {
   readonly kind: 'over' | 'silent' | 'output-limit' | 'memory' | 'crashed' | 'stopped';
@@ -32,7 +32,7 @@ export interface SuiteProcess {
   readonly run: (job: Job) => void;
   /** Loads a job's suites. The child then waits for `start`, without a timeout. */
   readonly preload: (job: Job) => void;
-  /** Warms up a preloaded child's JIT using the reference. */
+  /** Warms up a preloaded child's JIT by running the tests on the reference solution. */
   readonly warmUp: () => void;
   /** Starts the preloaded job. */
   readonly start: () => void;

@@ -17,8 +17,11 @@ import { EarlierParts } from './earlier-parts.ts';
  * pass.
  */
 export interface TestLedger {
-  /** Call before a child runs the pending tests. Returns the learner's earlier parts that a capstone should use. */
-  readonly begin: (own: JobUnit['own']) => JobUnit['own'];
+  /**
+   * Call before a child process runs the pending tests. Some tasks' tests also run the learner's solutions to earlier
+   * tasks, called earlier parts. Takes all of those, and returns the ones that the child should use.
+   */
+  readonly begin: (parts: JobUnit['own']) => JobUnit['own'];
   /**
    * Records a message from the child. Returns false if it is a failure that is discarded because the test will be
    * retried.
@@ -26,16 +29,19 @@ export interface TestLedger {
   readonly record: (line: UnitLine) => boolean;
   /** Attributes a crash or exceeded limit to the running test. The others stay pending, up to `stopsMax` such exits. */
   readonly recordAbnormalExit: (exit: ChildExit) => void;
-  /** Records a normal exit. Tests that should have reported a verdict but didn't become grader errors. */
-  readonly finish: (over: NonNullable<ChildExit['over']>) => void;
+  /**
+   * Records a normal exit, given the child's final message. Tests that should have reported a verdict but didn't become
+   * grader errors.
+   */
+  readonly finish: (finalMessage: NonNullable<ChildExit['over']>) => void;
   /** Assigns this verdict to all tests that have none. */
   readonly giveUp: (verdict: 'not-run' | 'grader-error', summary?: string) => void;
   readonly pending: () => readonly JobSuite[];
   /** Whether a child died while searching for the faulty function. */
   readonly diedInCauseSearch: () => boolean;
   /**
-   * When to rerun tests with references in place of earlier parts: immediately, after the child finishes, or not at
-   * all.
+   * When to rerun tests with reference solutions in place of earlier parts: immediately, after the child finishes, or
+   * not at all.
    */
   readonly retryTiming: () => 'at once' | 'later' | undefined;
   /** The learner's earlier parts that were replaced by references. */
@@ -55,8 +61,9 @@ interface Entry {
   result: TestResult | null;
 }
 
+/** Creates the ledger for the submission at `unitIndex` in the child's job. */
 export function createLedger(
-  unit: number,
+  unitIndex: number,
   task: string,
   manifest: TaskManifest,
   limits: Pick<Limits, 'stopsMax' | 'silenceMsMax'> & Pick<SuiteOptions, 'untilFailure'>,
@@ -73,7 +80,7 @@ export function createLedger(
   const suiteErrors = new Set<string>();
   const earlierParts = new EarlierParts();
   let loading = 0;
-  let stops = 0;
+  let abnormalExits = 0;
   let diedInCauseSearch = false;
 
   const find = (suite: string, name: string): Entry | null => {
@@ -97,6 +104,7 @@ export function createLedger(
     const entry = find(suite, line.test);
     if (!entry || entry.result) return true;
     entry.running = line.kind !== 'end';
+    // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
     if (line.kind === 'told') entry.transcripts.push(line.run);
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
@@ -144,7 +152,7 @@ export function createLedger(
   const recordAbnormalExit = (exit: ChildExit): void => {
     const active = entries.find(({ running }) => running);
     if (active?.provisional) {
-      // The test had already failed, and the process died during the cause search. Keep the verdict.
+      // The test had already failed, and the process died while searching for the faulty function. Keep the verdict.
       const { test, verdict, failure } = active.provisional;
       recordTest(active.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
       loading = 0;
@@ -167,16 +175,16 @@ export function createLedger(
     if (active) settle(active, ...outcome);
     if (active && isLoading) giveUp('not-run', notRunAfterLoading(file).summary);
     if (active && limits.untilFailure) giveUp('not-run');
-    stops += 1;
-    if (stops >= limits.stopsMax) giveUp('not-run', notRunAfterStops(stops).summary);
+    abnormalExits += 1;
+    if (abnormalExits >= limits.stopsMax) giveUp('not-run', notRunAfterStops(abnormalExits).summary);
     loading = 0;
   };
 
-  const finish = (over: NonNullable<ChildExit['over']>): void => {
+  const finish = (finalMessage: NonNullable<ChildExit['over']>): void => {
     for (const entry of unsettled().filter(
       ({ test }) => !earlierParts.awaitsRetry(test.name) && !earlierParts.isDeferred(test.name),
     )) {
-      const broken = over.broken.find((one) => one.unit === unit && one.suite === entry.test.suite);
+      const broken = finalMessage.broken.find((one) => one.unit === unitIndex && one.suite === entry.test.suite);
       const summary = broken
         ? `The suite ${entry.test.suite} of ${task} failed to load: ${broken.message}`
         : entry.registered
@@ -187,9 +195,9 @@ export function createLedger(
   };
 
   return {
-    begin: (own) =>
+    begin: (parts) =>
       earlierParts.begin(
-        own,
+        parts,
         pending().flatMap(({ tests }) => tests),
       ),
     record: (line) => {

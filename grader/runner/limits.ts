@@ -2,8 +2,9 @@ import type { HostLimits } from '../isolate/host-limits.ts';
 import type { WatchdogLimits } from '../isolate/watchdog.ts';
 
 /**
- * The resource limits of a grading run. The startup timeout applies until the first test begins, and the heartbeat
- * timeout after that.
+ * The resource limits of a grading run. `startMsMax` applies until the first test begins, and the heartbeat timeout
+ * `silenceMsMax` after that. In isolation, the submission runs in a separate process, the code host, instead of in the
+ * process that runs the suites.
  */
 export interface Limits extends WatchdogLimits {
   /** Timeout for a hung child's report of where it hangs. */

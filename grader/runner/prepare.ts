@@ -17,13 +17,16 @@ import type { Toolkit } from './toolkit.ts';
 const IN_PROCESS_BYTES_MAX = 128 * 1024;
 
 export interface Preparation {
-  /** The job, with each unit's `suites` still empty. */
+  /** The job for the test process. It has one unit per submission, whose `suites` are still empty. */
   readonly job: Job;
   /** Load problems by unit index. */
   readonly problems: ReadonlyMap<number, LoadProblem>;
-  /** Warnings about features that are unavailable in isolation, by unit index. */
+  /** Warnings about features that are unavailable in isolated (sandboxed) grading, by unit index. */
   readonly remarks: ReadonlyMap<number, string>;
-  /** The earlier parts of capstones that references replace, by unit index. */
+  /**
+   * For tasks whose tests also run the learner's earlier solutions (`own`): those that must be replaced by reference
+   * solutions, by unit index.
+   */
   readonly standIns: ReadonlyMap<number, readonly ReplacedPart[]>;
 }
 
@@ -82,7 +85,9 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
         remark === undefined ? [] : [[unit, remark] as const],
       ),
     );
-    const standIns = new Map([...earlierParts.entries()].map(([unit, own]) => [unit, own.standIns] as const));
+    const standIns = new Map(
+      [...earlierParts.entries()].map(([unit, compiledParts]) => [unit, compiledParts.standIns] as const),
+    );
     return {
       job: { folder, options, ...(isolation && { isolation }), references, units },
       problems,

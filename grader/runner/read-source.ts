@@ -27,9 +27,9 @@ export function decodeSource(contents: Uint8Array, displayPath: string): string 
   return source.trim() === '' ? missingFileProblem(displayPath, 'is empty') : source;
 }
 
-/** Whether the file still calls `notWritten`, as a starter does in place of each function body. */
+/** Whether the file still calls `notWritten`, the placeholder for each function body that the learner must write. */
 export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
-  // Loading the parser takes half a second.
+  // Search the text first, because loading the parser takes half a second.
   if (typeof source !== 'string' || !source.includes('notWritten')) return false;
   const { inspectSource } = await import('../workbook/inspect-source.ts');
   return inspectSource(source).hasStubs;

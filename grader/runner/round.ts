@@ -36,9 +36,9 @@ export interface RunListener {
 /** One grading pass over a set of units, with the child processes that run it. It can be run only once. */
 export interface Round {
   readonly units: readonly Unit[];
-  /** Has the children load everything except the submissions. Resolves when each is ready or has exited. */
+  /** Makes the children load everything except the submissions. Resolves when each is ready or has exited. */
   readonly preload: (job: Job) => Promise<void>;
-  /** Has preloaded children warm up the JIT on the reference until the run starts. */
+  /** Makes preloaded children warm up the JIT on the reference solution until the run starts. */
   readonly warmUp: () => void;
   /** Runs all pending tests. Returns an error message if a child could not start any; otherwise null. */
   readonly run: (job: Job, listener: RunListener) => Promise<string | null>;
@@ -151,6 +151,7 @@ async function startJob(
   return usable;
 }
 
+/** One child process's attempt to run a batch. */
 interface Attempt {
   readonly child: SuiteProcess;
   /** The unit of the child's latest message. */
@@ -170,6 +171,7 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
     markReady = resolve;
   });
   const child = launch((line) => {
+    // `poised` means that the child has finished preloading.
     if (line.kind === 'poised') markReady();
     if (!('unit' in line)) return;
     const unit = units.find(({ index }) => index === line.unit);
@@ -203,6 +205,7 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
 
 function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined): void {
   if (exit.kind === 'stopped') return;
+  // `over` is the child's final message, if it sent one.
   const { over } = exit;
   if (over && !over.died) for (const { ledger } of units) ledger.finish(over);
   else lastUnit?.ledger.recordAbnormalExit(exit);
@@ -219,6 +222,7 @@ function withPendingTests(job: Job, units: readonly Unit[]): Job {
       const ledger = ledgers.get(index);
       return {
         ...unit,
+        // The learner's solutions to earlier tasks that these tests should use.
         own: ledger?.begin(unit.own) ?? {},
         suites: ledger?.pending() ?? [],
         ...(ledger?.diedInCauseSearch() && { withoutCauses: true }),

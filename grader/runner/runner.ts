@@ -13,6 +13,7 @@ import { taskResult } from './task-result.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder, removeAbandoned } from './work-folder.ts';
 
+/** A unit is one submission with a group of its tests, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
 
 export interface RunnerRequest {
@@ -23,7 +24,10 @@ export interface RunnerRequest {
   readonly options: SuiteOptions;
   readonly toolkit: Toolkit;
   readonly limits?: Partial<Limits>;
-  /** The command that starts an isolated code host. If absent, submissions run in the suite process. */
+  /**
+   * The command that starts an isolated process for a submission. If absent, submissions run in the same process as the
+   * suites.
+   */
   readonly host?: HostCommand;
   /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
@@ -36,7 +40,7 @@ export interface RunnerRequest {
   readonly children?: number;
 }
 
-/** Grades the same tasks repeatedly, one run at a time. Suites and references are compiled only once. */
+/** Grades the same tasks repeatedly, one run at a time. Suites and reference solutions are compiled only once. */
 export interface Runner {
   /** Grades the files' current contents. Processes are never reused between runs. */
   readonly grade: (listener?: RunListener) => Promise<RunResult>;
@@ -74,6 +78,7 @@ export function openRunner(request: RunnerRequest): Runner {
     });
   };
 
+  // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
   // Imported lazily, so that esbuild loads while the children start.
   const compiler = import('./prepare.ts').then(({ prepare }) =>
@@ -234,6 +239,7 @@ function runResult(
       const replaced = new Map(
         ledgers.flatMap((ledger) => ledger.replacedParts().map((one) => [one.task, one] as const)),
       );
+      // The learner's earlier solutions that references replaced, at compile time (`standIns`) or after a failure.
       const replacedParts = [...(standIns?.get(index) ?? []), ...replaced.values()];
       const remark = remarks?.get(index);
       return {

@@ -5,8 +5,8 @@ import { readUntrustedFile } from './read-untrusted-file.ts';
 import { readSource } from './read-source.ts';
 
 /**
- * Returns the text of the graded file, or the reason it can't be read. In `script` form the file is treated as
- * untrusted.
+ * Returns the text of the graded file, or the reason it can't be read. `handedIn` is set if the file has already been
+ * read. The `script` form is compiled for the sandbox, so its file is treated as untrusted.
  */
 export async function sourceOf(
   { submission, handedIn }: Task,

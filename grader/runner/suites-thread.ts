@@ -43,7 +43,8 @@ const runner: VitestRunner = {
 async function runSuites(): Promise<FinalMessage> {
   const broken: FinalMessage['broken'][number][] = [];
   for (const [unit, { suites }] of job.units.entries()) {
-    // All of a unit's suites load before its first test, so preloading covers them all.
+    // A unit is one submission with its suites. They all load before its first test, so a process that waits at that
+    // test has preloaded them all.
     const files = await startTests(
       suites.map(({ name }) => suiteFile(job.folder, unit, name)),
       runner,

@@ -2,7 +2,10 @@ import { basename } from 'node:path';
 import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '../results/model.ts';
 import { pathIn } from '../support/path-in.ts';
 
-/** Builds a task's result from its test results so far. */
+/**
+ * Builds a task's result from its test results so far. `standIns` lists the learner's earlier solutions that were
+ * replaced by reference solutions in these tests.
+ */
 export function taskResult(
   root: string,
   task: Task,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 /** Paths of the compiled grader's entry points. */
 export interface Toolkit {
-  /** The suite process. */
+  /** The child process that runs test suites. */
   readonly child: string;
   /** The module that binds suites to submissions in the suite process. */
   readonly worker: string;
@@ -10,7 +10,7 @@ export interface Toolkit {
   readonly debug: string;
   /** The process that compiles untrusted submissions. */
   readonly compiler: string;
-  /** The isolated code host. */
+  /** The isolated process that executes an untrusted submission. */
   readonly host: string;
   /** One node of a cluster of real processes. */
   readonly node: string;

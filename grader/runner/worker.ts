@@ -6,17 +6,21 @@ import { waitForStart } from './start-gate.ts';
 import type { Job } from './job.ts';
 import { writeLine } from './write-line.ts';
 
-/** One function per test, which runs it on the reference. */
+/** One function per test, which runs it on the reference solution to warm up the JIT. */
 const warmUpTests: (() => Promise<void>)[] = [];
 let shouldStopWarmUp = (): boolean => false;
 /** Polling for the start command costs as much as several calls to the code, so it is done only periodically. */
 const CALLS_PER_POLL = 32;
 let calls = 0;
 
-/** Binds a suite to a submission. Called in the worker thread by the generated `#harness/suite` modules. */
+/**
+ * Binds a suite to the job's submission at `unitIndex`. Called in the worker thread by the generated `#harness/suite`
+ * modules.
+ */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   const job = workerData as Job;
   if (!job.waits) return bindUnit(job, unitIndex, suiteName, (test, body) => registerTest(test, body));
+  // A preloaded job reports that it is ready (`poised`), and its tests wait for the start command.
   const begin = (): Promise<void> => waitForStart({ onReady: () => writeLine({ kind: 'poised' }), warmUp });
   const binding = bindUnit(job, unitIndex, suiteName, (test, body, warmUpTest) => {
     warmUpTests.push(warmUpTest);
@@ -24,6 +28,7 @@ export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   });
   return {
     ...binding,
+    // Called whenever a call to the code under test returns. Throwing here aborts a warm-up test.
     onAnswer: () => {
       if (++calls % CALLS_PER_POLL === 0 && shouldStopWarmUp()) throw new Error('Warm-up has ended.');
       binding.onAnswer?.();

@@ -2,6 +2,7 @@ import { randomFor, shuffled as shuffle } from '../harness/kernel/random.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
 
+/** Returns an interview question's spaced-repetition state; undefined if it was never answered. */
 export type ReviewLookup = (question: Question) => Review | undefined;
 
 /** Returns the first due question, otherwise the first new one, otherwise null. */

@@ -7,8 +7,8 @@ import { splitSections } from './sections.ts';
 export interface Question {
   readonly task: Task;
   /**
-   * The hyphenated question text, used as the key for reviews. Moving a question keeps its history; rewording it does
-   * not.
+   * The hyphenated question text, which keys its spaced-repetition history. Moving a question keeps that history;
+   * rewording it does not.
    */
   readonly slug: string;
   readonly question: string;

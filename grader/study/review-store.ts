@@ -20,7 +20,7 @@ export async function readReviews(root: string): Promise<StoredReviews> {
   return {
     reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id) ?? {}, slug),
     problem: broken
-      ? `${file} can't be read, so every question counts as new. The next answer puts that file aside and begins another.`
+      ? `${file} can't be read, so every question counts as new. Your next answer moves that file to a backup and starts a new one.`
       : null,
   };
 }
@@ -35,9 +35,11 @@ export async function writeReview(root: string, { task, slug }: Question, review
       ...reviews,
       [task.id]: { ...getOwn(reviews, task.id), [slug]: review },
     }));
-    return backup === null ? null : `${file} could not be read. It is kept as ${backup}, and the schedule begins anew.`;
+    return backup === null
+      ? null
+      : `${file} could not be read. It was moved to ${backup}, and a new review schedule was started.`;
   } catch (error) {
-    return toSaveFailure('When to ask again is not kept', file, error).sentence;
+    return toSaveFailure('The review schedule was not saved', file, error).sentence;
   }
 }
 

@@ -18,8 +18,7 @@ export function searchComparisons(topic: string, comparisons: readonly Compariso
   if (found.length > 0) return found;
   const names = comparisons.flatMap((comparison) => [comparison.name, ...wordsOf(searchableText(comparison))]);
   const suggestion = nearest(topic, names);
-  const hint =
-    suggestion === null ? '`npx grade compare` lists those that there are.' : `Did you mean \`${suggestion}\`?`;
+  const hint = suggestion === null ? '`npx grade compare` lists them all.' : `Did you mean \`${suggestion}\`?`;
   return `There is no comparison about \`${topic}\`. ${hint}`;
 }
 

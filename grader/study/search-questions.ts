@@ -14,8 +14,8 @@ interface PathContext {
 }
 
 /**
- * Returns the questions of the tasks that `topic` names, or else those whose text, subtrack or concept contains its
- * words. Returns a message for the user if none matches.
+ * Returns the interview questions of the tasks that `topic` names, or else those whose text, task group (`subtrack`) or
+ * concepts contain its words. Returns a message for the user if none matches.
  */
 export function searchQuestions(
   topic: string,

@@ -9,7 +9,7 @@ export interface FilePatterns {
 
 /**
  * Returns the matching paths, relative to `root` and sorted. Throws if a required pattern matches nothing, so that a
- * moved folder cannot silently drop out of a cache key or a hand-out.
+ * moved folder cannot silently drop out of a cache key or the edition distributed to learners.
  */
 export async function findFiles(
   root: string,

@@ -1,7 +1,10 @@
 import { createRequire } from 'node:module';
 import type { default as Markdown, MarkdownIt, Token } from 'markdown-it';
 
-/** Defined by `bin/bundle.js`. A bundle in the temporary folder cannot resolve packages from its own location. */
+/**
+ * The URL from which to resolve packages, defined by `bin/bundle.js`. A bundle in the temporary folder cannot resolve
+ * them from its own location.
+ */
 declare const CHECKOUT_URL: string | undefined;
 
 /** A block-level element, such as a paragraph, a list item or a table cell. */

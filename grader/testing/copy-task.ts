@@ -8,8 +8,8 @@ import type { FixtureWorkbook } from './workbook.ts';
 const repository = join(import.meta.dirname, '../..');
 
 /**
- * Copies a shipped task into a fixture workbook, with its starter in place of whatever a learner has written.
- * With `only`, the task keeps just the hidden tests whose names match, which makes grading it cheap.
+ * Copies a shipped task into a fixture workbook, with its unsolved starter file in place of the learner's work. With
+ * `only`, the task keeps just the hidden tests whose names match, which makes grading it cheap.
  */
 export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: RegExp): void {
   const folder = `tasks/${id}`;

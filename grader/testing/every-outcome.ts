@@ -9,9 +9,9 @@ export const everyOutcome: RunResult = {
     {
       ...taskOf('task-03-commitment', 'Commitment', 'tasks/task-03-commitment/commitment.ts', [
         test('compares indices as numbers', 'pass'),
-        test('commits nothing of an earlier term', 'fail', brokenTable()),
-        test('survives Figure 8', 'fail', brokenRun()),
-        test('survives Figure 8 again', 'fail', brokenRun()),
+        test('commits nothing of an earlier term', 'fail', tableTestFailure()),
+        test('survives Figure 8', 'fail', simulationFailure()),
+        test('survives Figure 8 again', 'fail', simulationFailure()),
         test('reads no clock', 'learner-error', {
           summary: 'The code threw TypeError: x is not a function',
           finding: 'G-NONDET',
@@ -91,7 +91,7 @@ function test(name: string, verdict: Verdict, failure?: Failure): TestResult {
   };
 }
 
-function brokenTable(): Failure {
+function tableTestFailure(): Failure {
   return {
     summary: 'Entry 2 can still be overwritten.',
     during: 'Fig. 8(c)',
@@ -107,7 +107,7 @@ function brokenTable(): Failure {
   };
 }
 
-function brokenRun(): Failure {
+function simulationFailure(): Failure {
   return {
     summary: 'Broken at event 11: S5 leads term 5 without entry 2.',
     during: 'Figure 8, (a) to (d)',

@@ -26,6 +26,7 @@ export function exampleRun(): readonly TraceEvent[] {
     states.set(node, after);
     return { kind: 'step', at, node, event, before, after, changed: changedFields(before, after), output };
   };
+  // A 'leave' event records that a node emitted an effect (`departure`), here a message.
   const send = (to: string, id: number): TraceEvent => ({
     kind: 'leave',
     at: 5,

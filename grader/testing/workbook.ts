@@ -22,7 +22,10 @@ export interface FixtureTask {
   readonly id: string;
   /** Names of the tests that task.json lists; all are of the suite `unit` and worth a point. */
   readonly testNames: readonly string[];
-  /** Statements of the hidden suite; `test`, `silent` and `submission` are imported. */
+  /**
+   * Source code of the hidden suite. It can use `test`, `silent` (registers a test that reports no result) and
+   * `submission` (loads the graded module).
+   */
   readonly suite: string;
   readonly submission: string;
   readonly exports?: readonly string[];

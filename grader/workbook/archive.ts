@@ -6,8 +6,8 @@ import glob from 'fast-glob';
 import type { Puzzle } from './puzzle.ts';
 
 /**
- * The learner edition packs solutions, hidden suites and mistakes into this compressed file, so that they aren't read
- * by accident. This module finds and loads them whether they are archived or on disk.
+ * The learner edition packs solutions, hidden test suites and the catalogue of common mistakes into this compressed
+ * file, so that they aren't read by accident. This module finds and loads them whether they are archived or on disk.
  */
 export const ARCHIVE_PATH = 'solutions/sealed';
 
@@ -21,7 +21,7 @@ export interface WorkbookArchive {
   readonly starters: Readonly<Record<string, string>>;
   /** Absent in archives from earlier versions. */
   readonly puzzles?: readonly Puzzle[];
-  /** The ordinary files that were distributed alongside the archive. */
+  /** Paths of the unarchived files that were distributed alongside the archive. */
   readonly open: readonly string[];
 }
 

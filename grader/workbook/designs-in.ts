@@ -3,13 +3,10 @@ import { basename, join } from 'node:path';
 import { referenceIn } from './reference-in.ts';
 import { globWorkbook, archiveKey, loadArchive } from './archive.ts';
 
-/** Name of the reference among the designs. */
+/** The name of the reference solution among a task's designs (its correct solutions). */
 export const REFERENCE = 'reference';
 
-/**
- * Returns the paths of a task's designs (correct solutions) by name, the reference first. Null if their sources are
- * unavailable.
- */
+/** Returns the paths of a task's designs by name, the reference first. Null if their sources are unavailable. */
 export function designsIn(root: string, task: string): ReadonlyMap<string, string> | null {
   const reference = referenceIn(root, task);
   if (reference === null || designText(root, reference) === null) return null;
@@ -20,7 +17,7 @@ export function designsIn(root: string, task: string): ReadonlyMap<string, strin
   ]);
 }
 
-/** Reads a design's source from disk or from the archive. Null if the course withholds it. */
+/** Reads a design's source from disk or from the learner edition's packed archive. Null if the course withholds it. */
 export function designText(root: string, file: string): string | null {
   const archive = loadArchive(root);
   return archive ? (archive.designs?.[archiveKey(root, file)] ?? null) : readFileSync(file, 'utf8');

@@ -26,12 +26,15 @@ export async function discover(root: string): Promise<Discovery> {
     found.filter((one): one is Task => 'manifest' in one),
   );
   return {
-    tasks: tasks.map((task) => withEarlierParts(withCopies(task, files), tasks)),
+    tasks: tasks.map((task) => withEarlierTasks(withCopies(task, files), tasks)),
     broken: found.filter((one): one is BrokenTask => 'message' in one),
   };
 }
 
-/** Drops copies of task folders. The original is the one with a reference, or else the one with the shortest name. */
+/**
+ * Drops copies of task folders. The original is the one with a reference solution, or else the one with the shortest
+ * name.
+ */
 function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
   return tasks.filter((task) => {
     const same = tasks.filter(
@@ -47,6 +50,7 @@ function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
   });
 }
 
+/** Records copies of the learner's file in duplicated task folders, so that the report can list them as ignored. */
 function withCopies(task: Task, files: readonly string[]): Task {
   const copies = files.filter(
     (file) => isCopyOf(task.id, basename(dirname(file))) && basename(file) === task.manifest.file,
@@ -54,8 +58,8 @@ function withCopies(task: Task, files: readonly string[]): Task {
   return copies.length > 0 ? { ...task, copies } : task;
 }
 
-/** Attaches the earlier tasks whose files a capstone uses. */
-function withEarlierParts(task: Task, tasks: readonly Task[]): Task {
+/** Resolves the manifest's `own`: the earlier tasks whose learner solutions this task's tests also run. */
+function withEarlierTasks(task: Task, tasks: readonly Task[]): Task {
   const { own } = task.manifest;
   return own ? { ...task, own: tasks.filter(({ id }) => own.includes(id)) } : task;
 }

@@ -4,7 +4,7 @@ import { analyzeSource } from '../support/analyze-source.ts';
 
 /** Facts from the syntax tree of a task's file. The code is parsed, never run. */
 export interface SourceFacts {
-  /** The file still has a call of `notWritten` that is not dead code after a `return` or `throw`. */
+  /** The file still calls the placeholder `notWritten`, other than in dead code after a `return` or `throw`. */
   readonly hasStubs: boolean;
   /** No function does anything but call `notWritten`. */
   readonly isStarter: boolean;
@@ -16,7 +16,10 @@ const STUB = 'notWritten';
 /** Crafted input can take the parser exponential time; a solution takes milliseconds. */
 const PARSE_MS_MAX = 5000;
 
-/** A file that is too deep or too slow to parse counts as written, and equals only its exact copies. */
+/**
+ * Inspects a learner's file. One that is too deep or too slow to parse is assumed to have no stubs, and its raw text is
+ * hashed.
+ */
 export function inspectSource(source: string, timeout = PARSE_MS_MAX): SourceFacts {
   return analyzeSource(source, timeout, inspect) ?? { hasStubs: false, isStarter: false, codeHash: sha256(source) };
 }

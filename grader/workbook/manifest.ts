@@ -3,7 +3,10 @@ import type { ManifestTest, TaskManifest } from '../results/model.ts';
 /** The default for `publicSuites` in task.json. */
 export const PUBLIC_SUITES: readonly string[] = ['unit'];
 
-/** Parses a task.json. Returns the manifest, or one message per validation error. */
+/**
+ * Parses a task.json, whose fields are documented on `TaskManifest`. Returns the manifest, or one message per
+ * validation error.
+ */
 export function parseManifest(text: string): TaskManifest | readonly string[] {
   const value = parseJson(text);
   if ('problem' in value) return [value.problem];

@@ -9,7 +9,9 @@ export interface PuzzleText {
   readonly wrong: string;
   /** One sentence that describes the outcome to provoke. */
   readonly goal: string;
-  /** The rule to violate. No other rule is checked, since a stricter one could end the run too early. */
+  /**
+   * The id of the invariant (rule) to violate. No other is checked, since a stricter one could end the run too early.
+   */
   readonly breaks: string;
 }
 
@@ -22,11 +24,11 @@ export interface PuzzleSolution {
 
 /** A cluster with a deliberate bug, which the player exposes by scheduling events by hand. */
 export interface Puzzle extends PuzzleText, PuzzleSolution {
-  /** The id of the task whose part contains the bug. */
+  /** The id of the task whose module contains the bug. */
   readonly task: string;
   /** The symptom from the mistake catalogue. */
   readonly symptom: string;
-  /** The buggy part, minified so that learners don't read a solution by accident. */
+  /** The buggy module, minified so that learners don't read a solution by accident. */
   readonly code: string;
 }
 

@@ -7,8 +7,8 @@ export function referenceIn(root: string, task: string): string | null {
 }
 
 /**
- * Reference paths by task id. A reference is the only TypeScript file in its solution folder, apart from tests and
- * mutants.
+ * Returns the paths of reference solutions by task id. A reference is the only TypeScript file in its solution folder,
+ * apart from tests and lists of injected bugs (mutants).
  */
 export function referencesIn(root: string, task = '*'): ReadonlyMap<string, string> {
   const byTask = new Map<string, string[]>();

@@ -1,17 +1,20 @@
 import type { Code, Mistake, Place } from '#mistake';
 
-const changing = ['push', 'pop', 'shift', 'unshift', 'splice', 'sort', 'reverse'];
+const mutatingMethods = ['push', 'pop', 'shift', 'unshift', 'splice', 'sort', 'reverse'];
 
-/** A method that changes what it is called on, on something that was handed in. */
-function changeOfInput(code: Code): Place | undefined {
-  const message = changing.flatMap((method) => [`$1.entries.${method}`, `request.entries.${method}`]);
-  const pure = [code.in('quorumMatch'), code.in('nextCommitIndex')];
+/**
+ * Finds code that mutates an argument, by assignment or with an array method. `$0` and `$1` stand for a function's
+ * first and second parameters.
+ */
+function findArgumentMutation(code: Code): Place | undefined {
+  const messageMutations = mutatingMethods.flatMap((method) => [`$1.entries.${method}`, `request.entries.${method}`]);
+  const pureFunctions = [code.in('quorumMatch'), code.in('nextCommitIndex')];
   return (
-    code.calls(...message)[0] ??
+    code.calls(...messageMutations)[0] ??
     code.writes('$1.entries[]', '$1.entries.length', '$1.entries[].term')[0] ??
-    pure.flatMap((rule) => [
-      ...rule.calls(...changing.map((method) => `$0.voters.${method}`)),
-      ...rule.writes('$0.matchIndex[]'),
+    pureFunctions.flatMap((pureFunction) => [
+      ...pureFunction.calls(...mutatingMethods.map((method) => `$0.voters.${method}`)),
+      ...pureFunction.writes('$0.matchIndex[]'),
     ])[0]
   );
 }
@@ -40,7 +43,7 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'the code changes an argument here',
-      find: changeOfInput,
+      find: findArgumentMutation,
       examples: {
         wrong: [
           'export function quorumMatch(view) { view.matchIndex[view.self] = view.lastDurableSelf; }',

@@ -1,11 +1,13 @@
 import type { Call, Code, Mistake, Write } from '#mistake';
 
-/** What a leader does after an `await` without looking again whether it still leads. */
-function lateActs(code: Code): readonly (Write | Call)[] {
-  const acts = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
+/** Finds a leader's sends and index updates that follow an `await` without a new check of the term or role. */
+function findUncheckedActions(code: Code): readonly (Write | Call)[] {
+  const actions = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
     ({ afterAwait }) => afterAwait,
   );
-  return acts.filter((act) => !act.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')));
+  return actions.filter(
+    (action) => !action.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
+  );
 }
 
 export const mistake: Mistake = {
@@ -57,7 +59,8 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 2,
       says: 'a leader acts after an await without comparing the term again',
-      find: (code) => lateActs(code.in('onClientCommand'))[0] ?? lateActs(code.in('onAppendEntriesReply'))[0],
+      find: (code) =>
+        findUncheckedActions(code.in('onClientCommand'))[0] ?? findUncheckedActions(code.in('onAppendEntriesReply'))[0],
       examples: {
         wrong: [
           'export async function onClientCommand(s, m, ctx) { s.log.push(m); await ctx.persist(); for (const p of ctx.peers) ctx.send(p, { term: s.currentTerm }); }',

@@ -1,24 +1,31 @@
 import type { Call, Code, Evidence, Mistake, Write } from '#mistake';
 
-/** Changes of persistent fields that come after an `await`, with no second look at term and role. */
-function lateChanges(code: Code): readonly (Write | Call)[] {
-  // Where there are no terms, a log is something else.
+/** Finds changes to persistent fields that follow an `await` without a new check of the term or role. */
+function findUncheckedChanges(code: Code): readonly (Write | Call)[] {
+  // Only Raft is checked. In protocols without terms, `log` means something else.
   if (!code.reads('currentTerm')) return [];
   const writes = code.writes('currentTerm', 'votedFor', 'log', 'log[]', 'log.length');
   const calls = code.calls('log.append', 'log.truncateFrom', 'log.push', 'log.splice');
-  // A log may be cut in front when its snapshot is on disk, and not before.
-  const cuts = code
+  // Compaction is exempt: it must wait for the snapshot to reach the disk before it truncates the log.
+  const compactionLines = code
     .in('compact')
     .writes('log')
     .map(({ line }) => line);
-  const late = [...writes, ...calls].filter(({ afterAwait, line }) => afterAwait && !cuts.includes(line));
-  return late.filter((act) => !act.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')));
+  const late = [...writes, ...calls].filter(({ afterAwait, line }) => afterAwait && !compactionLines.includes(line));
+  return late.filter(
+    (change) => !change.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
+  );
 }
 
-/** At the call at fault, what should have changed at once changes only when it has waited. */
-function isLate({ cause: { fields = [], order = [] } = { function: '' } }: Evidence): boolean {
-  const waited = order.findIndex(({ kind }) => kind === 'wait');
-  return waited >= 0 && order.slice(waited).some(({ kind, field = '' }) => kind === 'change' && fields.includes(field));
+/**
+ * Whether the call blamed for the failure (`cause`) awaits before changing a field that it should change immediately.
+ */
+function changesFieldAfterAwait({ cause: { fields = [], order = [] } = { function: '' } }: Evidence): boolean {
+  const firstWaitIndex = order.findIndex(({ kind }) => kind === 'wait');
+  return (
+    firstWaitIndex >= 0 &&
+    order.slice(firstWaitIndex).some(({ kind, field = '' }) => kind === 'change' && fields.includes(field))
+  );
 }
 
 export const mistake: Mistake = {
@@ -39,7 +46,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a server changed its state after a write, long after the message arrived',
-      seen: (evidence) => evidence.lateChanges.length > 0 || isLate(evidence),
+      seen: (evidence) => evidence.lateChanges.length > 0 || changesFieldAfterAwait(evidence),
     },
     {
       kind: 'test',
@@ -64,7 +71,7 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 2,
       says: 'the code changes a persistent field after an await',
-      find: (code) => lateChanges(code)[0],
+      find: (code) => findUncheckedChanges(code)[0],
       examples: {
         wrong: [
           'export async function onAppendEntries(s, m, ctx) { if (m.term > s.currentTerm) { await ctx.persist(); s.currentTerm = m.term; } }',

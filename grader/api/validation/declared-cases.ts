@@ -7,7 +7,10 @@ import type { verbSchemas } from './verb-schemas.ts';
 const scenarioCase = ({ name, tags = [] }: Scenario): DeclaredCase => ({ kind: 'scenario', name, tags });
 const unnamedRows = (): readonly DeclaredCase[] => [{ kind: 'row' }];
 
-/** For each verb, lists the rows and scenarios in its validated argument that a mistake can refer to. */
+/**
+ * For each suite function, lists the table-test rows and scenarios in its validated argument. The definition of a known
+ * learner mistake can refer to these cases by name or tag.
+ */
 export const casesOf: Partial<Record<keyof typeof verbSchemas, (argument: never) => readonly DeclaredCase[]>> = {
   table: ({ rows }: Table) => rows.map(({ name, tags = [] }) => ({ kind: 'row', name, tags })),
   simulate: ({ scenario }: Simulated) => [scenarioCase(scenario)],

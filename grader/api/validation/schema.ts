@@ -8,7 +8,7 @@ export interface Context {
   readonly stateFields?: readonly string[] | undefined;
 }
 
-/** Returns one message for each problem in a value. */
+/** A runtime validator for the arguments that test suites pass to the grader. Returns one message per problem. */
 export type Schema = (value: unknown, context: Context) => readonly string[];
 
 interface Optional {
@@ -31,6 +31,7 @@ export function optional(schema: Schema = anything): Optional {
   return { optional: schema };
 }
 
+/** Returns advice for a misspelled word: the closest known word, or all of them if none is close. */
 export function suggestion(word: string, known: readonly string[]): string {
   const closest = nearest(word, known);
   return closest === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${closest}\`?`;

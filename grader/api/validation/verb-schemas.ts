@@ -60,9 +60,12 @@ const statePath: Schema = (value, { path, stateFields }) => {
     : [`${path} names an unknown state field \`${field}\`. ${suggestion(field, stateFields)}`];
 };
 
-// Tables
+// Table-driven tests, in which each row is one test case
 
-/** A row may pass any first argument as its state, as task 5 does. It is a node state if some field resembles a known one. */
+/**
+ * A row's `state` is the first argument of the tested function, and need not be a node state (see task 5). It is
+ * validated as one only if some field name resembles a known state field.
+ */
 const rowState: Schema = (value, context) =>
   isRecord(value) && Object.keys(value).some((key) => nearest(key, context.stateFields ?? []) !== null)
     ? state(value, context)
@@ -83,11 +86,15 @@ const call: Schema = object<Call>({
   spoiled: optional(),
 });
 
-/** Objects are matched field by field and `undefined` matches anything, so `{}` and `{ term: undefined }` compare no value. */
+/**
+ * Whether an expectation checks any value. Objects are matched field by field and `undefined` matches anything, so `{}`
+ * and `{ term: undefined }` check none.
+ */
 function comparesValue(expected: unknown): boolean {
   return isRecord(expected) ? Object.values(expected).some(comparesValue) : expected !== undefined;
 }
 
+/** A row must check its return value (`returns`) or final state (`leaves`), or have a custom assertion (`judge`). */
 function expectationProblems(row: Row, { path }: Context): readonly string[] {
   if (row.judge || comparesValue(row.returns) || comparesValue(row.leaves)) return [];
   const advice = row.calls.at(-1)?.refused
@@ -242,7 +249,7 @@ function simulationProblems(
 const simulatedFields: Fields<Simulated> = { scenario, checkers, seeds: positive };
 const toleranceFields: Fields<ToleranceCase> = { scenario, rule, seeds: positive };
 
-// Explorations
+// Model checking
 
 const allowance: Fields<Allowance> = {
   nodes: optional(),
@@ -307,7 +314,7 @@ export const verbSchemas = {
   ),
   traces: object<Simulated>(simulatedFields),
   explore,
-  // Schedules are recorded by `grade play`, not written by hand.
+  // `played` replays a schedule that `grade play` recorded, so its fields need no check for typos.
   played: required,
   compare: object<Compared>({
     name: required,

@@ -5,9 +5,9 @@ import { verbSchemas } from './verb-schemas.ts';
 import { casesOf } from './declared-cases.ts';
 
 /*
- * Suites are compiled without type checking, and the verbs ignore fields that they don't know, so a typo can leave a
- * test that checks nothing. `grade dev check` therefore validates what the verbs receive while the reference runs.
- * Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
+ * Test suites are compiled without type checking, and the suite functions ("verbs") ignore unknown fields, so a typo
+ * can leave a test that checks nothing. `grade dev check` therefore validates their arguments while it grades the
+ * reference solution. Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
  */
 
 type VerbName = keyof typeof verbSchemas;
@@ -58,8 +58,12 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
   return { ...verbs, ...Object.fromEntries(names.map((verb) => [verb, wrap(verb)])), test };
 }
 
-/** Returns the state fields of a fixture, a server and a client combined, or undefined if the task has no state. */
+/**
+ * Returns the field names in the initial states (`born`) of a table-test fixture, a server and a client, or undefined
+ * if the task has no state.
+ */
 async function readStateFields(session: Session): Promise<readonly string[] | undefined> {
+  // The submission can be loaded several times. Instance 0 is the primary copy.
   const host = await session.holding([0]);
   const init: NodeInit = {
     node: 'S1',

@@ -46,6 +46,7 @@ function gradeByLength(submitted: readonly Task[], gradedSources: string[]): Run
       const source = typeof task.handedIn?.source === 'string' ? task.handedIn.source : '';
       gradedSources.push(source);
       const points = Math.min(20, source.length);
+      // Tests submit this sentinel text to simulate an internal grader error.
       const verdict = source === 'spoils the judge' ? 'grader-error' : points === 20 ? 'pass' : 'fail';
       const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points: 20, verdict, runs: 1, events: 1 };
       return {

@@ -27,7 +27,7 @@ interface Options extends Partial<
   readonly bothTasks?: boolean;
 }
 
-/** Takes a download through every stage of `grade class`, with a fake runner that gives a point per character. */
+/** Runs submitted files through every stage of `grade class`, with a fake runner that gives a point per character. */
 export async function runClass(files: Files, options: Options = {}) {
   const { people, teams = false, column = null, out = scratchFolder() } = options;
   const folder = scratchFolder();
@@ -41,6 +41,7 @@ export async function runClass(files: Files, options: Options = {}) {
     deadline: resolveDeadline(options, undefined),
   };
   const { entrants, ...plan } = planClass(await readDownload(folder, ['one.ts', 'two.ts']), baseSettings);
+  // Collects the source of each file that the fake runner grades.
   const judged: string[] = [];
   const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: baseSettings.tasks };
   await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });

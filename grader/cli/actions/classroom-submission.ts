@@ -1,8 +1,8 @@
 import type { ClassroomSubmission } from '../../report/formats/classroom50.ts';
 
 /**
- * Reads the submission metadata that Classroom 50 passes to an autograder in the environment, or returns undefined
- * outside Classroom 50. The timestamps are placeholders, which its runner overwrites.
+ * Reads the submission metadata that the course platform Classroom 50 passes to an autograder in the environment.
+ * Returns undefined elsewhere. The timestamps are placeholders, which the platform overwrites.
  */
 export function classroomSubmission(env: NodeJS.ProcessEnv, now: Date): ClassroomSubmission | undefined {
   const {

@@ -1,7 +1,7 @@
 import { prepareNode, type PreparedNode } from '../../maelstrom/prepare-node.ts';
-import { bindings } from '../../maelstrom/run-node.ts';
+import { clientBindings } from '../../maelstrom/run-node.ts';
 import { escapeText } from '../../support/escape.ts';
-import { standInsOf } from '../../report/views/view.ts';
+import { describeReplacedSolutions } from '../../report/views/view.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask, resolveTasks } from './resolve-tasks.ts';
@@ -11,7 +11,8 @@ import type { Session } from '../session.ts';
 export async function compileTaskNode(session: Session, selector: string): Promise<PreparedNode | null> {
   const { root, toolkit, terminal } = session;
   const task = await resolveTask(session, selector, 'grade node task-10');
-  if (!bindings[task.manifest.part])
+  // Only task modules (`part`) with a binding to a Maelstrom workload can serve clients.
+  if (!clientBindings[task.manifest.part])
     throw new UsageError(
       `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(session)}`,
     );
@@ -21,12 +22,13 @@ export async function compileTaskNode(session: Session, selector: string): Promi
     terminal.note(escapeText(frame === undefined ? message : `${message}\n${frame}`));
     return null;
   }
-  for (const notice of standInsOf(prepared)) terminal.note(notice);
+  // Report the earlier tasks for which the reference solution replaces the learner's code.
+  for (const notice of describeReplacedSolutions(prepared)) terminal.note(notice);
   return prepared;
 }
 
 async function suggestTasksWithNode(session: Session): Promise<string> {
-  const serving = (await resolveTasks(session, ['all'])).filter(({ manifest }) => bindings[manifest.part]);
+  const serving = (await resolveTasks(session, ['all'])).filter(({ manifest }) => clientBindings[manifest.part]);
   return serving.length > 0
     ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
     : 'No task in this workbook has one.';

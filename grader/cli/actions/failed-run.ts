@@ -36,6 +36,7 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
   );
   if (typeof results === 'number') return results;
   const [rerun] = results;
+  // `playable` holds the data needed to step through the run in the browser.
   const { playable, summary = '' } = rerun?.failure ?? {};
   if (playable) return { failed: [{ name: '', summary, ...playable }] };
   printMessage(

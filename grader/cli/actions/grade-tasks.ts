@@ -28,6 +28,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
   const documents = resolveDocuments(session, args);
   return withGradePlaceholders(session, documents, async () => {
     const tasks = await resolveTasks(session, args.tasks);
+    // The command that starts a separate process for the learner's code; undefined without `--isolated`.
     const host = await resolveIsolation(session, args);
     if (tasks[0] && tasks.length === 1) await setCurrentTaskIfIdle(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
@@ -43,7 +44,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       diagnosisWorker,
     );
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
-    // A document on stdout must be the only output there.
+    // A report written to stdout (`file` is null) must be the only output there.
     if (documents.every(({ file }) => file !== null)) {
       terminal.print([
         ...runLines(result, reportOptions(root, terminal), args.details ? taskViewLines : screenLines),

@@ -7,8 +7,8 @@ import { whyUnplayable } from './playable.ts';
 import type { Session } from '../session.ts';
 
 /**
- * Writes a page per task on which its failing runs can be played by hand. Returns a map from each run's anchor in the
- * report to its page's path.
+ * Writes an interactive page per task for stepping through its failing runs. Returns a map from each run's anchor in
+ * the HTML report to its page's path.
  */
 export async function writePlayPages(
   session: Session,

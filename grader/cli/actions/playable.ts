@@ -10,7 +10,8 @@ import { requireInteger } from '../options.ts';
 import '../../protocols/index.ts';
 
 /**
- * Returns an error message if the task can't be played by hand, because its code does not run within a single server.
+ * Returns an error message if the task doesn't support `grade play`, the interactive cluster in the browser. That
+ * requires the task's module (`part`) to run within a single server.
  */
 export function whyUnplayable({ id, manifest }: Pick<Task, 'id' | 'manifest'>): string | undefined {
   if (manualRunNodes(manifest.part)) return undefined;
@@ -32,7 +33,7 @@ interface StageArguments {
   readonly byzantine: string | undefined;
 }
 
-/** Returns the cluster setup for `--servers` and `--liar`, or undefined for the protocol's default. */
+/** Returns the cluster setup (stage) for `--servers` and `--byzantine`, or undefined for the protocol's default. */
 export function resolveStage(
   task: Pick<Task, 'id' | 'manifest'>,
   { servers: count, byzantine }: StageArguments,
@@ -48,15 +49,17 @@ export function resolveStage(
  */
 function byzantineStage(
   { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
-  liar: string,
+  byzantineServer: string,
   size: Stage | undefined,
 ): Stage {
+  // `shell` configures the wrapper that makes a node Byzantine. Only protocols with signed messages qualify.
   const supportsByzantine = ({ shell }: NodeFactory): boolean => shell?.isSigned === true;
   if (!supportsByzantine(nodeFactoryOf(part)))
     throw new UsageError(
       `${shortId(id)} has no Byzantine servers, only crashes. Use --byzantine with tasks ${formatTaskNumbers(playableTasks(supportsByzantine))}.`,
     );
   const { servers = [] } = manualRunNodes(part, size) ?? {};
-  if (!servers.includes(liar)) throw new UsageError(`There is no server “${liar}”. Choose from ${servers.join(', ')}.`);
-  return { adversaries: { [liar]: { do: 'equivocate', to: [] } } };
+  if (!servers.includes(byzantineServer))
+    throw new UsageError(`There is no server “${byzantineServer}”. Choose from ${servers.join(', ')}.`);
+  return { adversaries: { [byzantineServer]: { do: 'equivocate', to: [] } } };
 }

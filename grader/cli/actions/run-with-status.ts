@@ -12,7 +12,10 @@ import type { Terminal } from '../terminal/terminal.ts';
 
 const STATUS_INTERVAL_MS = 80;
 
-/** Runs tasks with a live status line. On Ctrl-C, returns the results so far. */
+/**
+ * Runs the tasks' tests, optionally filtered by `wanted`, with a live status line. `host` is the command that starts a
+ * sandbox for the graded code. On Ctrl-C, returns the results so far.
+ */
 export async function runWithStatus(
   { root, toolkit, terminal }: Session,
   tasks: readonly Task[],
@@ -61,6 +64,7 @@ export function createStatusWriter(
     const now = Date.now();
     if (now - writtenAt < STATUS_INTERVAL_MS) return;
     writtenAt = now;
+    // An `alive` event is a running test's heartbeat. It has no total (`of`) during model checking.
     const testProgress =
       line.kind !== 'alive' ? '' : line.of === undefined ? `  ${line.done} states` : `  ${line.done} of ${line.of}`;
     terminal.status(

@@ -13,7 +13,7 @@ import { requirePuzzle } from '../commands/puzzle.ts';
 import type { Session } from '../session.ts';
 
 interface SavedRun extends RunToReplay {
-  /** Set if the run used a puzzle's code instead of the learner's. */
+  /** Set if the run used a puzzle's deliberately buggy code instead of the learner's. */
   readonly puzzle?: Puzzle;
 }
 
@@ -24,7 +24,10 @@ interface SavedRunArguments {
   readonly test?: string | undefined;
 }
 
-/** Reads and validates the hand-played run that `--schedule` names. */
+/**
+ * Reads and validates the run that `--schedule` names: the steps that a user chose on the `grade play` page, and the
+ * cluster setup (`stage`).
+ */
 export async function readSavedRun(
   session: Session,
   task: Task,

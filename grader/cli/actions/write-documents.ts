@@ -15,14 +15,16 @@ import { shownPath } from '../terminal/shown-path.ts';
 
 type TimedResult = Pick<FormatInput, 'result' | 'seconds'>;
 
-/** Writes the documents and prints their paths, continuing after a failure. Returns whether all were written. */
+/**
+ * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
+ */
 export async function writeDocuments(
   session: Session,
   documents: readonly OutputDocument[],
   graded: TimedResult,
 ): Promise<boolean> {
   const { terminal } = session;
-  const isPrinted = documents.some(({ file }) => file === null);
+  const usesStdout = documents.some(({ file }) => file === null);
   let areWritten = true;
   for (const document of documents) {
     const problem = await writeDocument(session, document, createRenderer(session, document, graded));
@@ -32,7 +34,7 @@ export async function writeDocuments(
         ? null
         : `Report: ${escapeText(shownPath(session, document.file))}`);
     if (problem !== null) areWritten = false;
-    if (line !== null && (isPrinted || problem !== null)) terminal.note(line);
+    if (line !== null && (usesStdout || problem !== null)) terminal.note(line);
     else if (line !== null) terminal.print([line]);
   }
   return areWritten;
@@ -51,6 +53,7 @@ function createRenderer(
         : {
             file,
             ...(format.name === 'html' && {
+              // Paths of the interactive pages for failing runs, which the report links to.
               players: await writePlayPages(session, graded.result),
               discovery: await session.loadTasks(),
             }),
@@ -71,6 +74,7 @@ export async function writeDocument(
   try {
     const text = await render();
     if (file === null) {
+      // `inert` escapes a character in this format, so that GitHub Actions can't read the output as commands.
       if (text !== null) terminal.printRaw(format.inert ? escapeWorkflowCommands(text, format.inert) : text);
       return null;
     }

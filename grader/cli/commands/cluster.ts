@@ -17,7 +17,7 @@ import { SEED_MAX, requireInteger } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
 
-const STATUS_LINE_MS = 5000;
+const NON_TTY_STATUS_INTERVAL_MS = 5000;
 /** Heap limit of each node process. */
 const NODE_MB_MAX = 512;
 const RUNS_MAX = 100_000;
@@ -94,12 +94,14 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
       }
       const prepared = await compileTaskNode(session, args.task ?? '');
       if (!prepared) return finish(exitCodes.notLoaded);
+      // `held` describes the compiled code, and `remove` deletes its files.
       const { held, remove } = prepared;
       const command: ClusterSettings['command'] = (_id, dir) => ({
         program: process.execPath,
         args: [
           `--max-old-space-size=${NODE_MB_MAX}`,
           session.toolkit.node,
+          // `isKept` preserves the node's disk contents across restarts.
           JSON.stringify({ held, settings: { dir, isKept: true, seed } }),
         ],
       });
@@ -131,7 +133,7 @@ async function runAndReport({ root, terminal }: Session, settings: ClusterSettin
         signal,
         onStatus: (status) => {
           terminal.status(statusLine(status));
-          if (process.stderr.isTTY || status.atMs - printedAtMs < STATUS_LINE_MS) return;
+          if (process.stderr.isTTY || status.atMs - printedAtMs < NON_TTY_STATUS_INTERVAL_MS) return;
           printedAtMs = status.atMs;
           terminal.note(statusLine(status));
         },

@@ -51,10 +51,13 @@ export async function completionsOf(
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
-    const { loadPuzzles: puzzlesIn } = await import('../../authoring/puzzles.ts');
-    return (await puzzlesIn(root, playableTasks())).map(({ name }) => name).filter((name) => name.startsWith(current));
+    const { loadPuzzles } = await import('../../authoring/puzzles.ts');
+    return (await loadPuzzles(root, playableTasks()))
+      .map(({ name }) => name)
+      .filter((name) => name.startsWith(current));
   }
   const [first = '', second] = line.slice(0, -1);
+  // Only the learners' edition has an archive of packed tests, and it offers fewer commands.
   const words = availableCommands(hasArchive(root));
   const command = words.find((word) => word === first);
   const help = await helpOf(parser, [

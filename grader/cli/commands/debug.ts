@@ -128,7 +128,7 @@ async function findFirstFailing(session: Session, task: Task, seed: number): Pro
   return exitCodes.passed;
 }
 
-/** Debugs a hand-played run. If it violates no rule, pauses at its last step. */
+/** Debugs a run saved from the `grade play` page. If it violates no invariant, pauses at its last step. */
 async function debugSavedRun(
   session: Session,
   task: Task,
@@ -156,6 +156,7 @@ export async function debugTest(
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
+  // A watchdog that kills the test processes if this process dies.
   const guardian = startGuardian();
   const common: Omit<DebugRequest, 'signal'> = {
     root,

@@ -57,6 +57,7 @@ async function showHintForRun(
       `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );
   }
+  // Hint levels exist only for a diagnosed mistake, or a failure traced to one function (`cause`).
   if (advice.kind !== 'mistake' && advice.kind !== 'cause') {
     terminal.print(adviceLines(result, advice, options));
     return;

@@ -83,13 +83,13 @@ export async function runDrill(
   ask: DrillContext['ask'],
 ): Promise<'done' | 'interrupted'> {
   const { root, terminal } = session;
-  const { createFsrsScheduler: fsrsSchedule } = await import('../../study/fsrs-schedule.ts');
+  const { createFsrsScheduler } = await import('../../study/fsrs-schedule.ts');
   const { reviewOf } = await readReviews(root);
   return drill(
     {
       questions,
       reviewOf,
-      schedule: fsrsSchedule(),
+      schedule: createFsrsScheduler(),
       now: () => new Date(),
       ask,
       print: terminal.print,

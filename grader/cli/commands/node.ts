@@ -43,9 +43,11 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         );
       const settings = {
         dir: args.dir === undefined ? nodeFolder(session.root) : resolve(session.cwd, args.dir),
+        // Existing disk contents are reused only with `--dir`.
         isKept: args.dir !== undefined,
         seed,
       };
+      // `held` describes the compiled code, whose files are removed once it has loaded.
       finish(await runTaskNode(prepared.held, settings, prepared.remove));
     },
   );

@@ -68,6 +68,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
       if (!task)
         throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
       if (args.failure === true) return finish(await playFailure(session, task));
+      // The cluster setup from `--servers` and `--byzantine`.
       const stage = resolveStage(task, args);
       return finish(await play(session, task, { ...(stage && { stage }) }));
     },
@@ -105,6 +106,7 @@ async function play(session: Session, task: Task, start: PlayOptions = {}): Prom
   }
   const isOpen = await openPage(file, process.env);
   const { puzzle, failed } = start;
+  // A puzzle's par is the number of steps in its stored solution.
   const subject = puzzle
     ? `The puzzle \`${puzzle.name}\`, par ${parOf(puzzle)},`
     : failed

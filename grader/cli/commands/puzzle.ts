@@ -16,7 +16,8 @@ import '../../protocols/index.ts';
 const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 
 /**
- * Picks a random unsolved puzzle from `task`, or by default from the solved tasks. Returns a message if none is left.
+ * Picks a random unsolved puzzle (a buggy cluster that the player must drive into a violation) from `task`, or by
+ * default from the solved tasks. Returns a message if none is left.
  */
 export async function pickUnsolvedPuzzle(
   { root, loadTasks }: Session,
@@ -25,15 +26,15 @@ export async function pickUnsolvedPuzzle(
   const all = await puzzlesOf(root, task);
   if (all.length === 0)
     throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
-  const solvedIn = await readSolved(root);
-  const isUnsolved = (puzzle: Puzzle): boolean => solvedIn(puzzle) === undefined;
+  const bestStepCountOf = await readSolved(root);
+  const isUnsolved = (puzzle: Puzzle): boolean => bestStepCountOf(puzzle) === undefined;
   if (task)
     return pickRandom(all.filter(isUnsolved)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST_HINT}`;
   const [{ tasks }, progress] = await Promise.all([loadTasks(), readProgress(root)]);
   const done = new Set(
     taskStatuses(tasks, progress)
       .filter(({ isDone }) => isDone)
-      .map((standing) => standing.task.id),
+      .map((status) => status.task.id),
   );
   const eligible = all.filter((puzzle) => done.has(puzzle.task));
   if (eligible.length === 0)
@@ -66,6 +67,6 @@ export async function listPuzzles({ root, terminal }: Session, task: Task | unde
 
 async function puzzlesOf(root: string, task: Task | undefined): Promise<readonly Puzzle[]> {
   // Imported on demand because it loads the compiler.
-  const { loadPuzzles: puzzlesIn } = await import('../../authoring/puzzles.ts');
-  return puzzlesIn(root, task ? [task.id] : playableTasks());
+  const { loadPuzzles } = await import('../../authoring/puzzles.ts');
+  return loadPuzzles(root, task ? [task.id] : playableTasks());
 }

@@ -107,7 +107,7 @@ interface ReplayArguments extends RunArguments {
   readonly reference: boolean;
 }
 
-/** Prints the transcript of a hand-played run, whether or not it fails. */
+/** Prints the transcript of a run saved from the `grade play` page, whether or not it fails. */
 async function replaySavedRun(
   session: Session,
   task: Task,
@@ -131,7 +131,10 @@ async function replaySavedRun(
   );
 }
 
-/** Replays a puzzle run, and records the puzzle as solved if the run violates its rule. */
+/**
+ * Replays an attempt at a puzzle, and records it as solved if the run violates the target invariant (`breaks`).
+ * `opening` is the number of fixed steps before the player takes over.
+ */
 async function replayPuzzle(
   session: Session,
   task: Task,
@@ -175,6 +178,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   const isWhole = args.whole || args.against !== undefined;
   const options = {
     ...suiteOptions({ ...args, seed, seeds: 1 }),
+    // Selects the runs to transcribe: all of them unshrunk (`whole`), or only shrunk failures (`shown`).
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
   } as const;
@@ -227,8 +231,8 @@ async function locateCauses(result: RunResult, { submission }: Task, known: Caus
 }
 
 /**
- * Returns the task with the reference instead of the learner's file. A capstone then uses the references of earlier
- * tasks too.
+ * Returns the task with the reference solution instead of the learner's file. Dropping `own` does the same for any
+ * earlier tasks that it builds on.
  */
 function withReferenceSolution({ root }: Session, { own: _own, ...task }: Task): Task {
   const submission = referenceIn(root, task.id);

@@ -41,8 +41,8 @@ interface Candidate {
 }
 
 /**
- * Restores the starters, asking before replacing an edited file unless `yes` is set. Asking needs an interactive
- * terminal or `askWith`.
+ * Restores the starters (the original stub files), asking before replacing an edited file unless `yes` is set. Asking
+ * needs an interactive terminal or `askWith`.
  */
 export async function resetTasks(
   session: Session,

@@ -51,6 +51,10 @@ interface SolutionArguments {
   readonly json?: boolean | undefined;
 }
 
+/**
+ * Prints one of the task's correct solutions (designs), by default the reference, with a diff against the learner's
+ * file. `reveal` has no effect in the learners' edition, which `hasArchive` detects.
+ */
 export async function showSolution(
   session: Session,
   task: Task,
@@ -134,6 +138,7 @@ function noSuchDesign({ id }: Task, requested: string, names: readonly string[])
   return `No design of ${shortId(id)} is named “${requested}”.${suggestion === null ? '' : ` Did you mean “${suggestion}”?`} Available designs: ${names.join(', ')}.`;
 }
 
+/** Formats the solution as JSON. `own` holds the learner's file and the diff against it. */
 function jsonOf({ own, ...solution }: Solution): string {
   const compared = own && { file: own.file, differences: hunksOf(own.diff) };
   return `${JSON.stringify({ format: 'the-consensus/solution', version: 1, exitCode: exitCodes.passed, ...solution, own: compared }, null, 2)}\n`;

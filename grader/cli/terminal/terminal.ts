@@ -15,6 +15,7 @@ export interface KeyListener {
 export interface Terminal {
   /** The current width in columns. Changes when the window is resized. */
   readonly width: number;
+  /** Functions that colour text, or leave it unchanged if colours are off. */
   readonly paint: Paint;
   /** Whether the terminal is interactive, so that the user can be prompted. */
   readonly canAsk: boolean;

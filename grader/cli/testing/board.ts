@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 
 /**
- * Returns the trace hash of the run on the play page. Waits for the page's simulator, which may respond long after the
- * page has loaded.
+ * Returns the hash of the events so far on the `grade play` page. Waits for the page's simulator, which may respond
+ * long after the page has loaded.
  */
 export function readTraceHash(page: Page): Promise<string | null> {
   return page.locator('.board[data-hash]').getAttribute('data-hash');

@@ -15,11 +15,12 @@ export interface CommandOutcome {
 
 /** The compiled command line, bound to a workbook. */
 export interface CommandLine {
-  /** Runs a command inside the test's process, which saves loading the grader again. Suites still run in children. */
+  /** Runs a command in the test's process, to avoid reloading the grader. Suites still run in child processes. */
   readonly grade: (...args: string[]) => Promise<CommandOutcome>;
   /** Runs a command in a new process, as a shell would. */
   readonly spawnGrade: (...args: string[]) => Promise<CommandOutcome>;
   readonly start: (args: readonly string[], cwd?: string) => ChildProcess;
+  /** Waits for a process from `start` to exit, and returns its exit code and output. */
   readonly finish: (child: ChildProcess) => Promise<CommandOutcome>;
 }
 

@@ -133,13 +133,13 @@ function parseFrame(
 
 function locatePause({ callFrames }: Paused, scripts: ReadonlyMap<string, Script>): PauseLocation {
   const [frame] = callFrames;
-  if (!frame) throw new Error('It stands nowhere.');
+  if (!frame) throw new Error('The paused process has no call frame.');
   const { callFrameId, functionName, location } = frame;
   const script = scripts.get(location.scriptId);
   const map = /^data:[^,]*;base64,(.*)$/.exec(script?.sourceMapURL ?? '')?.[1];
   if (map === undefined) return { callFrameId, functionName, source: script?.url ?? '', line: location.lineNumber + 1 };
   const payload = JSON.parse(Buffer.from(map, 'base64').toString()) as SourceMapPayload;
   const entry = new SourceMap(payload).findEntry(location.lineNumber, location.columnNumber);
-  if (!('originalSource' in entry)) throw new Error('The source map knows nothing of this place.');
+  if (!('originalSource' in entry)) throw new Error('The source map has no entry for this location.');
   return { callFrameId, functionName, source: entry.originalSource, line: entry.originalLine + 1 };
 }

@@ -9,8 +9,8 @@ const tests = [{ name: 'a', suite: 'unit', points: 1, source: 'Raft §8' }];
 const manifest = { title: 'A store', subtrack: 'Fixtures', difficulty: 'advanced', concepts: [], needs: [], tests };
 
 /**
- * Creates a workbook with task 10, whose file is the reference transformed by `edit`, and task 3, which has no runnable
- * node.
+ * Creates a test workbook with two tasks: the key-value store (task 10), whose file is the reference solution
+ * transformed by `edit`, and task 3, which has no runnable node.
  */
 export function storeWorkbook(edit: (text: string) => string = (text) => text): FixtureWorkbook {
   const book = emptyWorkbook();

@@ -4,7 +4,7 @@ import { readProgress } from '../../progress/progress.ts';
 import { readQuestions } from '../../study/questions.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { designLines } from '../../report/terminal/solution-lines.ts';
+import { solutionSourceLines } from '../../report/terminal/solution-lines.ts';
 import { debugLines, overviewLines } from '../../report/terminal/watch-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
@@ -60,8 +60,8 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     if (refusal === undefined) await playFailure(session, task);
     return null;
   },
-  i: drillTask,
-  s: showDesign,
+  i: practiseInterviewQuestions,
+  s: chooseAndShowSolution,
   x: reset,
   q: () => exitCodes.passed,
   [CTRL_C]: () => exitCodes.interrupted,
@@ -126,7 +126,10 @@ async function reset(
   return null;
 }
 
-async function drillTask({ session, inbox }: WatchContext, { task, keyHelp }: WatchSession): Promise<WatchOutcome> {
+async function practiseInterviewQuestions(
+  { session, inbox }: WatchContext,
+  { task, keyHelp }: WatchSession,
+): Promise<WatchOutcome> {
   const { terminal } = session;
   terminal.clear();
   await runDrill(session, await readQuestions([task]), async (question, isComplete) => {
@@ -145,13 +148,16 @@ async function drillTask({ session, inbox }: WatchContext, { task, keyHelp }: Wa
 }
 
 /** Lets the user pick a solution by number and shows it. If the task is unsolved, prints why it is hidden. */
-async function showDesign({ session, inbox }: WatchContext, { task, show }: WatchSession): Promise<WatchOutcome> {
+async function chooseAndShowSolution(
+  { session, inbox }: WatchContext,
+  { task, show }: WatchSession,
+): Promise<WatchOutcome> {
   const { root, terminal } = session;
   const names = [...(designsIn(root, task.id)?.keys() ?? [])];
   const lines: string[] = [];
-  const renderDesign = (design: string | undefined): Promise<ExitCode> =>
-    showSolution(captureOutput(session, lines), task, { design, reveal: false }, designLines);
-  if ((await renderDesign(undefined)) !== exitCodes.passed) {
+  const renderSolution = (design: string | undefined): Promise<ExitCode> =>
+    showSolution(captureOutput(session, lines), task, { design, reveal: false }, solutionSourceLines);
+  if ((await renderSolution(undefined)) !== exitCodes.passed) {
     terminal.print(['', ...lines]);
     return null;
   }
@@ -164,7 +170,7 @@ async function showDesign({ session, inbox }: WatchContext, { task, show }: Watc
   const chosen = names[Number(await takeKey(inbox)) - 1];
   if (chosen === undefined) return null;
   lines.length = 0;
-  await renderDesign(chosen);
+  await renderSolution(chosen);
   show(lines);
   return null;
 }
@@ -181,6 +187,7 @@ function isYes(answer: Confirmation): boolean {
   return answer === 'yes';
 }
 
+/** Excludes file events: a save of the learner's file (`saved`) or of one of its dependencies (`around`). */
 function isKeyOrSignal(event: WatchEvent): event is Exclude<WatchEvent, { kind: 'saved' | 'around' }> {
   return event.kind === 'key' || event.kind === 'signal';
 }

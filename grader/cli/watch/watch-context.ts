@@ -21,6 +21,7 @@ export interface WatchOptions {
   /** If set, the learner's code runs in a separate process that this command starts. */
   readonly host?: HostCommand;
   readonly limits?: Partial<Limits>;
+  /** Replaces `fs.watch` in tests. */
   readonly watch?: FileWatchRequest['watch'];
 }
 
@@ -29,6 +30,7 @@ export interface WatchContext {
   readonly session: Session;
   readonly watchOptions: WatchOptions;
   readonly inbox: Inbox<WatchEvent>;
+  /** Whether the terminal is interactive, so that keyboard shortcuts work. */
   readonly hasKeys: boolean;
 }
 

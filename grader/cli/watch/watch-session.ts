@@ -74,6 +74,7 @@ export async function openWatchSession(
     runsSeparately: ({ name, suite }) => suite === 'exhaustive' || (previousVerdicts.get(name) ?? 'pass') !== 'pass',
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
+  // A `saved` event is for the learner's file, and an `around` event for one of its dependencies.
   const watchPath = (path: string, kind: 'saved' | 'around'): Promise<FileWatch> =>
     watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
   const watcher = await watchPath(file, 'saved');
@@ -163,7 +164,10 @@ export async function openWatchSession(
   };
 }
 
-/** Returns the other editable files that the result depends on. Archived suites have no file to watch. */
+/**
+ * Returns the other editable files that the result depends on, including the learner's solutions to earlier tasks
+ * (`own`). In the learners' edition the suites are packed into an archive and have no file to watch.
+ */
 function dependencyFiles({ folder, manifest, own = [] }: Task): readonly string[] {
   const suites = new Set(manifest.tests.map(({ suite }) => join(folder, 'hidden', `${suite}.test.ts`)));
   return [

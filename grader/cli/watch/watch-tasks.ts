@@ -40,6 +40,10 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
   }
 }
 
+/**
+ * Watches one task, and returns the next task to watch or an exit code. `kind` is the reason for the initial grading:
+ * the task was just opened (`first`), or a file that it depends on changed (`around`).
+ */
 async function watchTask(context: WatchContext, task: Task, kind: 'first' | 'around'): Promise<Task | ExitCode> {
   const { terminal } = context.session;
   terminal.status(`${shortId(task.id)}  starting`);

@@ -1,7 +1,7 @@
 import { ts } from 'ts-morph';
 import { analyzeSource } from '../../support/analyze-source.ts';
 
-/** Class grading parses untrusted files in its main process, and crafted input can take exponential time. */
+/** `grade class` parses untrusted files in its main process, and crafted input can take exponential time. */
 const PARSE_TIMEOUT_MS = 1000;
 const SOURCE_LENGTH_MAX = 256 * 1024;
 

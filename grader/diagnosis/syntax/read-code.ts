@@ -45,9 +45,10 @@ export function readCode(source: string): Code {
   return codeOf([project.createSourceFile('part.ts', source)]);
 }
 
-/** Returns a node and its descendants. Every pattern asks for them, so the tree is walked once. */
+/** Returns a node and its descendants. Memoized, because nearly every query needs them. */
 const subtreeOf = memoizeByNode((root: Node): readonly Node[] => [root, ...root.getDescendants()], []);
 
+/** Implements the `Code` queries over the given syntax subtrees. */
 function codeOf(roots: readonly Node[]): Code {
   const findAll = <T extends Node>(test: (node: Node) => node is T): T[] =>
     roots.flatMap((root) => subtreeOf(root).filter(test));
@@ -251,19 +252,19 @@ function loopOf(loop: Node): Loop {
   );
   return {
     line: loop.getStartLineNumber(),
-    counts: direction(loop),
+    counts: loopDirection(loop),
     ends: [...(condition ? [condition] : []), ...ends].map(expressionOf),
   };
 }
 
-function direction(loop: Node): Loop['counts'] {
+function loopDirection(loop: Node): Loop['counts'] {
   const scope = Node.isForStatement(loop) ? loop.getIncrementor() : loop;
-  const steps = scope ? subtreeOf(scope).map(stepOf) : [];
+  const steps = scope ? subtreeOf(scope).map(stepDirection) : [];
   const [up, down] = [steps.includes('up'), steps.includes('down')];
   return up === down ? undefined : up ? 'up' : 'down';
 }
 
-const STEPS: Readonly<Partial<Record<SyntaxKind, Loop['counts']>>> = {
+const DIRECTION_BY_OPERATOR: Readonly<Partial<Record<SyntaxKind, Loop['counts']>>> = {
   [SyntaxKind.PlusPlusToken]: 'up',
   [SyntaxKind.PlusEqualsToken]: 'up',
   [SyntaxKind.MinusMinusToken]: 'down',
@@ -271,10 +272,11 @@ const STEPS: Readonly<Partial<Record<SyntaxKind, Loop['counts']>>> = {
 };
 
 /** Returns the direction of an increment or decrement by one, and undefined for any other node. */
-function stepOf(node: Node): Loop['counts'] {
-  if (Node.isPrefixUnaryExpression(node) || Node.isPostfixUnaryExpression(node)) return STEPS[node.getOperatorToken()];
+function stepDirection(node: Node): Loop['counts'] {
+  if (Node.isPrefixUnaryExpression(node) || Node.isPostfixUnaryExpression(node))
+    return DIRECTION_BY_OPERATOR[node.getOperatorToken()];
   return Node.isBinaryExpression(node) && expressionOf(node.getRight()).is(1)
-    ? STEPS[node.getOperatorToken().getKind()]
+    ? DIRECTION_BY_OPERATOR[node.getOperatorToken().getKind()]
     : undefined;
 }
 
@@ -329,5 +331,5 @@ function isMutated(use: Node): boolean {
   }
   if (Node.isBinaryExpression(parent))
     return ASSIGNMENT_OPERATOR.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
-  return parent !== undefined && stepOf(parent) !== undefined;
+  return parent !== undefined && stepDirection(parent) !== undefined;
 }

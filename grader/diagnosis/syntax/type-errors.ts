@@ -61,8 +61,8 @@ export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
 }
 
 /**
- * Creates a compiler host that drops rare library types and `#harness` re-exports unless the file or its contract
- * mentions them. This leaves more CPU for the tests that are still running.
+ * Creates a compiler host that drops rare library types and `#harness` re-exports unless the file or its task's
+ * `contract.ts` mentions them. This leaves more CPU for the tests that are still running.
  */
 function createTrimmedHost(path: string): ts.CompilerHost {
   const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();

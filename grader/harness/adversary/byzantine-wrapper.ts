@@ -54,10 +54,11 @@ export function wrapByzantine(
   forgery: ForgeryOptions,
   strategy: ShellPart = defaultByzantineStrategy,
 ): NodeProgram<object> {
+  // A puppet runs no code. The test injects messages in its name.
   if (behaviour.do === 'puppet') return { fresh: () => ({}), durable: [], step: () => undefined };
   const { afterStep } = program;
-  const createWrapper = (state: object, context: Context): Shell =>
-    new Shell((state as WrappedState).shell, behaviour, { lore: forgery, words: strategy }, context);
+  const createWrapper = (state: object, context: Context): ByzantineWrapper =>
+    new ByzantineWrapper((state as WrappedState).shell, behaviour, { lore: forgery, words: strategy }, context);
   return {
     ...program,
     fresh: (id, peers) =>
@@ -79,7 +80,8 @@ export function wrapByzantine(
   };
 }
 
-class Shell {
+/** Intercepts one step of the wrapped program. Takes the forgery options as `lore` and the strategy as `words`. */
+class ByzantineWrapper {
   /** The intercepting context passed to the wrapped program. */
   readonly context: Context;
   readonly #memory: WrapperState;
@@ -113,7 +115,8 @@ class Shell {
     const isNew =
       heard.length < MAX_STORED_MESSAGES && !heard.some((one) => canonicalText(one) === canonicalText(message));
     if (isNew) heard.push(message);
-    const { says, grants } = this.#strategy.hears(this.#behaviour, { from, message }, this.#view());
+    // `says` lists extra messages to send, and `grants` is a forged reply.
+    const { says, grants } = this.#strategy.hears(this.#behaviour, { from, message }, this.#strategyContext());
     // Don't react to duplicates.
     if (isNew) for (const { to, message: outgoing } of says) this.#sendOnce(outgoing, to);
     return grants;
@@ -156,11 +159,11 @@ class Shell {
     return this.#strategy.sends(
       this.#behaviour,
       { to, message: frozenCopy(original, undefined, 'the message') },
-      this.#view(),
+      this.#strategyContext(),
     );
   }
 
-  #view(): View {
+  #strategyContext(): View {
     const { id, peers } = this.#realContext;
     const memory = this.#memory;
     // The counter is part of the state. Incrementing it needlessly would make equivalent states look different.
@@ -192,7 +195,7 @@ class Shell {
     return this.#strategy.replies(
       this.#behaviour,
       { to: from, reply: frozenCopy(reply, undefined, 'the reply') },
-      this.#view(),
+      this.#strategyContext(),
     )[0];
   }
 

@@ -4,24 +4,28 @@ import { isRecord } from '../kernel/plain.ts';
 import type { MessageForger } from './forger.ts';
 
 /**
- * The built-in implementation of each Byzantine behaviour. `delay` only affects timing, so the wrapper itself
- * implements it.
+ * The built-in implementation of each Byzantine behaviour. `sends` and `replies` rewrite a faulty server's output, and
+ * `hears` reacts to an incoming message with extra messages (`says`) or a forged reply (`grants`). `lies` holds the
+ * protocol's forging functions. `delay` only affects timing, so the wrapper around the server implements it.
  */
 export const defaultByzantineStrategy = {
-  sends: (behaviour, { to, message }, view) => {
+  sends: (behaviour, { to, message }, context) => {
     switch (behaviour.do) {
       case 'silent':
         return [];
       case 'selective':
         return behaviour.to.includes(to) ? [message] : [];
       case 'equivocate':
-        return [behaviour.to.includes(to) ? (view.lies.contradict(message) ?? message) : message];
+        return [behaviour.to.includes(to) ? (context.lies.contradict(message) ?? message) : message];
       case 'bit-flip':
-        return [view.lies.flip(message, view.count)];
+        return [context.lies.flip(message, context.count)];
       case 'replay':
         return [message, message];
       case 'impersonate':
-        return [message, ...view.peers.flatMap((other) => (view.lies as MessageForger).inNameOf(message, other) ?? [])];
+        return [
+          message,
+          ...context.peers.flatMap((other) => (context.lies as MessageForger).inNameOf(message, other) ?? []),
+        ];
       default:
         return [message];
     }
@@ -40,9 +44,9 @@ export const defaultByzantineStrategy = {
     }
   },
 
-  hears: (behaviour, received, view) => ({
-    says: forgeMessages(behaviour, received, view),
-    grants: forgeReply(behaviour, received, view),
+  hears: (behaviour, received, context) => ({
+    says: forgeMessages(behaviour, received, context),
+    grants: forgeReply(behaviour, received, context),
   }),
 } satisfies ShellPart;
 

@@ -4,7 +4,7 @@ import type { Message, NodeId } from '../node/node.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
 import { flipBit } from './bit-flip.ts';
 
-/** The protocol-specific information that a Byzantine wrapper needs. */
+/** The protocol-specific information needed to forge messages for a Byzantine server. */
 export interface ForgeryOptions {
   /** Functions that forge this protocol's messages. */
   readonly lies?: Lies;
@@ -18,8 +18,9 @@ export interface MessageForger extends LiesAtHand {
 }
 
 /**
- * Binds a protocol's forging functions to the server `self`. If the protocol uses signatures, forged messages are
- * signed with that server's key.
+ * Binds a protocol's forging functions to the server `self`. They produce conflicting messages (`contradict`), extra
+ * votes (`votesFor`), false acknowledgements (`acknowledge`) and false positive replies (`grant`). If the protocol uses
+ * signatures, forged messages are signed with that server's key.
  */
 export function createForger(
   { lies = {}, isSigned }: ForgeryOptions,

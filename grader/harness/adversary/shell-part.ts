@@ -29,7 +29,7 @@ export interface LiesAtHand {
   flip<T extends object>(message: T, nth: number): T;
 }
 
-/** The context passed to each `ShellPart` function. */
+/** The context passed to each `ShellPart` function. Unrelated to PBFT's views. */
 export interface View {
   /** The faulty server. */
   readonly self: NodeId;
@@ -57,6 +57,7 @@ export interface ShellPart {
   hears(behaviour: Behaviour, heard: { readonly from: NodeId; readonly message: Message }, view: View): Heard;
 }
 
+/** The reaction to an incoming message: extra messages to send (`says`) and a forged reply (`grants`). */
 export interface Heard {
   readonly says: readonly Addressed[];
   readonly grants?: unknown;

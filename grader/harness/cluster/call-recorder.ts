@@ -6,8 +6,9 @@ import type { Effect } from './hosted-node.ts';
 import type { CallAction } from './trial-data.ts';
 
 /**
- * Records the state changes, effects and waits of one call in order, to diagnose statements that are in the wrong
- * order.
+ * Records the state changes, effects and waits of one call to a learner's function, to diagnose statements that are in
+ * the wrong order. Effects other than disk writes are recorded as `leave`, and state changes made by other handlers
+ * while the call waits as `meanwhile`.
  */
 export class CallRecorder {
   readonly #snapshot: () => StateCopy;
@@ -17,7 +18,7 @@ export class CallRecorder {
   #isInCall = true;
   #actions: CallAction[] = [];
 
-  /** `snapshot` returns a copy of the current state. */
+  /** `snapshot` returns a copy of the node's current state. `files` identify the learner's code in stack traces. */
   constructor(snapshot: () => StateCopy, files: readonly string[]) {
     this.#snapshot = snapshot;
     this.#files = files;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginStep, restoreStepOf, tagWithStep, currentBreakpoint, watchCalls, countModuleCalls } from './calls.ts';
+import { beginStep, restoreStepOf, trackOriginStep, currentBreakpoint, watchCalls, countModuleCalls } from './calls.ts';
 
 const part = {
   name: 'plain',
@@ -36,7 +36,7 @@ test('numbers calls, flags the first of each step, and attributes a delayed effe
   expect([first?.[1], second?.[1]]).toEqual([true, false]);
   const call = first?.[0] ?? 0;
   expect(second?.[0]).toBe(call + 1);
-  const effect = tagWithStep({});
+  const effect = trackOriginStep({});
   beginStep();
   // This step has made no call yet, so the last step that made one is used.
   expect(currentBreakpoint()).toEqual({ stopBefore: { call, isExact: false } });

@@ -24,7 +24,7 @@ export type CallObserver = (
   isFirst: boolean,
 ) => ((original: Callable, self: unknown, args: unknown[]) => unknown) | undefined;
 
-/** Holds the number of a step's first call. */
+/** One step (a node handling one event), with the number of its first call. */
 interface Step {
   first?: number;
 }
@@ -67,8 +67,8 @@ export function beginStep(): void {
   if (observer) step = {};
 }
 
-/** Associates a queued effect with the current step, and returns the effect. */
-export function tagWithStep<T extends object>(effect: T): T {
+/** Remembers that the current step produced this effect, for `restoreStepOf`. Returns the effect unchanged. */
+export function trackOriginStep<T extends object>(effect: T): T {
   if (observer) origins.set(effect, step);
   return effect;
 }

@@ -10,8 +10,8 @@ export interface TimedRequest {
 }
 
 /**
- * A run's network options, and the faults and requests generated from its seed. Times are relative to the end of the
- * script.
+ * A simulated run's network options, and the faults and requests generated from its seed. Times are relative to the end
+ * of the scenario's scripted steps.
  */
 export interface RunConditions {
   readonly network: Partial<NetworkOptions>;

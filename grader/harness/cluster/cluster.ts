@@ -20,7 +20,7 @@ export const defaultRunLimits: RunLimits = { events: 200_000, queue: 20_000 };
 export interface ClusterOptions extends FleetOptions {
   readonly network: NetworkOptions;
   readonly ceilings: RunLimits;
-  /** Names of timers that fire only when a script triggers them. */
+  /** Names of timers that fire only when a scenario's scripted step triggers them. */
   readonly manualTimers: readonly string[];
   /** Whether the network may duplicate client messages. Defaults to false. */
   readonly doublesClients?: boolean;
@@ -39,9 +39,13 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   return new Cluster(options, await openFleet(options));
 }
 
-/** Simulates nodes, network and disks in virtual time, deterministically from one seed. */
+/**
+ * Simulates nodes, network and disks in virtual time, deterministically from one seed. The cluster owns the clock, the
+ * event queue and the network, while its `fleet` runs the nodes. A parcel is a message in flight.
+ */
 export class Cluster implements FleetEnvironment {
   readonly fleet: Fleet;
+  // Set once the run exceeds a limit.
   ceiling: RunLimitExceeded | null = null;
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
@@ -105,7 +109,7 @@ export class Cluster implements FleetEnvironment {
     this.fleet.handle(due);
   }
 
-  // The `FleetEnvironment` implementation.
+  // The `FleetEnvironment` implementation: `post` sends a message and `plan` schedules an event.
 
   now(): Milliseconds {
     return this.#now;
@@ -146,6 +150,7 @@ export class Cluster implements FleetEnvironment {
     for (const { afterMs, due } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, due);
   }
 
+  /** Withholds the messages sent on this link until `release` is called. */
   hold(from: NodeId, to: NodeId): void {
     this.#network.hold(from, to);
   }
@@ -156,6 +161,7 @@ export class Cluster implements FleetEnvironment {
     for (const parcel of parcels) this.#queue.push(this.#now, { kind: 'parcel', parcel });
   }
 
+  /** Cuts exactly these links and restores all others. */
   cut(links: readonly Link[]): void {
     this.#network.cutOnly(links);
     const all = this.fleet.servers.flatMap((from) =>
@@ -172,6 +178,7 @@ export class Cluster implements FleetEnvironment {
       case 'crash':
         return this.fleet.crash(action.node, action.afterEffects);
       case 'restart':
+        // Cancel any crash that is scheduled but has not happened yet.
         this.fleet.disarm(action.node);
         // Queue the restart as a separate event, so that `start` is the first event the server handles.
         return this.at(this.#now, () => this.fleet.restart(action.node));
@@ -185,6 +192,7 @@ export class Cluster implements FleetEnvironment {
       case 'slow-disk':
         return host.disk.pace.slowDown(action.byMs);
       case 'slow-machine':
+        // `machine` is the latency model of the node's state machine.
         return host.machine.slowDown(action.byMs);
     }
   }

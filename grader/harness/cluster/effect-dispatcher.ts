@@ -1,12 +1,12 @@
 import type { Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
-import { restoreStepOf, tagWithStep } from './calls.ts';
+import { restoreStepOf, trackOriginStep } from './calls.ts';
 import type { Effect } from './hosted-node.ts';
 import type { Caller, NodeHost, Outgoing } from './node-host.ts';
 import type { ParcelName } from './schedule.ts';
 import type { FleetEnvironment } from './fleet-environment.ts';
 
-/** The fleet operations that the dispatcher needs. */
+/** Callbacks into the `Fleet`, which runs all nodes of a simulation and records the trace. */
 export interface DispatcherHooks {
   readonly record: (event: TraceEvent) => void;
   readonly hasStopped: () => boolean;
@@ -14,12 +14,13 @@ export interface DispatcherHooks {
 }
 
 /**
- * Emits each node's effects in order. A write blocks the effects after it until it completes, and a crash can occur
- * between any two.
+ * Emits each node's effects (sends, replies, disk writes, ...) in order. A write blocks the effects after it until it
+ * completes, and a crash can occur between any two. Each emitted effect is traced as a `leave` event, whose `departure`
+ * field holds the effect.
  */
 export class EffectDispatcher {
   readonly #environment: FleetEnvironment;
-  readonly #fleet: DispatcherHooks;
+  readonly #hooks: DispatcherHooks;
   #timerGeneration = 0;
   /**
    * The current step's id. Together with the two lists of recipients below, it identifies the step's messages and RPCs.
@@ -28,9 +29,9 @@ export class EffectDispatcher {
   #messageRecipients: NodeId[] = [];
   #rpcRecipients: NodeId[] = [];
 
-  constructor(environment: FleetEnvironment, fleet: DispatcherHooks) {
+  constructor(environment: FleetEnvironment, hooks: DispatcherHooks) {
     this.#environment = environment;
-    this.#fleet = fleet;
+    this.#hooks = hooks;
   }
 
   /** Starts a step. Messages emitted from now on are identified by its id. */
@@ -44,29 +45,30 @@ export class EffectDispatcher {
   enqueue(host: NodeHost, effect: Effect): void {
     switch (effect.kind) {
       case 'timer': {
-        const setting = ++this.#timerGeneration;
-        host.timers.set(effect.name, setting);
+        const generation = ++this.#timerGeneration;
+        host.timers.set(effect.name, generation);
         return this.#environment.plan(
+          // `ctx.work()` has no fixed duration, so sample the state machine's latency.
           effect.afterMs === undefined ? host.machine.nextMs() : Math.round(effect.afterMs / host.clockRate),
-          { kind: 'timer', node: host, name: effect.name, setting },
+          { kind: 'timer', node: host, name: effect.name, setting: generation },
         );
       }
       case 'cancel':
         host.timers.delete(effect.name);
         return;
       case 'persist':
-        host.outbox.push(tagWithStep({ kind: 'write', contents: effect.contents }));
+        host.outbox.push(trackOriginStep({ kind: 'write', contents: effect.contents }));
         return;
       case 'reply':
         return this.#enqueueReply(host, effect.request, effect.reply);
       case 'send': {
         const { timeoutMs, ...emitted } = effect;
         if (timeoutMs !== undefined) this.#registerRpc(host, effect, timeoutMs);
-        host.outbox.push(tagWithStep({ kind: 'leave', departure: emitted }));
+        host.outbox.push(trackOriginStep({ kind: 'leave', departure: emitted }));
         return;
       }
       default:
-        host.outbox.push(tagWithStep({ kind: 'leave', departure: effect }));
+        host.outbox.push(trackOriginStep({ kind: 'leave', departure: effect }));
     }
   }
 
@@ -79,9 +81,10 @@ export class EffectDispatcher {
       caller.kind === 'server'
         ? { kind: 'reply', to: caller.from, request: caller.request, reply, id }
         : { kind: 'answer', request, reply, id };
-    host.outbox.push(tagWithStep({ kind: 'leave', departure: emitted, caller }));
+    host.outbox.push(trackOriginStep({ kind: 'leave', departure: emitted, caller }));
   }
 
+  /** Marks an RPC as pending and schedules its timeout (`give-up`). */
   #registerRpc(host: NodeHost, { id, to }: Extract<Effect, { kind: 'send' }>, timeoutMs: Milliseconds): void {
     host.rpcs.set(id, true);
     // The request may still be blocked by a write, so the timeout is identified by the step that made the call.
@@ -91,8 +94,8 @@ export class EffectDispatcher {
 
   /** Emits queued effects in order, stopping at an unfinished write. */
   flush(host: NodeHost): void {
-    while (!host.isWriting && host.outbox.length > 0 && !this.#fleet.hasStopped()) {
-      if (host.effectsUntilCrash <= 0) return this.#fleet.crash(host);
+    while (!host.isWriting && host.outbox.length > 0 && !this.#hooks.hasStopped()) {
+      if (host.effectsUntilCrash <= 0) return this.#hooks.crash(host);
       host.effectsUntilCrash--;
       this.#emit(host, host.outbox.shift() as Outgoing);
     }
@@ -101,9 +104,10 @@ export class EffectDispatcher {
   #emit(host: NodeHost, outgoing: Outgoing): void {
     restoreStepOf(outgoing);
     if (outgoing.kind === 'write') {
-      this.#fleet.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: { kind: 'persist' } });
+      this.#hooks.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: { kind: 'persist' } });
       host.isWriting = true;
       const { contents } = outgoing;
+      // Schedule the write's completion after a random disk latency.
       return this.#environment.plan(host.disk.pace.nextMs(), {
         kind: 'written',
         node: host,
@@ -111,7 +115,7 @@ export class EffectDispatcher {
         contents,
       });
     }
-    this.#fleet.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: outgoing.departure });
+    this.#hooks.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: outgoing.departure });
     this.#transmit(host, outgoing.departure, outgoing.caller);
   }
 
@@ -144,6 +148,7 @@ export class EffectDispatcher {
     }
   }
 
+  /** Identifies a message by the current step, its recipient, and the number of earlier ones to that recipient. */
   #nextParcelName(earlier: NodeId[], to: NodeId): ParcelName {
     const nth = earlier.filter((other) => other === to).length;
     earlier.push(to);

@@ -1,4 +1,7 @@
-/** Replaces a module's functions with wrappers, for example to count calls or to delegate them to the reference. */
+/**
+ * Replaces a module's functions with wrappers, for example to count calls or to delegate them to the reference
+ * solution.
+ */
 
 export type Callable = (...args: unknown[]) => unknown;
 export type Module = Readonly<Record<string, unknown>>;

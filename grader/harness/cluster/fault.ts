@@ -26,7 +26,11 @@ export interface Fault {
   readonly verdict: 'fail' | 'learner-error' | 'crashed' | 'output-limit';
   /** One plain sentence. */
   readonly summary: string;
-  /** A named finding: `NOT-WRITTEN`, `G-NONDET`, `G-ALIAS`, `G-NOT-PLAIN`, `G-SHAPE`, `G-FLOATING`. */
+  /**
+   * The code of a recognized problem: `NOT-WRITTEN` (an unimplemented function), `G-NONDET` (nondeterminism), `G-ALIAS`
+   * (a shared message was mutated), `G-NOT-PLAIN` (a value is not plain data), `G-SHAPE` (a value has the wrong type)
+   * or `G-FLOATING` (an unhandled RPC timeout).
+   */
   readonly finding?: string;
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
@@ -43,7 +47,7 @@ export function faultOf(thrown: unknown, files: readonly string[]): Fault {
     const location = locate(stackOf(thrown), files);
     return { ...classify(thrown), ...(location && { location }) };
   } catch {
-    // Inspecting the value can itself throw, through a proxy trap (even on `instanceof`) or a getter.
+    // Inspecting the value can itself throw, through a `Proxy` trap (even on `instanceof`) or a getter.
     return { verdict: 'learner-error', summary: 'The code threw something that throws when it is looked at' };
   }
 }

@@ -8,17 +8,19 @@ export interface Parcel {
   readonly name: ParcelName;
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The message type, as shown in the trace. */
   readonly label: string;
   readonly message: Message;
   readonly id: RequestId;
   /** Set for a reply, in which case `message` is the request. Includes the requester's incarnation. */
   readonly reply?: { readonly value: unknown; readonly incarnation: number };
+  /** The sender's incarnation: how many times it has crashed. */
   readonly incarnation: number;
 }
 
 /**
  * A future event for a node: a message arrival, a timer expiry, an RPC timeout (`give-up`) or a completed write.
- * `setting` is the timer's generation and `life` is the node's incarnation.
+ * `setting` changes whenever the timer is set and `life` whenever the node crashes, which identifies obsolete events.
  */
 export type PendingEvent =
   | { readonly kind: 'parcel'; readonly parcel: Parcel }
@@ -45,7 +47,10 @@ export type PendingEvent =
       readonly isInstant?: true;
     };
 
-/** Supplies a fleet with time and networking: `post` sends a message and `plan` schedules an event. */
+/**
+ * Supplies the nodes of a run (the fleet) with time and networking: `post` sends a message and `plan` schedules an
+ * event.
+ */
 export interface FleetEnvironment {
   now(): Milliseconds;
   post(parcel: Parcel): void;

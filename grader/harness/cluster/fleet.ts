@@ -30,6 +30,7 @@ export interface FleetOptions {
   readonly adversaries?: Adversaries;
   /** Each node's clock rate. Defaults to 1. */
   readonly clockRates?: Readonly<Record<NodeId, number>>;
+  /** Instantiates a node's code, at the start and after each crash. */
   readonly open: OpenNode;
   /** Initial persistent fields, overriding those of a fresh server. */
   readonly start: Readonly<Record<NodeId, StateCopy>>;
@@ -52,7 +53,7 @@ export interface NodeError {
   readonly stopBefore?: StopBefore;
 }
 
-/** Opens the first incarnation of every node. */
+/** Creates the first incarnation of every node. An incarnation lasts from a start to the next crash. */
 export async function openFleet(options: FleetOptions): Promise<readonly HostedNode[]> {
   return Promise.all(allNodeIds(options).map(async (node) => openFirstIncarnation(options, node)));
 }
@@ -110,8 +111,14 @@ export class Fleet {
     const ids = allNodeIds(options);
     const hosts = hosted.map((node, i) => {
       const id = ids[i] as NodeId;
-      const pace = new LatencyModel(machine.workMsMin, machine.workMsMax, randomFor(seed, `machine ${id}`));
-      return new NodeHost(id, node, { options: disk, random: randomFor(seed, `disk ${id}`) }, pace, clockRates?.[id]);
+      const workLatency = new LatencyModel(machine.workMsMin, machine.workMsMax, randomFor(seed, `machine ${id}`));
+      return new NodeHost(
+        id,
+        node,
+        { options: disk, random: randomFor(seed, `disk ${id}`) },
+        workLatency,
+        clockRates?.[id],
+      );
     });
     this.nodes = new Map(hosts.map((host) => [host.id, host]));
     this.#record({
@@ -161,7 +168,7 @@ export class Fleet {
     else next(value);
   }
 
-  /** Closes all nodes so that the code host can release them. */
+  /** Closes all nodes so that the process that runs their code can release them. */
   close(): void {
     for (const { held } of this.nodes.values()) held.close();
   }

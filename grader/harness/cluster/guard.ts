@@ -1,7 +1,7 @@
 /**
- * Guards determinism. Node code must get time and randomness from its context, or the same seed would not give the same
- * run. While node code runs, the global alternatives throw, and the violation is recorded in case the code catches the
- * error.
+ * Guards determinism. Node code (the protocol code that runs on a simulated node) must get time and randomness from its
+ * context, or the same seed would not give the same run. While node code runs, the global alternatives throw, and the
+ * violation is recorded in case the code catches the error.
  */
 
 /** Node code used a source of time or randomness other than its context. */
@@ -33,7 +33,7 @@ export class OutputError extends Error {
   }
 }
 
-/** A submitted model search exceeded its step limit. */
+/** A state-space search written by the learner exceeded its step limit. */
 export class SearchError extends Error {
   constructor(stepsMax: number) {
     super(
@@ -171,7 +171,7 @@ export function takeUnhandledRejection(): { readonly error: unknown } | null {
 
 let installed = false;
 
-/** Installs only rejection tracking, for code that runs in a compartment with `createGuardedGlobals`. */
+/** Installs only rejection tracking, for code that runs in a SES compartment with `createGuardedGlobals`. */
 export function installCompartmentGuard(): void {
   if (installed) return;
   installed = true;

@@ -4,8 +4,9 @@ type AnyFunction = (...args: never[]) => unknown;
 type Constructor = new (...args: never[]) => unknown;
 
 /**
- * Creates the globals for code that runs in a compartment: time, randomness and exit functions that throw like the
- * guard's, a capturing console, and a few standard utilities. Nothing else of the host is exposed.
+ * Creates the globals for a submission that runs in a SES (hardened JavaScript) compartment: time, randomness and exit
+ * functions that throw, to keep runs deterministic; a capturing console; and a few standard utilities. Nothing else of
+ * the host is exposed.
  */
 export function createGuardedGlobals(): Readonly<Record<string, unknown>> {
   const forbidden =

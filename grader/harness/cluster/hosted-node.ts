@@ -24,7 +24,7 @@ export interface NodeInit {
   readonly clients?: readonly NodeId[];
   /** Set if this node is Byzantine. */
   readonly adversary?: Behaviour;
-  /** The protocol stack to build, if the parts provide several. */
+  /** The protocol implementation to run, for a task that compares several. */
   readonly stack?: string;
   /** The incarnation number: 0 at first, incremented by each restart. */
   readonly life: number;
@@ -32,7 +32,10 @@ export interface NodeInit {
   readonly seed: number;
   /** The disk contents, or other initial fields. */
   readonly contents: StateCopy;
-  /** Selects calls to delegate to the reference. Requires a code host that has both implementations. */
+  /**
+   * Set for a trial: a rerun that locates a bug by delegating selected calls to the reference solution. Both
+   * implementations must be loaded.
+   */
   readonly trial?: Trial;
 }
 
@@ -45,6 +48,7 @@ export function reachableFrom({
   return [...servers, ...(isClient(node) ? [] : clients)].filter((other) => other !== node);
 }
 
+/** Instantiates a node's code and creates its initial state. */
 export type OpenNode = (init: NodeInit) => HostedNode | Promise<HostedNode>;
 
 /** One incarnation of a node, from a start to the next crash, wherever its code runs. */

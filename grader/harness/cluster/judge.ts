@@ -17,6 +17,7 @@ export interface RunViolation {
 /** Records a run's trace, passes each event to the checkers, and stores the first violation. */
 export class Judge {
   readonly trace = new Trace();
+  // The first violation, if any.
   broken: RunViolation | undefined;
   readonly #checkers: CheckerSet;
 

@@ -44,7 +44,7 @@ interface PendingRpc {
   readonly timeoutMs: Milliseconds;
 }
 
-/** Opens a node whose code runs in this realm. `files` identify the learner's code in stack traces. */
+/** Creates a node whose code runs in this JavaScript realm. `files` identify the learner's code in stack traces. */
 export function openLive(program: NodeProgram<object>, init: NodeInit, files: readonly string[]): HostedNode {
   beginStep();
   try {
@@ -73,7 +73,9 @@ export class LiveNode implements HostedNode {
   readonly peers: readonly NodeId[];
   /** The nodes that it may send to. */
   readonly reachable: readonly NodeId[];
+  /** The initial state. */
   readonly born: StateCopy;
+  /** The persistent fields of the initial state. */
   readonly durable: StateCopy;
   now: Milliseconds = 0;
   disk: StateCopy = {};
@@ -83,7 +85,7 @@ export class LiveNode implements HostedNode {
   readonly #program: NodeProgram<object>;
   readonly #files: readonly string[];
   readonly #calls: TrialCalls | undefined;
-  /** Set only if a trial records one of this incarnation's calls. */
+  /** Set only if a trial (a rerun that locates a bug) records one of this node's calls. */
   readonly #recorder: CallRecorder | undefined;
   #state: object;
   #effects: Effect[] = [];
@@ -144,7 +146,8 @@ export class LiveNode implements HostedNode {
     setActiveTrialCalls(this.#calls);
     this.now = input.now;
     this.disk = input.disk;
-    // Suspended async code may legitimately hold a reference to the state, so don't replace it then.
+    // `exchange` replaces the state with a copy, to expose references held outside it. Skip that while async code is
+    // suspended, because such code may legitimately hold a reference.
     if (input.exchange && !this.#isWaiting() && this.#writes.length === 0) this.#state = thawedCopy(this.#snapshot);
     const before = this.#snapshot;
     const { settle, event } = input;
@@ -355,7 +358,7 @@ function durablePart({ durable }: Pick<NodeProgram<object>, 'durable'>, state: S
   return frozenCopy(part, undefined, 'the state');
 }
 
-/** `instanceof` can throw if node code threw a proxy. */
+/** `instanceof` can throw if node code threw a `Proxy` object. */
 function isRpcTimeout(thrown: unknown): boolean {
   try {
     return thrown instanceof RpcTimeout;

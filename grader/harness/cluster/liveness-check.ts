@@ -12,7 +12,9 @@ const RETRY_INTERVAL_MS = 300;
 
 export interface LivenessCheckOptions {
   readonly protocol: ProtocolView;
+  /** The simulation. Its `fleet` holds the nodes. */
   readonly cluster: Cluster;
+  /** Holds the run's trace and its first violation (`broken`). */
   readonly judge: Judge;
   /** Byzantine nodes, which are not required to make progress. */
   readonly faulty: readonly NodeId[];
@@ -22,8 +24,8 @@ export interface LivenessCheckOptions {
 }
 
 /**
- * The last phase of a run, after all faults have healed. Reports a liveness violation unless the cluster makes progress
- * in time.
+ * The last phase of a run, after all faults have healed. Submits one final request and reports a liveness violation
+ * unless it takes effect on every correct server in time.
  */
 export class LivenessCheck {
   readonly #options: LivenessCheckOptions;
@@ -110,6 +112,7 @@ export class LivenessCheck {
     const { events } = judge.trace;
     for (let i = this.#firstEventIndex; i < events.length; i++) {
       const event = events[i] as TraceEvent;
+      // A `leave` event records that a node emitted an effect (`departure`).
       if (event.kind !== 'leave' || event.departure.kind !== 'apply') continue;
       if (protocol.isOf(event.departure.entry, request)) return event.departure.index;
     }

@@ -4,7 +4,7 @@ import type { Fleet } from './fleet.ts';
 import type { Choice, ParcelName, Schedule, ScheduleStep } from './schedule.ts';
 import type { PendingEvent, Parcel } from './fleet-environment.ts';
 
-/** A step that could come next. */
+/** A step that could come next in a run that is driven one step at a time, as in `grade play`. */
 export interface NextStep {
   readonly step: ScheduleStep;
   /** The node that it affects. */
@@ -30,8 +30,10 @@ export interface PlannedEvent {
 
 /** The current state of a stepwise run. */
 export interface RunSnapshot {
+  /** The run's nodes. */
   readonly fleet: Fleet;
   readonly now: Milliseconds;
+  /** The steps taken so far. */
   readonly played: Schedule;
   /** Deliverable messages, including those already delivered once. */
   readonly parcels: readonly Parcel[];
@@ -43,7 +45,10 @@ export interface RunSnapshot {
   readonly neverCrashes: boolean;
 }
 
-/** Lists the ordinary next steps, including immediate crashes and recovery. `possibleFaults` lists the other faults. */
+/**
+ * Lists the ordinary next steps: deliveries, forged messages, RPC timeouts (`give-up`), write completions, timers,
+ * client requests (`ask`), immediate crashes, cancelling a scheduled crash (`disarm`) and recovery.
+ */
 export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
   const { fleet, played, parcels, planned, isCut, neverCrashes } = snapshot;
   const requests = snapshot.requests(played.filter(({ choice }) => choice.do === 'ask').length);
@@ -92,6 +97,7 @@ function possibleForgeries({ parcels, played, contradict }: RunSnapshot): readon
   return all.filter((forgery, i) => ![...pastChoices, ...all.slice(0, i)].some((one) => isEqual(one, forgery)));
 }
 
+/** Lists the other possible steps: partitions, mid-step crashes, message loss and duplication. */
 export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
   const { fleet, played, parcels, isCut, neverCrashes } = snapshot;
   const hasArrived = deliveredPredicate(played);
@@ -100,6 +106,7 @@ export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
     ...fleet.servers.flatMap((node) => {
       const { isUp, effectsUntilCrash } = fleet.node(node);
       const canCrash = isUp && effectsUntilCrash === Infinity && !neverCrashes;
+      // The servers that are still connected to this one.
       const heard = fleet.servers.filter((from) => from !== node && !isCut(node, from));
       const steps = [
         ...(heard.length > 1 ? [createStep({ do: 'cut', node })] : []),

@@ -6,7 +6,7 @@ import type { Effect } from './hosted-node.ts';
 import type { Random } from '../kernel/random.ts';
 
 /** The node operations that a context delegates to. */
-interface Inside {
+interface NodeOperations {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly reachable: readonly NodeId[];
@@ -36,9 +36,9 @@ export class NodeContext implements Context {
     // Request ids are integers, so any other value can't match a request.
     if (request !== undefined && Number.isSafeInteger(request)) this.#node.reply(request, response);
   };
-  readonly #node: Inside;
+  readonly #node: NodeOperations;
 
-  constructor(node: Inside, request: RequestId | undefined) {
+  constructor(node: NodeOperations, request: RequestId | undefined) {
     this.id = node.id;
     this.peers = node.peers;
     this.request = request;
@@ -68,6 +68,7 @@ export class NodeContext implements Context {
     return this.#node.sleep(whole === 0 ? 'soon' : 'after', whole);
   }
 
+  /** Waits for the simulated time that the state machine takes to execute one command. */
   work(): Promise<void> {
     return this.#node.sleep('work');
   }

@@ -16,17 +16,16 @@ export type Caller =
     }
   | { readonly kind: 'client'; readonly request: unknown };
 
-/** An effect queued in the outbox. */
+/** An effect queued in the outbox: a disk write, or any other effect to emit (`leave`). */
 export type Outgoing =
   | { readonly kind: 'leave'; readonly departure: EmittedEffect; readonly caller?: Caller }
   | { readonly kind: 'write'; readonly contents: StateCopy };
 
-/**
- * The simulator's state for one node, across incarnations: its disk, timers, unanswered requests and queued effects.
- */
+/** The simulator's state for one node, across restarts: its disk, timers, unanswered requests and queued effects. */
 export class NodeHost {
   readonly id: NodeId;
   readonly disk: Disk<StateCopy>;
+  /** How long the node's state machine takes to execute a command. */
   readonly machine: LatencyModel;
   /** The speed of its clock relative to virtual time. */
   readonly clockRate: number;
@@ -35,9 +34,11 @@ export class NodeHost {
   readonly timers = new Map<string, number>();
   /** Events that arrived while the node was paused. */
   readonly backlog: (() => void)[] = [];
+  /** The senders of unanswered requests. */
   readonly callers = new Map<RequestId, Caller>();
   /** This incarnation's RPCs: true while pending, false after a reply or timeout. */
   readonly rpcs = new Map<RequestId, boolean>();
+  // The running instance of the node's code. Each restart replaces it.
   held: HostedNode;
   /** The state as of the last step. */
   recorded: StateCopy;

@@ -32,6 +32,7 @@ export interface StepwiseRunOptions extends Pick<
    */
   readonly atOnce?: { readonly mayFire: (timer: string) => boolean };
   readonly requests?: RequestsAfter;
+  /** Forges the conflicting messages that Byzantine servers may send. */
   readonly contradict?: Contradict;
   /** Disables crash steps. */
   readonly neverCrashes?: true;
@@ -54,18 +55,20 @@ export async function replay({ schedule, ...options }: ReplayOptions): Promise<R
  * message that was never sent, are skipped.
  */
 export class StepwiseRun implements FleetEnvironment {
+  /** Runs the nodes. */
   readonly #fleet: Fleet;
+  /** Records the trace and checks the invariants. */
   readonly #judge: Judge;
   readonly #options: StepwiseRunOptions;
   /** The steps that were not skipped. */
-  readonly #played: ScheduleStep[] = [];
+  readonly #takenSteps: ScheduleStep[] = [];
   /** The current step, and the length of the fleet's schedule before it. */
   #current: { readonly step: ScheduleStep; readonly before: number } | undefined;
   #now: Milliseconds = 0;
   /** Sent messages. Each can be delivered at any time, any number of times. */
   readonly #parcels = new Map<string, Extract<PendingEvent, { kind: 'parcel' }>>();
   /** Links that are cut, in both directions. */
-  #cut: readonly Link[] = [];
+  #cutLinks: readonly Link[] = [];
   readonly #rpcTimeouts = new Map<string, PendingEvent>();
   readonly #immediateTimers: Extract<PendingEvent, { kind: 'timer' }>[] = [];
   readonly #writes = new Map<NodeId, Extract<PendingEvent, { kind: 'written' }>>();
@@ -97,7 +100,7 @@ export class StepwiseRun implements FleetEnvironment {
 
   /** The run so far. */
   get run(): Run {
-    return { ...runOf(this.#options.seed, this.#judge, this.#fleet), schedule: this.#played };
+    return { ...runOf(this.#options.seed, this.#judge, this.#fleet), schedule: this.#takenSteps };
   }
 
   close(): void {
@@ -128,7 +131,7 @@ export class StepwiseRun implements FleetEnvironment {
     return {
       fleet: this.#fleet,
       now: this.#now,
-      played: this.#played,
+      played: this.#takenSteps,
       parcels,
       planned,
       isCut: (a, b) => this.#isCut(a, b),
@@ -159,9 +162,9 @@ export class StepwiseRun implements FleetEnvironment {
     }
   }
 
-  /** Finishes the current step, adding it to `#played` unless it was skipped. */
+  /** Finishes the current step, recording it unless it was skipped. */
   #commitStep(): void {
-    if (this.#current && this.#fleet.schedule.length > this.#current.before) this.#played.push(this.#current.step);
+    if (this.#current && this.#fleet.schedule.length > this.#current.before) this.#takenSteps.push(this.#current.step);
     this.#current = undefined;
   }
 
@@ -200,12 +203,12 @@ export class StepwiseRun implements FleetEnvironment {
         const newCuts = others
           .filter((other) => !this.#isCut(choice.node, other))
           .map((other) => [choice.node, other] as const);
-        return this.#setCutLinks(choice, [...this.#cut, ...newCuts]);
+        return this.#setCutLinks(choice, [...this.#cutLinks, ...newCuts]);
       }
       case 'heal':
         return this.#setCutLinks(
           choice,
-          this.#cut.filter((link) => !link.includes(choice.node)),
+          this.#cutLinks.filter((link) => !link.includes(choice.node)),
         );
     }
   }
@@ -226,15 +229,15 @@ export class StepwiseRun implements FleetEnvironment {
 
   /** Records no step if the links are unchanged. */
   #setCutLinks(choice: Choice, links: readonly Link[]): void {
-    if (links.length === this.#cut.length) return;
-    this.#cut = links;
+    if (links.length === this.#cutLinks.length) return;
+    this.#cutLinks = links;
     const all = cutBetween([], this.#fleet.servers);
     const [cut, up] = [all.filter((link) => this.#isCut(...link)), all.filter((link) => !this.#isCut(...link))];
     this.#fleet.pass(choice, { kind: 'links', at: this.#now, cut, up });
   }
 
   #isCut(a: NodeId, b: NodeId): boolean {
-    return this.#cut.some((link) => link.includes(a) && link.includes(b));
+    return this.#cutLinks.some((link) => link.includes(a) && link.includes(b));
   }
 
   #handle(due: PendingEvent | undefined): void {
@@ -258,11 +261,13 @@ export class StepwiseRun implements FleetEnvironment {
     return this.#now;
   }
 
+  /** Called when a node sends a message. Stores it until a step delivers it. */
   post(parcel: Parcel): void {
     if (this.#isCut(parcel.from, parcel.to)) return this.#fleet.record(this.#networkEvent('cut', parcel));
     this.#parcels.set(parcelKey(parcel.name), { kind: 'parcel', parcel });
   }
 
+  /** Called when a node starts a timer, an RPC timeout (`give-up`) or a disk write. */
   plan(afterMs: Milliseconds, due: PendingEvent): void {
     this.#planned.push({ due, at: this.#now + afterMs });
     if (due.kind === 'written') this.#writes.set(due.node.id, due);

@@ -9,11 +9,15 @@ import type { Condition } from './condition.ts';
 import type { MachineOptions } from './fleet.ts';
 import type { ServerSnapshot } from './stages.ts';
 
-/** One step of a scenario's script. Steps specify outcomes, never which or how many messages achieve them. */
+/**
+ * One step of a scenario's script, the fixed sequence of actions and assertions with which a simulation starts. Steps
+ * specify outcomes, never which or how many messages achieve them.
+ */
 export type ScriptStep =
   | FaultAction
   /** Partitions the servers: links within a group stay up and all others are cut. */
   | { readonly do: 'connect'; readonly groups: readonly (readonly NodeId[])[] }
+  // Submits a client request to the node.
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   /** Delivers a message as if `from` had sent it long ago. */
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
@@ -23,7 +27,7 @@ export type ScriptStep =
   | { readonly do: 'wait'; readonly ms: Milliseconds }
   /** Makes manual timers fire automatically from now on. */
   | { readonly do: 'free-timers' }
-  /** Runs until all conditions hold. Reports a violation of `rule` on timeout. */
+  /** Runs until all conditions hold. On timeout, reports a violation of `rule` with the message `otherwise`. */
   | {
       readonly do: 'until';
       readonly all: readonly Condition[];
@@ -33,7 +37,7 @@ export type ScriptStep =
     }
   /** Reports a violation of `rule` unless all conditions hold now. */
   | { readonly do: 'expect'; readonly all: readonly Condition[]; readonly otherwise: string; readonly rule: Rule }
-  /** Adds a note to the transcript. */
+  /** Adds a note to the printed account of the run. */
   | { readonly do: 'note'; readonly text: string };
 
 /**
@@ -48,7 +52,7 @@ export interface Workload {
 /** Everything that determines a run, apart from the seed. */
 export interface Scenario {
   readonly name: string;
-  /** Stable labels by which mistakes recognize a failed simulation of this scenario. */
+  /** Stable labels by which the definitions of known learner mistakes refer to this scenario. */
   readonly tags?: readonly string[];
   /** The number of servers, named S1, S2, ... */
   readonly servers: number;
@@ -64,6 +68,7 @@ export interface Scenario {
   readonly start?: Readonly<Record<NodeId, StateCopy>>;
   readonly network?: Partial<NetworkOptions>;
   readonly disk?: Partial<DiskOptions>;
+  /** How long the state machine takes to execute a command. */
   readonly machine?: Partial<MachineOptions>;
   /** Timers, such as `election`, that only the script can fire until its `free-timers` step. */
   readonly manualTimers?: readonly string[];
@@ -107,5 +112,6 @@ export interface ProtocolView {
     servers: readonly ServerSnapshot<StateCopy>[],
     events: readonly TraceEvent[],
   ) => string | undefined;
+  /** The rule to report if the cluster makes no progress. */
   readonly liveness: Rule;
 }

@@ -21,7 +21,9 @@ export type Choice =
   | { readonly do: 'fire'; readonly node: NodeId; readonly timer: string }
   /** Completes the node's oldest pending write. */
   | { readonly do: 'written'; readonly node: NodeId }
+  // Submits a client request to the node.
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
+  // Delivers a message as if `from` had sent it.
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
   /** Crashes the node now, or after it has emitted `afterEffects` more effects. */
   | { readonly do: 'crash'; readonly node: NodeId; readonly afterEffects?: number }
@@ -32,7 +34,7 @@ export type Choice =
   | { readonly do: 'cut'; readonly node: NodeId; readonly from?: NodeId }
   /** Restores all of the node's links. */
   | { readonly do: 'heal'; readonly node: NodeId }
-  /** Adds a note to the transcript. */
+  /** Adds a note to the printed account of the run. */
   | { readonly do: 'note'; readonly text: string };
 
 /** A choice with its id and time. Ids are unique and increasing, and don't change when other steps are removed. */

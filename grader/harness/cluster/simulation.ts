@@ -39,7 +39,9 @@ export function hasFailed({ broken, error, ceiling }: Run): boolean {
   return broken !== undefined || error !== undefined || ceiling !== undefined;
 }
 
-/** Assembles a run's result from its judge and fleet. */
+/**
+ * Assembles a run's result from its `Judge`, which records and checks the trace, and its `Fleet`, which runs the nodes.
+ */
 export function runOf(
   seed: number,
   { trace, broken }: Judge,
@@ -61,9 +63,11 @@ export function runOf(
 export interface SimulationOptions {
   readonly scenario: Scenario;
   readonly seed: number;
+  /** Instantiates a node's code. */
   readonly open: OpenNode;
   readonly protocol: ProtocolView;
   readonly checkers: readonly Checker[];
+  /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates?: boolean;
   readonly ceilings?: RunLimits;
   /** Overrides the conditions that would be generated from the seed. */
@@ -114,7 +118,7 @@ class Simulation {
 
   async run(): Promise<Run> {
     const { scenario, seed } = this.#options;
-    // Deliver the start events before the script begins.
+    // Deliver the start events before the scenario's scripted steps begin.
     await this.#cluster.run(0);
     for (const step of scenario.script ?? []) {
       if (this.#isOver()) break;
@@ -130,7 +134,7 @@ class Simulation {
     return this.#cluster.hasStopped || this.#judge.broken !== undefined;
   }
 
-  // Scripts.
+  // Scripted steps.
 
   async #perform(step: ScriptStep): Promise<void> {
     const cluster = this.#cluster;

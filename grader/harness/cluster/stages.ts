@@ -8,8 +8,8 @@ export interface ServerSnapshot<State, Disk = State> {
 }
 
 /**
- * Describes the progress of `subject` by listing the servers that have reached each stage, which shows where it is
- * stuck.
+ * Describes where a request is stuck, by listing after `subject` the servers that have reached each stage. The keys of
+ * `stages` are labels, and the result has the form `<subject>; <label> S1, S2; <label> nobody`.
  */
 export function describeStages<Server extends Pick<ServerSnapshot<unknown>, 'id'>>(
   subject: string,

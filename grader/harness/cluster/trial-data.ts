@@ -1,8 +1,8 @@
 import type { SourceLocation } from './fault.ts';
 
 /**
- * A trial reruns a failure with some calls altered, to locate the bug. These are its settings for one incarnation of a
- * node.
+ * A trial reruns a failure with some of the learner's functions or calls replaced by the reference solution's, to
+ * locate the bug. These are its settings for one incarnation of a node (from a start to the next crash).
  */
 export interface Trial {
   /** The functions that use the learner's implementation; the rest use the reference. Defaults to all. */

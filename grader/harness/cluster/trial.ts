@@ -7,11 +7,11 @@ import { NodeContext } from './node-context.ts';
 import type { RecordedCall, Trial } from './trial-data.ts';
 
 /**
- * Fault localization by trials: a failing run is replayed with some calls delegated to the reference. If the run then
- * passes, those calls are at fault. This file intercepts the calls; the suite chooses which to delegate.
+ * Fault localization by trials: a failing run is replayed with some calls delegated to the reference solution. If the
+ * run then passes, those calls are at fault. This file intercepts the calls; the test suite chooses which to delegate.
  */
 
-/** Counts, records and routes the calls of one incarnation during a trial. */
+/** Counts, records and routes one node's calls during a trial, until the node crashes. */
 export class TrialCalls {
   readonly #trial: Trial;
   readonly #recorder: CallRecorder | undefined;
@@ -30,6 +30,7 @@ export class TrialCalls {
   isForReference(name: string): boolean {
     const number = numberOfNextCall();
     this.#calls.push({ function: name, ...(number !== undefined && { number }) });
+    // `own` lists the functions that keep the learner's code, and `call` is the number of one call to delegate anyway.
     const { own, call } = this.#trial;
     return call === this.#callCount++ || (own !== undefined && !own.includes(name));
   }
@@ -43,6 +44,7 @@ export class TrialCalls {
   invoke(call: (args: unknown[]) => unknown, args: readonly unknown[]): unknown {
     const at = this.#calls.length - 1;
     const recorded = this.#calls[at] as RecordedCall;
+    // `hurried` selects a function or call for which `ctx.persist()` resolves immediately.
     const skipsWait = this.#trial.hurried === recorded.function || this.#trial.hurried === this.#callCount - 1;
     const callArgs = args
       .map((arg) => this.#originalContexts.get(arg) ?? arg)
@@ -112,6 +114,7 @@ export function trialModule(module: Module, reference: Module): Module {
   });
 }
 
+/** Looks up a path such as `log.termAt`. Returns the function (`answer`) and, for a method, its object (`owner`). */
 function findFunction(module: Module, path: string): { readonly owner?: unknown; readonly answer?: Callable } {
   const [first = '', method] = path.split('.');
   const owner = method === undefined ? undefined : module[first];

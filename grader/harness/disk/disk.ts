@@ -16,6 +16,7 @@ export const instantDisk: DiskOptions = { writeMsMin: 0, writeMsMax: 0 };
  * previous contents.
  */
 export class Disk<Contents> {
+  /** Determines how long each write takes. */
   readonly pace: LatencyModel;
   #contents: Contents;
 
@@ -28,6 +29,7 @@ export class Disk<Contents> {
     return this.#contents;
   }
 
+  /** Completes a write, making `contents` durable. */
   finish(contents: Contents): void {
     this.#contents = contents;
   }

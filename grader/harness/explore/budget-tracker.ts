@@ -1,13 +1,16 @@
 import { Interner } from './interner.ts';
 import { PairTable } from './pair-table.ts';
 
-/** A named limit on how often something may happen in a run. */
+/** A named limit on how often an event, such as a crash, may occur on one path of the model checker's search. */
 export interface Budget {
   readonly name: string;
   readonly limit: number;
 }
 
-/** A happening that is possible at a node now, and the budgets (`counts`) that it is charged to. */
+/**
+ * The id of an input event (`happening`) that can occur at a node now, and the budgets (`counts`) that it is charged
+ * to.
+ */
 export interface EnabledHappening {
   readonly happening: number;
   readonly counts: readonly Budget[];

@@ -7,21 +7,25 @@ import type { LocalStateGraph } from './local-state-graph.ts';
 import { budgetsOf, isPossible, type Model, type Possibility } from './model.ts';
 import { PairTable } from './pair-table.ts';
 
-/** A transition from one cell to another. */
+/** A transition from one cell (a node's state and inbox) to another. */
 export interface Edge {
   readonly move: number;
   readonly toCell: number;
   /** Ids of the messages sent, in order. */
   readonly parcels: readonly number[];
+  /** The id of the budgets (limits on crashes, timeouts, ...) that the transition is charged to; 0 for none. */
   readonly cost: number;
   /** Whether the transition changes nothing, except possibly the checkers' memory. */
   readonly isIdle: boolean;
 }
 
 /**
- * A cell is a node's local state together with its inbox, the set of messages that may arrive. Cells are interned and
- * cache their edges, so a global state is a few integers and expanding it takes only lookups. With in-order delivery,
- * messages go in an interned queue instead of inboxes.
+ * The model checker's table of cells. A cell is a node's local state together with its inbox, the set of messages that
+ * may arrive. Cells are interned and cache their edges, so a global state is a few integers and expanding it takes only
+ * lookups. With in-order delivery, messages go in an interned queue instead of inboxes.
+ *
+ * The numbers here are ids: `local` of a node's state, `parcel` of a message, `happening` of an input event (an
+ * arrival, timer, crash or restart), and `move` of the transition that such an event causes.
  */
 export class Cells {
   readonly #model: Model;
@@ -201,20 +205,20 @@ export class Cells {
 
   #findSpontaneous(local: number): EnabledHappening[] {
     const named = this.#model.may.flatMap((possibility) => {
-      const counts = this.#countsIfPossible(local, possibility);
+      const counts = this.#budgetsIfPossible(local, possibility);
       const happening = this.#happeningAt(local, possibility);
       return counts === undefined || happening === undefined ? [] : [{ happening, counts }];
     });
     return [...named, ...this.#customTimers(local)];
   }
 
-  /** Expiries of the custom timers that the model allows through `anyTimerBut`. */
+  /** Expiries of timers that the learner's code added, if the model allows them (`anyTimerBut`). */
   #customTimers(local: number): EnabledHappening[] {
     const custom = this.#locals.states.item(local).timers.filter(this.#locals.isCustomTimer);
     return custom.map((timer) => ({ happening: this.#locals.happening({ kind: 'fire', timer }), counts: [] }));
   }
 
-  #countsIfPossible(local: number, possibility: Possibility): readonly Budget[] | undefined {
+  #budgetsIfPossible(local: number, possibility: Possibility): readonly Budget[] | undefined {
     const { nodeIndex, state, disk, isUp } = this.#locals.states.item(local);
     const visibleState = isUp ? state : disk;
     if (!isPossible(possibility, this.#locals.nodes[nodeIndex] as NodeId, visibleState)) return undefined;
@@ -267,7 +271,7 @@ export class Cells {
   /** The budgets charged for a crash in this state: one list per model entry that allows the crash. */
   crashesIn(local: number): readonly (readonly Budget[])[] {
     return (this.#crashes[local] ??= this.#model.may.flatMap((possibility) => {
-      const counts = possibility.do === 'crash' ? this.#countsIfPossible(local, possibility) : undefined;
+      const counts = possibility.do === 'crash' ? this.#budgetsIfPossible(local, possibility) : undefined;
       return counts ? [counts] : [];
     }));
   }

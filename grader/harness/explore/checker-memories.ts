@@ -5,7 +5,7 @@ import { Interner } from './interner.ts';
 import type { Move } from './local-state.ts';
 import { PairTable } from './pair-table.ts';
 
-/** A rule that a move violated. */
+/** A rule that was violated by a move (one node's transition during model checking). */
 export interface BrokenRule {
   readonly rule: Rule;
   readonly violation: Violation;
@@ -20,8 +20,8 @@ export class CheckerMemories {
   readonly #checkers: readonly MemoizedChecker[];
   /** Tuples of one memory id per checker. */
   readonly #tuples = new Interner<readonly number[]>();
-  readonly #broken: (BrokenRule | undefined)[] = [];
-  /** Maps (tuple, move) to `2 * nextTuple`, or to `2 * index + 1` for a failure at that index in `#broken`. */
+  readonly #failures: (BrokenRule | undefined)[] = [];
+  /** Maps (tuple, move) to `2 * nextTuple`, or to `2 * index + 1` for an index into the list of failures. */
   readonly #next = new PairTable();
 
   /** The caller may keep appending to `moves`. */
@@ -47,7 +47,7 @@ export class CheckerMemories {
 
   /** Returns the violation for a negative id from `after`, or undefined if the code failed instead. */
   broken(failureId: number): BrokenRule | undefined {
-    return this.#broken[-1 - failureId];
+    return this.#failures[-1 - failureId];
   }
 
   #fold(memory: number, move: number): number {
@@ -58,7 +58,7 @@ export class CheckerMemories {
     const broken = results.filter((result) => typeof result !== 'number');
     // The earliest violation wins. Ties go to the checker listed first.
     const [first] = broken.sort((a, b) => a.at - b.at);
-    if (first || fault || isEndless) return 2 * (this.#broken.push(first?.broken) - 1) + 1;
+    if (first || fault || isEndless) return 2 * (this.#failures.push(first?.broken) - 1) + 1;
     return 2 * this.#tupleOf(results as number[]);
   }
 
@@ -78,7 +78,7 @@ class MemoizedChecker {
   readonly #checker: Checker;
   readonly #memories = new Interner<unknown>();
   readonly #next = new PairTable();
-  readonly #broken: BrokenAt[] = [];
+  readonly #failures: BrokenAt[] = [];
 
   constructor(checker: Checker) {
     this.#checker = checker;
@@ -96,10 +96,10 @@ class MemoizedChecker {
     let next = this.#next.get(memory, move);
     if (next < 0) {
       const result = this.#fold(memory, events);
-      next = typeof result === 'number' ? 2 * result : 2 * (this.#broken.push(result) - 1) + 1;
+      next = typeof result === 'number' ? 2 * result : 2 * (this.#failures.push(result) - 1) + 1;
       this.#next.add(memory, move, next);
     }
-    return (next & 1) === 0 ? next >> 1 : (this.#broken[next >> 1] as BrokenAt);
+    return (next & 1) === 0 ? next >> 1 : (this.#failures[next >> 1] as BrokenAt);
   }
 
   #fold(id: number, events: readonly TraceEvent[]): number | BrokenAt {

@@ -16,6 +16,7 @@ import { setUp } from './set-up.ts';
 export interface ExploreOptions {
   readonly model: Model;
   readonly checkers: readonly Checker[];
+  /** Instantiates a node's code. */
   readonly open: OpenNode;
   /** How many node steps to run concurrently. Use 1 if the code runs in this realm. */
   readonly atOnce?: number;
@@ -32,6 +33,7 @@ export interface Counterexample {
   readonly schedule: Schedule;
   /** Absent if the code threw, livelocked, or produced data that made a checker throw. */
   readonly broken?: BrokenRule;
+  /** The failing transition. */
   readonly move: Move;
 }
 
@@ -51,6 +53,7 @@ export interface Exploration {
   readonly moves: readonly Move[];
   /** The nodes' local states and transitions. */
   readonly locals: LocalStateGraph;
+  /** The id of each node's local state before it starts. */
   readonly unborn: readonly number[];
 }
 
@@ -100,7 +103,10 @@ function satisfiesGoal({ node, when }: Goal, local: number, { nodes, states }: L
   return isUp && nodes[nodeIndex] === node && when.every((one) => conditionHolds(one, state));
 }
 
-/** A global state is a row of integers: one cell id per node, followed by these columns. */
+/**
+ * A global state is a row of integers: for each node the id of its cell (its state and inbox), followed by these
+ * columns for the ids of the message queue, the checkers' state and the usage of the model's event limits.
+ */
 const QUEUE = 0;
 const MEMORY = 1;
 const BUDGET_USAGE = 2;
@@ -135,7 +141,7 @@ class Explorer {
   readonly #nodeCount: number;
   readonly #isOrdered: boolean;
   readonly #rows: RowSet;
-  /** For each row, its parent row and the move that led to it. The move is -1 for a dropped message. */
+  /** For each row, its parent row and the move (one node's transition) that led to it; -1 for a dropped message. */
   #parents = new Int32Array(1024);
   #moves = new Int32Array(1024);
   readonly #row: Int32Array;
@@ -168,7 +174,7 @@ class Explorer {
     let from = 0;
     while (!this.#hasFailed() && from < this.#rows.size && !this.#isFull()) {
       const to = this.#rows.size;
-      if (!(await this.#prepare(from, to))) break;
+      if (!(await this.#computeTransitions(from, to))) break;
       this.#expand(from, to);
       if (this.#rows.size > to || this.#hasFailed()) depth++;
       from = to;
@@ -216,7 +222,7 @@ class Explorer {
       row[nodeIndex] = this.#cells.cellOf(local, this.#cells.noInbox);
     row[nodes + QUEUE] = this.#cells.noQueue;
     row[nodes + BUDGET_USAGE] = this.#budgets.start;
-    this.#post(start.underWay);
+    this.#addMessages(start.underWay);
     let memory = this.#memories.begin(start.begin);
     for (const [i, move] of start.moves.entries()) {
       this.#setupMoves = start.moves.slice(0, i);
@@ -230,7 +236,7 @@ class Explorer {
   }
 
   /** Runs node code for all uncached transitions out of these rows. Returns false if the run limit is reached. */
-  async #prepare(from: number, to: number): Promise<boolean> {
+  async #computeTransitions(from: number, to: number): Promise<boolean> {
     const { runsMax = RUNS_MAX } = this.#options.model;
     const wanted = new Map<string, readonly [number, number]>();
     const cells = this.#cells;
@@ -267,7 +273,7 @@ class Explorer {
       if (queue !== cells.noQueue) this.#deliverOldest(index, queue);
       else
         for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++)
-          this.#follow(index, nodeIndex, cells.edges(row[nodeIndex] as number), queue);
+          this.#followEdges(index, nodeIndex, cells.edges(row[nodeIndex] as number), queue);
       if (this.#hasFailed()) return;
     }
   }
@@ -278,13 +284,13 @@ class Explorer {
     const parcel = cells.head(queue);
     const nodeIndex = cells.recipientOf(parcel);
     const rest = cells.rest(queue);
-    this.#follow(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, parcel), rest);
+    this.#followEdges(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, parcel), rest);
     this.#next.set(this.#row);
     this.#next[this.#nodeCount + QUEUE] = rest;
     if (!this.#hasFailed()) this.#add(index, -1);
   }
 
-  #follow(index: number, nodeIndex: number, edges: readonly Edge[], queue: number): void {
+  #followEdges(index: number, nodeIndex: number, edges: readonly Edge[], queue: number): void {
     const row = this.#row;
     const next = this.#next;
     const nodes = this.#nodeCount;
@@ -303,13 +309,13 @@ class Explorer {
       next[nodes + QUEUE] = queue;
       next[nodes + MEMORY] = nextMemory;
       next[nodes + BUDGET_USAGE] = nextUsage;
-      this.#post(parcels);
+      this.#addMessages(parcels);
       this.#add(index, move);
     }
   }
 
   /** Adds sent messages to the successor state's queue or inboxes. */
-  #post(parcels: readonly number[]): void {
+  #addMessages(parcels: readonly number[]): void {
     const next = this.#next;
     const queue = this.#nodeCount + QUEUE;
     for (const parcel of parcels) {

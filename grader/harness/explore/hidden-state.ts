@@ -9,7 +9,7 @@ import { SEED, type LocalStateGraph } from './local-state-graph.ts';
 /** Evidence that a node behaved differently in the same state. */
 export interface HiddenStateEvidence {
   readonly node: NodeId;
-  /** The node's moves from its start, as recorded during exploration. */
+  /** The node's moves (transitions) from its start, as recorded during model checking. */
   readonly explored: readonly Move[];
   /** The move that it made instead of the last one in `explored`. */
   readonly now: Move;
@@ -47,6 +47,10 @@ export async function findHiddenState(
   return undefined;
 }
 
+/**
+ * One random walk through a node's explored transitions. `local` is the id of a node state, and `happening` the id of
+ * an input event.
+ */
 class Walk {
   readonly #locals: LocalStateGraph;
   readonly #options: WalkOptions;
@@ -78,6 +82,7 @@ class Walk {
       } else {
         if (!node) {
           node = await locals.open(local, happening, this.#options.openApart, SEED);
+          // `born` is the initial state.
           state = node.born;
           lastId = 0;
         }
@@ -101,8 +106,8 @@ class Walk {
   }
 
   /**
-   * Picks a random happening that was explored in this state. `start` is only allowed first, even if it changes
-   * nothing.
+   * Picks a random input event ("happening") that was explored in this state. `start` is only allowed first, even if it
+   * changes nothing.
    */
   #pick(local: number): number | undefined {
     const isFirst = this.#explored.length === 0;
@@ -137,7 +142,10 @@ class Walk {
 /** The number of runs used to test whether a step depends on the seed. */
 const SEED_SAMPLES = 20;
 
-/** The parts of a move to compare: its target state, effects and fault, but not its console output. */
+/**
+ * The parts of a move to compare: its target state, sent messages, emitted effects (`leave` events) and error, but not
+ * its console output.
+ */
 function outcomeOf({ to, parcels, events, fault }: Move): readonly unknown[] {
   const effects = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
   return [to, parcels, effects, fault?.summary];

@@ -12,15 +12,15 @@ import { NodeRun, type Caller, type CrashPoint, type Sent } from './node-run.ts'
 import { PairTable } from './pair-table.ts';
 
 /**
- * The fixed seed with which nodes are opened for every step. Randomness normally only sets timer durations, which
- * exploration ignores.
+ * The fixed seed with which nodes are created for every step. Randomness normally only sets timer durations, which the
+ * model checker ignores.
  */
 export const SEED = 1;
 
 /**
- * The graph of the nodes' local states and moves. A `local` is the interned id of a `LocalState`, and a `happening` the
- * id of an input to a node. Node code runs once per pair, on a node opened in that state, and the resulting moves are
- * cached.
+ * The model checker's graph of per-node states and moves (transitions). A `local` is the interned id of a `LocalState`,
+ * a `happening` the id of an input event, and a `parcel` the id of a message. Node code runs once per state and input,
+ * on a node created in that state, and the resulting moves are cached.
  */
 export class LocalStateGraph {
   /** Server ids followed by client ids. */
@@ -39,7 +39,7 @@ export class LocalStateGraph {
   readonly timers: ReadonlySet<string>;
   /** Whether the model lets this timer fire as a separate step. */
   readonly mayFire: (timer: string) => boolean;
-  /** Whether this is a custom timer allowed through `anyTimerBut`. */
+  /** Whether this is a timer that the learner's code added and that the model allows through `anyTimerBut`. */
   readonly isCustomTimer: (timer: string) => boolean;
   readonly #mayCrash: (node: NodeId) => boolean;
   readonly #isPassive: (node: NodeId) => boolean;
@@ -114,7 +114,10 @@ export class LocalStateGraph {
     return this.arrivalOf(this.#parcelOf(parcel));
   }
 
-  /** Returns the happening for the arrival of an injected message. */
+  /**
+   * Returns the happening for the arrival of an injected message. No node sent it, so its sender's incarnation (`life`)
+   * is -1 and any reply is discarded.
+   */
   injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): number {
     return this.arrival({ kind: 'request', from, to, message, life: -1, rpc: undefined });
   }
@@ -172,6 +175,7 @@ export class LocalStateGraph {
   async runOnNewNode(local: number, happening: number, open: OpenNode, seed: number): Promise<NodeRun> {
     this.runs++;
     const node = await this.open(local, happening, open, seed);
+    // Restore a suspended node by replaying its inputs (`told`) from its initial state (`born`).
     let state = node.born;
     for (const input of this.states.item(local).waiting?.told ?? []) state = (await node.step(input)).after;
     const run = await this.runOn(node, state, local, happening);
@@ -373,7 +377,10 @@ function crashedState({ nodeIndex, life, now }: LocalState, disk: StateCopy): Lo
   return { nodeIndex, life: life + 1, now, isUp: false, state: {}, disk, timers: [], waiting: null };
 }
 
-/** Returns a predicate for nodes that need no messages delivered: puppets, and clients that never get a request. */
+/**
+ * Returns a predicate for nodes that need no messages delivered: Byzantine nodes that run no code (`puppet`), and
+ * clients that never get a request.
+ */
 function passiveNodePredicate({ adversaries = {}, may, setup = [] }: Model): (node: NodeId) => boolean {
   const getsRequests = (node: NodeId): boolean =>
     may.some((one) => one.do === 'ask' && (one.nodes?.includes(node) ?? true)) ||

@@ -4,11 +4,11 @@ import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Rpc } from './node-run.ts';
 
-/** Everything that determines one node's future behaviour. */
+/** Everything that determines one node's future behaviour during model checking. */
 export interface LocalState {
   /** Index into the list of nodes. */
   readonly nodeIndex: number;
-  /** The incarnation number. */
+  /** The incarnation number: how many times the node has crashed. */
   readonly life: number;
   /** The node's clock. */
   readonly now: Milliseconds;

@@ -71,8 +71,8 @@ export interface ForgedMessage {
 }
 
 /**
- * Plain data that, together with the node code, fully defines an exploration. Time doesn't advance: any timer that is
- * set and allowed may fire, and RPCs never time out.
+ * Plain data that, together with the node code, fully defines an exploration (a model-checking search). Time doesn't
+ * advance: any timer that is set and allowed may fire, and RPCs never time out.
  */
 export interface Model {
   readonly name: string;
@@ -100,12 +100,16 @@ export interface Model {
    * `immediate`: the oldest message is delivered or dropped before anything else happens.
    */
   readonly network: 'reordering' | 'immediate';
+  /** The events that may occur in addition to message deliveries. */
   readonly may: readonly Possibility[];
-  /** Lets every timer not listed here fire at any time, once per setting. For code that chooses its own timer names. */
+  /**
+   * Lets every timer not listed here fire at any point, once each time it is set. For code that chooses its own timer
+   * names.
+   */
   readonly anyTimerBut?: readonly string[];
   /** Prevents code that does nothing from passing. Checked only if the exploration is complete. */
   readonly goals?: readonly Goal[];
-  /** Sound only for fields that the code under test can't read while they are stale. */
+  /** Fields to ignore when comparing states. Sound only if the code under test can't read them while they are stale. */
   readonly stale?: readonly Stale[];
   /** Exploration stops after finding this many states. */
   readonly statesMax: number;

@@ -50,7 +50,7 @@ export interface NodeRunStart {
   readonly timers: readonly string[];
   /** Whether the model lets this timer fire as a separate step. */
   readonly mayFire: (timer: string) => boolean;
-  /** Whether this is a custom timer allowed through `anyTimerBut`. */
+  /** Whether this is a timer that the learner's code added and that the model allows without naming it. */
   readonly isCustomTimer: (timer: string) => boolean;
   /** Pending RPCs. */
   readonly rpcs: readonly Rpc[];
@@ -64,8 +64,9 @@ export interface NodeRunStart {
 export const MAX_STEPS_PER_EVENT = 1000;
 
 /**
- * Runs one event to completion on one node, in isolation. Effects are emitted in order, and each write completes
- * immediately and triggers a `durable` event, which may have effects of its own.
+ * Runs one event to completion on one node, for the model checker. Effects are emitted in order, and each write
+ * completes immediately and triggers a `durable` event, which may have effects of its own. Trace events get 0 as their
+ * time and request id, so that equivalent runs compare equal.
  */
 export class NodeRun {
   readonly events: TraceEvent[] = [];
@@ -79,6 +80,7 @@ export class NodeRun {
   disk: StateCopy;
   isPending = false;
   fault: Fault | undefined;
+  // Whether the node exceeded `MAX_STEPS_PER_EVENT`.
   isEndless = false;
   /** The highest request id used in this run. */
   lastId: RequestId = 0;
@@ -222,6 +224,7 @@ export class NodeRun {
     this.#recordEffect({ kind: 'reply', to: caller.from, request: caller.request as Message, reply, id: 0 });
   }
 
+  /** Appends a `leave` event, the trace's record of an emitted effect. */
   #recordEffect(effect: EmittedEffect): void {
     this.events.push({ kind: 'leave', at: 0, node: this.#before.id, departure: effect });
   }

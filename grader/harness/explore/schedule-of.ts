@@ -3,10 +3,13 @@ import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Happening, Move, Parcel } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 
-/** Converts a sequence of moves to a schedule that can be replayed on real nodes. */
+/**
+ * Converts a path found by the model checker to a schedule that can be replayed on real nodes. A move is one node's
+ * transition, caused by an input event (`happening`). The steps are spaced 10 ms apart.
+ */
 export function scheduleOf(moves: readonly number[], locals: LocalStateGraph): Schedule {
   const steps: ScheduleStep[] = [];
-  /** The most recent send of each parcel. */
+  /** Maps each message id (`parcel`) to its most recent send: the step, the recipient and its position. */
   const names = new Map<number, ParcelName>();
   const add = (choice: Choice, now: Milliseconds): void =>
     void steps.push({ id: steps.length + 1, at: now + 10 * steps.length, choice });

@@ -5,14 +5,15 @@ import type { Move } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 import type { Model, SetupStep } from './model.ts';
 
-/** The state from which exploration begins. */
+/** The state from which model checking begins. All numbers are ids in the `LocalStateGraph`. */
 export interface ExplorationStart {
+  /** Each node's local state after the setup. */
   readonly locals: readonly number[];
   /** The nodes' local states before their start events. */
   readonly unborn: readonly number[];
   /** Messages that were sent and not delivered, oldest first. */
   readonly underWay: readonly number[];
-  /** The moves made during the setup. `begin` is the trace's first event. */
+  /** The transitions taken during the setup. `begin` is the trace's first event. */
   readonly moves: readonly number[];
   readonly begin: TraceEvent;
 }
@@ -98,6 +99,7 @@ class Setup implements ExplorationStart {
     this.underWay = [];
   }
 
+  /** Delivers an input event (`happening`) to a node and records the resulting transition. */
   async apply(nodeIndex: number, happening: number): Promise<void> {
     if (this.#hasFailed) return;
     const local = this.locals[nodeIndex] as number;

@@ -12,11 +12,14 @@ const ENTRIES_MAX = 4000;
 /** Limits the inputs that must be replayed to restore a suspended node, which could otherwise grow without bound. */
 const MAX_REPLAYED_INPUTS = 12;
 
-/** A local state, and the id (`page`) of the budget usage that this node alone incurred to reach it. */
+/**
+ * A node's state (`local`), and how much of the model's event budgets this node alone used to reach it (`page`). Both
+ * are interned ids.
+ */
 interface Entry {
   readonly local: number;
   readonly page: number;
-  /** The happenings already explored from this entry. */
+  /** The ids of the input events ("happenings") already explored from this entry. */
   readonly tried: Set<number>;
 }
 
@@ -110,6 +113,7 @@ interface Transition {
   readonly to: number;
 }
 
+/** Finds all states and messages (`parcels`) that are reachable when each node is explored alone. */
 class Closure {
   readonly #options: EquivalenceOptions;
   readonly #budgets = new BudgetTracker();

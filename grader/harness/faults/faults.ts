@@ -16,8 +16,11 @@ export type FaultAction =
   /** Cuts a server's incoming links, its outgoing links, or both. */
   | { readonly do: 'isolate'; readonly node: FaultTarget; readonly way: 'both' | 'in' | 'out' }
   | { readonly do: 'heal' }
-  /** Fires a timer early. A generated fault only fires a timer that is set; a script step fires it regardless. */
+  /**
+   * Fires a timer early. A random fault only fires a timer that is set; a scenario's scripted step fires it regardless.
+   */
   | { readonly do: 'timeout'; readonly node: FaultTarget; readonly timer: string }
+  // Adds `byMs` to each disk write or state machine command. 0 restores normal speed.
   | { readonly do: 'slow-disk' | 'slow-machine'; readonly node: FaultTarget; readonly byMs: number };
 
 /** A scheduled fault. It is plain data, so it can be printed, shrunk and replayed. */
@@ -151,6 +154,7 @@ function bridge(servers: readonly string[], random: Random): Links {
   );
 }
 
+/** Alternates every 60 ms between one partition and a healthy network. */
 function flapping(servers: readonly string[], startMs: number, endMs: number, random: Random): TimedFault[] {
   const links = split(servers, random);
   const faults: TimedFault[] = [];

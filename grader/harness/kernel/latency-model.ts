@@ -18,6 +18,7 @@ export class LatencyModel {
     this.#slowdownMs = byMs;
   }
 
+  /** Draws a random duration. */
   nextMs(): number {
     return this.#random.between(this.#msMin, this.#msMax) + this.#slowdownMs;
   }

@@ -24,7 +24,7 @@ export const calmNetwork: NetworkOptions = {
 export interface Envelope {
   readonly from: string;
   readonly to: string;
-  /** For the trace: `AppendEntries`, `AppendEntries reply`. */
+  /** The message's name in the trace, such as `AppendEntries` or `AppendEntries reply`. */
   readonly label: string;
 }
 

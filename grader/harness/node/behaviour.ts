@@ -24,7 +24,7 @@ export type Behaviour =
   | { readonly do: 'bit-flip' }
   /** Sends its messages again, and forwards those that it receives. */
   | { readonly do: 'replay' }
-  /** Runs no program. A script or an exploration sends, on its behalf, any message that it could have signed. */
+  /** Runs no program. A scenario or the model checker sends, on its behalf, any message that it could have signed. */
   | { readonly do: 'puppet' };
 
 /** The behaviour of each Byzantine node. Nodes that are not listed are correct. */
@@ -39,7 +39,10 @@ export interface Lies {
   readonly contradict?: (message: Message, received: readonly Message[]) => Message | undefined;
   /** Returns every vote that `self` could cast on the subject of `message`. */
   readonly votesFor?: (message: Message, self: NodeId) => readonly Message[];
-  /** Returns votes, and results addressed to `to`, that acknowledge `message` without checking it. */
+  /**
+   * Returns false acknowledgements of `message`, such as votes or invented results. Each goes to its `to`, or to all
+   * peers if `to` is absent.
+   */
   readonly acknowledge?: (
     message: Message,
     self: NodeId,

@@ -106,7 +106,7 @@ export class RpcTimeout extends Error {
   }
 }
 
-/** Thrown by a starter function that has not been implemented yet. */
+/** Thrown by a function that the learner has not implemented yet. `part` is the function's name. */
 export class NotWrittenYet extends Error {
   readonly part: string;
 

@@ -1,6 +1,6 @@
 import type { Context } from './node.ts';
 
-/** Returns a proxy of `ctx` with some members replaced. */
+/** Wraps a node's context in a `Proxy` that replaces some of its members. */
 export function withOverrides<C extends Context>(ctx: C, overrides: Partial<Context>): C {
   return new Proxy(ctx, {
     get(target, key) {

@@ -9,10 +9,11 @@ import type { StateCopy } from '../trace/events.ts';
 export interface DiagramAdapter {
   /** Returns the fields to display for a state or for disk contents, named as in the paper. */
   readonly fields: (state: StateCopy, eraOf: EraOf) => Readonly<Record<string, DiagramValue | undefined>>;
+  /** Returns the node's current era (term, ballot, view or round) and its role in it. */
   readonly standing: (state: StateCopy, eraOf: EraOf, node: string) => EraRole | undefined;
   /** If the message reveals the content behind a digest, returns the digest and a readable name for it. */
   readonly explains?: (message: Message) => readonly [digest: string, name: string] | undefined;
-  /** Short arrow labels for a message and for a reply. They default to the transcript's wording. */
+  /** Short arrow labels for a message and for a reply. They default to the text used in printed traces. */
   readonly label?: (message: Message, nameOf: DigestNamer) => string | undefined;
   readonly replyLabel?: (request: Message, reply: unknown) => string | undefined;
   /**
@@ -20,6 +21,7 @@ export interface DiagramAdapter {
    * them differently.
    */
   readonly vote?: (message: Message, nameOf: DigestNamer) => ReceivedVote | undefined;
+  /** Like `vote`, for protocols that vote by replying. */
   readonly acceptance?: (reply: unknown, from: string) => ReceivedVote | undefined;
 }
 

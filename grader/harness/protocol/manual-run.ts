@@ -15,7 +15,10 @@ import type { Stage } from './stage.ts';
  */
 const SEED = 1;
 
-/** Returns the servers and clients of a manual run, or null if the part doesn't support manual play. */
+/**
+ * Returns the servers and clients of a manual run, or null if the task doesn't support manual play. `part` names the
+ * module that the task implements, and `stage` overrides the protocol's default setup (`byHand`).
+ */
 export function manualRunNodes(
   part: string,
   stage: Stage = {},
@@ -26,7 +29,7 @@ export function manualRunNodes(
   return { servers: serversOf(nodes), clients: clientsOf(nodes) };
 }
 
-/** Returns all node ids of a manual run, servers first. Empty if the part doesn't support manual play. */
+/** Returns all node ids of a manual run, servers first. Empty if the task doesn't support manual play. */
 export function manualRunNodeIds(part: string, stage?: Stage): readonly NodeId[] {
   const { servers = [], clients = [] } = manualRunNodes(part, stage) ?? {};
   return [...servers, ...clients];
@@ -39,10 +42,12 @@ export function initialSchedule(part: string, stage?: Stage): Schedule {
 
 /** Starts a manual run. Settings in `stage` override the protocol's defaults. */
 export function openManualRun(part: string, open: OpenNode, stage: Stage = {}): Promise<StepwiseRun> {
+  // `shell` holds the protocol's options for forging messages.
   const { byHand, shell = {} } = nodeFactoryOf(part);
   const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, stage)];
   if (!defaults || !nodes) throw new RangeError(`${part} does not support manual play.`);
   const { checkers = defaults.checkers, atOnce, ...overrides } = stage;
+  // With `atOnce`, writes and state machine work complete instantly, except for the timers that it lists.
   const mayFire = (timer: string): boolean => atOnce?.timers.includes(timer) === true;
   const { adversaries = {} } = stage;
   const contradict: Contradict = (from, message, received) =>
@@ -73,7 +78,10 @@ export async function playManualRun(
   return { run: manualRun.run, next: manualRun.next() };
 }
 
-/** Choices that let a cluster make progress: deliveries, completed writes and recovery from faults. */
+/**
+ * Choices that let a cluster make progress: deliveries, completed writes and recovery from faults. `disarm` cancels a
+ * scheduled crash.
+ */
 const progressChoices: readonly Choice['do'][] = ['deliver', 'written', 'restart', 'heal', 'disarm'];
 
 /**
@@ -86,7 +94,7 @@ export function pickRandomStep(open: StepwiseRun, random: Random, faultRate: num
   if (random.chance(faultRate)) return random.pick([...next, ...open.faults().map(({ step }) => step)]);
   const progressSteps = next.filter(({ choice }) => progressChoices.includes(choice.do));
   if (progressSteps.length > 0 && random.chance(0.8)) return random.pick(progressSteps);
-  // Take the earliest timer, so that a timely heartbeat fires before an election timeout.
+  // Take the earliest timer or RPC timeout (`give-up`), so that a timely heartbeat fires before an election timeout.
   const [timer] = next
     .filter(({ choice }) => choice.do === 'fire' || choice.do === 'give-up')
     .sort((a, b) => a.at - b.at);

@@ -18,14 +18,14 @@ export interface NodeFactory {
   readonly partsWith: (part: string) => readonly string[];
   /** Assembles a node. `stack` selects the kind of node if the parts can form several. */
   readonly programOf: (parts: Parts, stack?: string) => NodeProgram<object>;
-  /** Builds a fixture: a node that only runs the functions that a table row calls. */
+  /** Builds the fixture for table-driven tests: a single node that only runs the functions that a test case calls. */
   readonly benchOf: (module: LoadedModule, parts: Parts) => NodeProgram<object>;
   /**
    * Groups of functions that share an implementation-defined data format. The search for a faulty function replaces a
-   * group with the reference only as a whole.
+   * group with the reference solution's only as a whole.
    */
   readonly together?: readonly (readonly string[])[];
-  /** How the Byzantine wrapper forges and signs this protocol's messages. */
+  /** How Byzantine nodes forge and sign this protocol's messages. */
   readonly shell?: ShellLore;
   /** Makes a program Byzantine, if the default wrapper configured by `shell` is not enough. */
   readonly shelled?: (

@@ -5,24 +5,25 @@ import type { TraceEvent } from '../trace/events.ts';
 export type TestTrace = readonly [test: string, events: readonly TraceEvent[]];
 
 /**
- * The data from which a protocol derives observations (facts used for diagnosis): its own traces and all failed rows.
+ * The data from which a protocol derives observations (facts used to diagnose a learner's mistake): its own traces and
+ * all failed table-test rows.
  */
 export interface ObservationInput {
   readonly traces: readonly TestTrace[];
   readonly rows: readonly WrongRow[];
 }
 
-/** A failed table row. */
+/** A failed row (test case) of a table-driven test. */
 export interface WrongRow {
   readonly test: string;
   readonly tags: readonly string[];
   /** The parameters that the row declares. */
   readonly inputs: Readonly<Record<string, unknown>>;
-  /** `result`, `state`, `error`, or the kind that the judge gave to `mismatch`; empty for a plain message. */
+  /** `result`, `state`, `error`, or a kind chosen by the row's custom assertion; empty if that returned only text. */
   readonly kind: string;
   /** For `result` and `state`: the path of the first difference, such as `matchIndex.S2`; empty for the whole value. */
   readonly field: string;
-  /** The judge's details; `{ call }` for `result` and `state`; the `ThrownError` for `error`. */
+  /** Details supplied by a custom assertion; `{ call }` for `result` and `state`; the `ThrownError` for `error`. */
   readonly details: Readonly<Record<string, unknown>>;
   /** The row's title. Like `got` and `about`, it is display text and may be reworded. */
   readonly name: string;

@@ -16,7 +16,7 @@ export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
   presentations = protocols.flatMap(({ presentation }) => presentation ?? []).reverse();
 }
 
-/** Returns the factory that owns `part`, falling back to the first one registered. */
+/** Returns the factory for `part` (the name of a task's module), falling back to the first one registered. */
 export function nodeFactoryOf(part: string): NodeFactory {
   return requireRegistered(factories.find(({ tasks }) => part in tasks) ?? factories[0]);
 }
@@ -41,14 +41,14 @@ export function checkersNamed(names: readonly string[]): readonly Checker[] {
 }
 
 /**
- * Returns the presentation that recognizes one of the states. Falls back to the first protocol's, as for a client's
- * state.
+ * Returns the presentation (a protocol's text and diagram formatting) that recognizes one of the states. Falls back to
+ * the first protocol's, as for a client's state.
  */
 export function presentationOf(...states: readonly StateCopy[]): Presentation {
   return requireRegistered(presentations.find(({ recognizes }) => states.some(recognizes)) ?? presentations.at(-1));
 }
 
-/** Returns the folder names of the tasks that support manual play. */
+/** Returns the folder names of the tasks that have a setup (`byHand`) for `grade play`. */
 export function playableTasks(include: (factory: NodeFactory) => boolean = () => true): readonly string[] {
   return factories
     .filter(include)

@@ -18,7 +18,7 @@ export interface TraceFormatter {
   readonly disk: (state: StateCopy) => string;
   /** Describes a step's state changes, one per line. */
   readonly changes: (event: StepEvent) => string[];
-  /** Returns the changed field that labels the step in a diagram. By default the last line of `changes` is the label. */
+  /** Returns the changed field that labels the step in a diagram. The default label is the last line of `changes`. */
   readonly headlineField?: (event: StepEvent) => string | undefined;
   /** Whether a step is important enough for the summary of a run. */
   readonly isTurningPoint: (event: StepEvent) => boolean;
@@ -35,7 +35,7 @@ export interface TraceFormatter {
   readonly answer?: (reply: unknown) => string | undefined;
   /** Whether solutions may serve this request in different ways, as with a read. Only the reply is compared then. */
   readonly isServedFreely?: (message: unknown) => boolean;
-  /** Whether a server may forward this request. A step that forwards it is not compared with the reference. */
+  /** Whether a server may forward this request. A step that forwards it is not compared with the reference solution. */
   readonly mayBeHandedOn?: (message: unknown) => boolean;
   /**
    * Whether the reference never uses this message, as with a pre-vote. Steps that send or handle it are not compared

@@ -2,11 +2,11 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from './code-host.ts';
 import type { TestLine } from './outcome.ts';
 
-/** Connects a hidden suite to a submission. The runner supplies it; suites never see it. */
+/** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
 export interface SuiteBinding {
   /** Folder name of the task, such as `task-03-commitment`. */
   readonly task: string;
-  /** Which part of the node the submission supplies, such as `commitment`. */
+  /** The name of the node module that the submission implements, such as `commitment`. */
   readonly part: string;
   /** The functions that the contract requires the file to export. `log.termAt` names a method of an exported object. */
   readonly exports: readonly string[];
@@ -14,7 +14,7 @@ export interface SuiteBinding {
   readonly submissionFile: string;
   /**
    * Registers a test with the test runner. `body` rejects if the test fails; `warmUp` silently runs it against the
-   * reference.
+   * reference solution.
    */
   readonly register: (name: string, body: () => Promise<void>, warmUp: () => Promise<void>) => void;
   readonly emit: (line: TestLine) => void;
@@ -26,17 +26,17 @@ export interface SuiteBinding {
    */
   readonly submission: (instance: Instance) => Promise<LoadedModule>;
   /**
-   * In a capstone task, the learner's solutions to earlier tasks, by folder name. They take precedence over the
-   * references.
+   * For a task that builds on the learner's earlier solutions, those solutions by folder name. They take precedence
+   * over the reference solutions.
    */
   readonly own?: Readonly<Record<string, LearnerPart>>;
-  /** The code host that executes the submission. Defaults to one in this process. */
+  /** Executes the submission. Defaults to a host in this process. */
   readonly holder?: CodeHost;
-  /** The code host that executes the references instead of the learner's code. Defaults to one in this process. */
+  /** Executes the reference solutions instead of the learner's code. Defaults to a host in this process. */
   readonly reference?: CodeHost;
-  /** The code host for trials: reruns in which the reference handles selected calls, to find the faulty function. */
+  /** Executes trials: reruns in which the reference solution handles selected calls, to find the faulty function. */
   readonly onTrial?: CodeHost;
-  /** The reference solutions by folder name, to stand in for the parts not under test. */
+  /** The reference solutions by folder name, which supply the modules that are not under test. */
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
   readonly options: SuiteOptions;
 }
@@ -74,8 +74,10 @@ export interface SuiteOptions {
   readonly untilFailure?: true;
   /** Skips the search for the faulty function. */
   readonly withoutCauses?: true;
-  /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
+  /**
+   * Runs only scenarios with scripted steps and skips determinism reruns, to check those against many seeds quickly.
+   */
   readonly onlyScripts?: true;
-  /** Validate the suites themselves while these submission files run. `grade dev check` lists the references. */
+  /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];
 }

@@ -2,11 +2,16 @@ import type { Fault } from '../cluster/fault.ts';
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import type { RecordedCall, Trial } from '../cluster/trial-data.ts';
 
-/** Identifies one evaluation of the submission's module. Instances share no module-level variables. */
+/**
+ * Identifies one evaluation of the submission's module. Instances share no module-level variables. 0 is the primary
+ * one, 1 and 2 expose reliance on such variables, and 3 is for trials: reruns that locate a bug by delegating calls to
+ * the reference solution.
+ */
 export type Instance = 0 | 1 | 2 | 3;
 
 /** A call of a pure function, in serializable form. */
 export interface PureCall {
+  /** The name of the exported function. */
   readonly call: string;
   readonly args: readonly unknown[];
   /** Arguments, or fields of arguments, that can't be serialized and that the host builds from a spec. */
@@ -42,13 +47,16 @@ export interface CodeHost {
   /** Loads an instance and returns the load error, if any. Must precede any other use of that instance. */
   load(instance: Instance): Promise<LoadFault | undefined>;
   /**
-   * Creates a node from the part under test and reference parts. A capstone uses the learner's earlier parts instead,
-   * except for the task `swapped`.
+   * Creates a node from the module under test and the reference solutions of the other tasks. A capstone (a task that
+   * combines the learner's earlier solutions) uses those solutions instead, except for the task `swapped`.
    */
   openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode>;
   /** The tasks that may be passed as `swapped`. Empty except in a capstone. */
   readonly swappable: readonly string[];
-  /** Creates a fixture for the part alone: the client event `{ call, with }` calls the export of that name. */
+  /**
+   * Creates a single-node fixture for table-driven tests. The client event `{ call, with }` calls the export named
+   * `call` with the input `with`.
+   */
   openBench(instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode>;
   callPure(instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome>;
   /** The preferred number of concurrent steps; 1 for a synchronous host. */

@@ -6,8 +6,8 @@ import { TestFailure, type Session } from './session.ts';
 const EXCUSED_MAX = 20;
 
 /**
- * Supplies seeds until `count` valid runs are done. If the reference also fails on a seed, the scenario is at fault:
- * the seed is discarded ("excused"), replaced, and reported to `grade dev check`.
+ * Supplies seeds until `count` valid runs are done. If the reference solution also fails on a seed, the scenario is at
+ * fault: the seed is discarded ("excused"), replaced, and reported to `grade dev check`.
  */
 export class CountedSeeds {
   readonly excused = new Set<number>();
@@ -36,6 +36,7 @@ export class CountedSeeds {
 
   /** Reruns a failing seed with the reference, using `play`. If that fails too, discards the seed and returns true. */
   async excuses(seed: number, play: (reference: CodeHost) => Promise<Run>, isWrong = hasFailed): Promise<boolean> {
+    // Load the reference solution, if this test can be run against it.
     const reference = await this.#session.holdingReference();
     const run = reference && (await play(reference));
     if (!run || !isWrong(run)) return false;
@@ -50,6 +51,7 @@ export class CountedSeeds {
   }
 }
 
+/** Describes the run's violated rule (`broken`), error or exceeded limit (`ceiling`). */
 function summarizeOutcome({ broken, error, ceiling }: Run): string {
   if (broken) return `${broken.rule.name}: ${broken.violation.summary}`;
   if (error) return `${error.node}: ${error.fault.summary}`;

@@ -1,8 +1,9 @@
 import type { CodeHost } from './code-host.ts';
 
 /**
- * In a capstone, returns the tasks for which substituting the reference fixes the failure. Returns none if that holds
- * for every task, which is no evidence.
+ * Locates a failure in a node that combines the learner's solutions to several tasks (`swappable`). Returns the tasks
+ * for which substituting the reference solution fixes the failure, or none if that holds for every task, since it then
+ * singles out nothing.
  */
 export async function culpritsIn(
   { swappable }: Pick<CodeHost, 'swappable'>,

@@ -25,7 +25,10 @@ export interface Explored extends Model {
   readonly checkers: readonly string[];
 }
 
-/** The number of walks through the model that check for hidden state. Each has at most `STEPS_MAX` steps. */
+/**
+ * The number of random walks that check for hidden state (data stored outside the node's state). Each has at most
+ * `STEPS_MAX` steps.
+ */
 const WALKS = 200;
 const STEPS_MAX = 12;
 /** How many lines of a diverging walk are shown in detail. */
@@ -37,6 +40,7 @@ const DIFFERENCE_LINES = 12;
 export function defineExplore(session: Session) {
   return async function explore(explored: Explored): Promise<void> {
     const { checkers: names, ...model } = explored;
+    // Load three separate copies (instances) of the submission's module.
     const host = await session.holding([0, 1, 2]);
     host.during = model.name;
     const checkers = checkersNamed(names);
@@ -50,6 +54,7 @@ export function defineExplore(session: Session) {
     });
     const { found } = exploration;
     if (found) await confirmCounterexample(session, host, explored, exploration, found);
+    // The walks begin in the nodes' states before their start events (`unborn`).
     const difference = await findHiddenState(exploration.locals, exploration.unborn, {
       walks: WALKS,
       stepsMax: STEPS_MAX,
@@ -59,6 +64,7 @@ export function defineExplore(session: Session) {
     });
     if (difference) throw hiddenStateFailure(difference, model, exploration.states);
     if (exploration.missed) throw missedGoalFailure(exploration.missed, model, exploration.states);
+    // Add the result to the test's reproducibility hash.
     session.seal(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
     session.count(exploration.states, coverageOf(exploration));
   };
@@ -108,6 +114,7 @@ async function confirmCounterexample(
   }
   const run = await play(schedule);
   if (!run.broken && !run.error) return;
+  // Let the search for the faulty function rerun this failure.
   session.canRepeat(repeatRun((open) => play(schedule, open)));
   await failWithCounterexample(session, run, states, origin);
 }

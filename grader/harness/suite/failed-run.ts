@@ -13,14 +13,17 @@ const TRACE_EVENTS_MAX = 600;
 /** How many lines of a shrunk run are shown in detail; normally enough for all of it. */
 const SHRUNK_LINES = 150;
 
-/** The scenario's or model's name, and the configuration needed to replay the run. */
+/** The scenario's or model's name (`during`), and the configuration needed to replay the run (`stage`). */
 interface RunOrigin {
   readonly during: string;
   readonly stage?: Stage;
   readonly tags?: readonly string[] | undefined;
 }
 
-/** Throws the `TestFailure` for a failed run, showing its shrunk version if there is one. */
+/**
+ * Throws the `TestFailure` for a failed run, showing its shrunk version if there is one. `culprits` are the tasks whose
+ * solutions are suspected, if the node combines several of the learner's.
+ */
 export function failWithRun(
   session: Session,
   run: Run,
@@ -44,7 +47,7 @@ export function failWithCounterexample(session: Session, run: Run, states: numbe
 
 async function fail(session: Session, shown: Run, details: FailureDetails): Promise<never> {
   const { during } = details;
-  // Explorations have no seed.
+  // Emit the run's transcript, if requested. Runs found by model checking have no seed.
   session.tell(shown, { during, ...(details.seed !== undefined && { seed: details.seed }) }, 'shown');
   if (shown.error) {
     const { node, event, fault, output } = shown.error;
@@ -67,6 +70,7 @@ async function fail(session: Session, shown: Run, details: FailureDetails): Prom
       ...(history && { history }),
     });
   }
+  // Neither an error nor a violation, so the run exceeded a limit (`ceiling`).
   const isStorm = shown.ceiling?.ceiling === 'queue';
   const limit = shown.ceiling?.limit ?? 0;
   throw new TestFailure('learner-error', {

@@ -8,19 +8,20 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 
 type Handler = (...args: unknown[]) => unknown;
 
-/** The protocol-specific settings of a fixture. */
+/** The protocol-specific settings of a fixture: the single node on which a table-driven test calls functions. */
 export interface FixtureOptions<State extends object> {
+  /** Creates the initial state. `durable` lists its persistent fields. */
   readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
   readonly durable: readonly string[];
-  /** Extends the generic context to the one that the protocol's parts expect. */
+  /** Extends the generic context to the one that the protocol's task modules expect. */
   readonly contextOf: (state: State, context: Context) => Context;
-  /** Whether a timer belongs to the part and is delivered to its `onTimer`. By default none is. */
+  /** Whether a timer belongs to the module under test and is delivered to its `onTimer`. By default none is. */
   readonly isOwnTimer?: (name: string) => boolean;
 }
 
 /**
- * Builds a node that only runs the functions that a table row calls. Handlers receive the state, the input, the context
- * and the parts.
+ * Builds a node that only runs the functions that a test case calls. Handlers receive the state, the input, the context
+ * and the node's task modules (`parts`).
  */
 export function fixtureProgram<State extends object>(
   module: LoadedModule,
@@ -47,6 +48,10 @@ export function fixtureProgram<State extends object>(
   };
 }
 
+/**
+ * Calls the function named `call`. `on` selects a state field to pass instead of the state, `refused` catches an
+ * expected error, and `spoiled` mutates the result to detect aliasing.
+ */
 function perform(
   { call, on, stateless, refused, spoiled, ...rest }: Call,
   state: object,
@@ -69,7 +74,10 @@ export function bindExport(module: LoadedModule, path: string): Handler {
   return (valueAt(module, path) as Handler).bind(owner);
 }
 
-/** Returns 'refused' if the call throws. Errors that map to a finding, such as `NOT-WRITTEN`, are rethrown. */
+/**
+ * Returns 'refused' if the call throws. Errors that the grader reports specially, such as an unimplemented function,
+ * are rethrown.
+ */
 function catchRefusal(perform: () => unknown): unknown {
   try {
     return perform();

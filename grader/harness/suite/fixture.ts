@@ -5,8 +5,9 @@ import type { Milliseconds } from '../node/node.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 
 /**
- * One call of an exported function in a table row. A handler is called as `handler(state, with, context, parts)`. A
- * name such as `parts.machine.applyCommitted` calls another part, to advance the state between two calls.
+ * One call in a row (test case) of a table-driven test. `call` names an exported function, which is called as
+ * `handler(state, with, context, parts)`; `parts` holds the node's task modules. A name such as
+ * `parts.machine.applyCommitted` calls one of those, to advance the state between two calls.
  */
 export interface Call {
   readonly call: string;
@@ -72,6 +73,7 @@ export class NodeFixture {
   constructor(node: HostedNode) {
     this.#node = node;
     this.#disk = node.durable;
+    // `born` is the initial state.
     this.#state = node.born;
   }
 

@@ -32,6 +32,7 @@ export async function callInstrument(
   instance: Instance,
   { call, with: input, of, answer, about }: InstrumentCall,
 ): Promise<unknown> {
+  // A single-node fixture, which calls the function named in a client event.
   const node = await host.openBench(instance, { node: 'C1', servers: [of], life: 0, seed: 1, contents: emptyState });
   const baseInput = { now: 0, disk: emptyState };
   const request = 1;
@@ -41,6 +42,7 @@ export async function callInstrument(
     event: { kind: 'client', message: frozenCopy({ call, with: input } satisfies Call) },
   });
   const output = [...last.output];
+  // If the host supports concurrency (`width`), start answering requests as soon as they are sent.
   const startRequests = (effects: readonly Effect[]): readonly QueuedEffect[] =>
     effects.map((effect) => ({
       effect,

@@ -1,12 +1,15 @@
 import type { Json } from '../kernel/codec.ts';
 import { canonicalText } from '../kernel/plain.ts';
 
-/** Named values that describe a row or its failure. */
+/** Named values that describe a row (test case) of a table-driven test, or its failure. */
 export type Facts = Readonly<Record<string, unknown>>;
 
 /** How a row failed, as data. Diagnosis reads this, so messages can be reworded freely. */
 export interface Mismatch {
-  /** `result` or `state` if `returns` or `leaves` did not match, `error`, `not-written`, or a kind chosen by the judge. */
+  /**
+   * `result` for a wrong return value, `state` for a wrong final state, `error`, `not-written`, or a kind chosen by the
+   * row's custom assertion.
+   */
   readonly kind: string;
   /** For `result` and `state`: the path of the first difference, such as `matchIndex.S2`, and both values. */
   readonly field?: string;
@@ -44,8 +47,9 @@ class MismatchMessage extends String {
 }
 
 /**
- * Attaches a kind and details to the message that a judge returns. The result is a String object typed as `string`,
- * because suites that combine judges rely on that return type. Building a new string from it drops the data.
+ * Attaches a kind and details to the failure message of a row's custom assertion (`judge`). The result is a String
+ * object typed as `string`, because suites that combine assertions rely on that return type. Building a new string from
+ * it drops the data.
  */
 export function mismatch(kind: string, message: string, details?: Facts): string {
   return new MismatchMessage(message, {
@@ -54,7 +58,7 @@ export function mismatch(kind: string, message: string, details?: Facts): string
   }) as unknown as string;
 }
 
-/** Splits a judge's message into plain text and the data that `mismatch` attached, if any. */
+/** Splits an assertion's message into plain text and the data that `mismatch` attached, if any. */
 export function splitMessage(message: string | MismatchMessage): {
   readonly got: string;
   readonly mismatch?: Mismatch;

@@ -7,8 +7,8 @@ import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './cod
 export const OUTPUT_LINES = 20;
 
 /**
- * An unfinished call into the submission. `during` names the row or scenario; `about` is the function name or the
- * event.
+ * An unfinished call into the submission. `during` names the table-test row or scenario; `about` is the function name
+ * or the event.
  */
 interface PendingCall {
   readonly instance: Instance;
@@ -21,26 +21,28 @@ interface HasOutput {
 }
 
 /**
- * Wraps a code host to track pending calls (for hang reports), capture output, and send a heartbeat whenever a call
- * returns.
+ * Wraps the host that executes the submission, to track pending calls (for hang reports), capture output, and send a
+ * heartbeat whenever a call returns.
  */
 export class MonitoredCodeHost implements CodeHost {
+  /** The preferred number of concurrent steps. */
   readonly width: number;
+  /** The tasks whose modules can be replaced with their reference solutions. */
   readonly swappable: readonly string[];
   /** The name of the current row, scenario or model. Later calls are attributed to it. */
   during = '';
   /** The first `OUTPUT_LINES` lines printed in the current test. */
   printed: readonly string[] = [];
   readonly #host: CodeHost;
-  readonly #onAnswer: () => void;
+  readonly #onCallReturned: () => void;
   /** Oldest first, which is the order in which the host executes them. */
   #pending: PendingCall[] = [];
 
-  constructor(host: CodeHost, onAnswer: () => void) {
+  constructor(host: CodeHost, onCallReturned: () => void) {
     this.width = host.width;
     this.swappable = host.swappable;
     this.#host = host;
-    this.#onAnswer = onAnswer;
+    this.#onCallReturned = onCallReturned;
   }
 
   /** Resets the monitor for a new test. */
@@ -68,6 +70,7 @@ export class MonitoredCodeHost implements CodeHost {
     return this.#monitorNode(instance, init, this.#host.openNode(instance, init, swapped));
   }
 
+  /** Creates the single-node fixture of a table-driven test. */
   openBench(instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode> {
     return this.#monitorNode(instance, init, this.#host.openBench(instance, init));
   }
@@ -112,10 +115,10 @@ export class MonitoredCodeHost implements CodeHost {
 
   #endCall<Result extends HasOutput>(pending: PendingCall, result: Result): Result {
     this.#pending.splice(this.#pending.indexOf(pending), 1);
-    // Capture only instance 0, since the others repeat its work.
+    // Capture only the primary copy of the submission (instance 0), since the others repeat its work.
     if (result.output.length > 0 && pending.instance === 0 && this.printed.length < OUTPUT_LINES)
       this.printed = [...this.printed, ...result.output].slice(0, OUTPUT_LINES);
-    this.#onAnswer();
+    this.#onCallReturned();
     return result;
   }
 }

@@ -21,9 +21,12 @@ export type BrokenRule = Rule;
 export interface Failure {
   /** One plain sentence: what went wrong. */
   readonly summary: string;
-  /** The rule that broke, when a checker or a table row names one. */
+  /** The violated rule, if a checker or a table-driven test names one. */
   readonly rule?: BrokenRule;
-  /** A named finding that is not a paper's rule: `NOT-WRITTEN`, `G-NONDET`, `G-HIDDEN-STATE`, `G-ALIAS`, ... */
+  /**
+   * The code of a problem other than a violated rule, such as `NOT-WRITTEN` (an unimplemented function) or `G-NONDET`
+   * (nondeterminism).
+   */
   readonly finding?: string;
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
@@ -34,7 +37,7 @@ export interface Failure {
   readonly atLoad?: true;
   readonly got?: string;
   readonly expected?: string;
-  /** The name of the failing row, scenario or model. */
+  /** The name of the failing table-test row, scenario or model. */
   readonly during?: string;
   /** All failed rows of the table, starting with the one described here. */
   readonly rows?: readonly FailedRow[];
@@ -57,7 +60,10 @@ export interface Failure {
   readonly location?: SourceLocation;
   /** For a linearizability violation, the operations that contradict each other. */
   readonly history?: Explanation;
-  /** In a capstone, the tasks (folder names) for which substituting the reference makes every run pass. */
+  /**
+   * If the node combines several of the learner's solutions, the tasks (folder names) for which substituting the
+   * reference solution makes every run pass.
+   */
   readonly culprits?: readonly string[];
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
@@ -90,10 +96,7 @@ export interface Cause {
   readonly function: string;
   /** The function, or its group that shares private data, fails even when all other functions are the reference's. */
   readonly isAlone?: true;
-  /**
-   * The node and event at which the behaviour differed. Absent if the difference is not visible in the contract's
-   * terms.
-   */
+  /** The node and event at which the behaviour differed. Absent if only implementation-defined data differs. */
   readonly node?: string;
   readonly event?: string;
   readonly did?: string;
@@ -123,7 +126,7 @@ export interface Deviation {
 /** A row or scenario that a test declares. */
 export interface DeclaredCase {
   readonly kind: 'row' | 'scenario';
-  /** Absent for rows that a verb names only when they fail. */
+  /** Absent for generated rows that get a name only when they fail. */
   readonly name?: string;
   readonly tags?: readonly string[];
 }
@@ -162,8 +165,8 @@ export type Reach = Readonly<Record<string, number>>;
 export const INCOMPLETE_EXPLORATIONS = 'explorations cut at their bound';
 
 /**
- * The failure text for a protocol stack in task 15 that never commits. Some correct designs stall under that task's
- * faults.
+ * The failure text for a protocol implementation that never commits in task 15's comparison. Some correct solutions
+ * stall under that task's faults.
  */
 export const NO_PROGRESS = 'stack made no progress';
 
@@ -205,6 +208,7 @@ export interface SuiteFault {
   readonly summary: string;
 }
 
+/** One message from a test to the runner. `told` carries a run's transcript. */
 export type TestLine =
   | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
   | { readonly kind: 'start'; readonly test: string }

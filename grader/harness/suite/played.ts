@@ -8,20 +8,27 @@ import { repeatRun } from './cause/repeat-run.ts';
 import { failWithRun } from './failed-run.ts';
 import type { Session } from './session.ts';
 
-/** Creates `played`, which replays a schedule recorded by `grade play` as a test. */
+/**
+ * Creates the suite function `played`, which replays as a test the steps that a user chose in `grade play`. `stage` is
+ * the cluster configuration of that run.
+ */
 export function definePlayed(session: Session) {
   return async function played(schedule: Schedule, stage?: Stage): Promise<void> {
     const during = 'as it was played';
+    // Load the primary copy (instance 0) of the submission.
     const host = await session.holding([0]);
     host.during = during;
     const play = async (open: OpenNode): Promise<Run> =>
       (await playManualRun(session.binding.part, schedule, open, stage)).run;
     const run = await play((init) => host.openNode(0, init));
+    // Emit the transcript, if transcripts of all runs were requested.
     session.tell(run, { during }, 'whole');
     if (hasFailed(run)) {
+      // Let the search for the faulty function rerun this failure.
       session.canRepeat(repeatRun(play));
       await failWithRun(session, run, null, { during, culprits: [] });
     }
+    // Add the run to the test's reproducibility hash and coverage counters.
     session.seal(run.trace.hash());
     session.count(run.handled, reachOf(run.trace.events));
   };

@@ -31,8 +31,9 @@ import { nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
 
 /**
- * Returns the tasks whose references are needed to build a node around `part`. The part's own task is included only in
- * a capstone, where each learner part is swapped for its reference to locate a failure.
+ * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's
+ * own task is included only if the node also uses the learner's earlier solutions, because each is then swapped for its
+ * reference to locate a failure.
  */
 export function referencesFor(part: string, learnerParts: readonly string[]): readonly string[] {
   return nodeFactoryOf(part)
@@ -41,11 +42,12 @@ export function referencesFor(part: string, learnerParts: readonly string[]): re
     .map(taskOf);
 }
 
+/** The code to load. `own` holds the learner's solutions to earlier tasks, if this task uses them. */
 interface Submission extends Pick<
   SuiteBinding,
   'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'
 > {
-  /** Enables trials, in which the task's reference handles selected calls. */
+  /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
 }
 
@@ -57,9 +59,10 @@ interface Loaded {
 
 /** Executes the submission in the current JavaScript realm, which is fast and gives accurate stack traces. */
 export class RealmCodeHost implements CodeHost {
+  /** Steps run one at a time. */
   readonly width = 1;
   readonly #submission: Submission;
-  /** Instances are loaded lazily, inside the first test that needs them. */
+  /** Instances (separate copies of the module) are loaded lazily, inside the first test that needs them. */
   readonly #loading = new Map<Instance, Promise<LoadFault | undefined>>();
   readonly #loaded = new Map<Instance, Loaded>();
   /** Reference parts, loaded once. */
@@ -91,7 +94,10 @@ export class RealmCodeHost implements CodeHost {
     return this.#nodeWithReference(instance, swapped, init.stack).then((node) => this.#startNode(node, init, instance));
   }
 
-  /** Starts a node, inside a Byzantine wrapper if it is an adversary. */
+  /**
+   * Starts a node. An adversary is wrapped by the protocol's own Byzantine wrapper (`shelled`), or else by the default
+   * one with the protocol's forgery options (`shell`).
+   */
   #startNode(node: NodeProgram<object>, init: NodeInit, instance: Instance): HostedNode {
     const { adversary, stack } = init;
     const factory = nodeFactoryOf(this.#submission.part);
@@ -101,6 +107,7 @@ export class RealmCodeHost implements CodeHost {
     return openLive(adversary ? makeByzantine(adversary) : node, init, this.#learnerFiles);
   }
 
+  /** Creates the single-node fixture of a table-driven test. */
   openBench(instance: Instance, init: NodeInit): HostedNode {
     return openLive(this.#get(instance).fixture, init, this.#learnerFiles);
   }
@@ -161,8 +168,8 @@ export class RealmCodeHost implements CodeHost {
 
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     const parts = await this.#collectParts(module, new Map(others));
-    // Fixtures use references for the other parts. A row may start from any state, which only the part under test must
-    // support.
+    // Fixtures use references for the other parts. A table-test row may start from any state, which only the part under
+    // test must support.
     const fixtureParts = others.length > 0 ? await this.#collectParts(module, new Map()) : parts;
     this.#loaded.set(instance, { module, parts, fixture: nodeFactoryOf(part).benchOf(module, fixtureParts) });
     return undefined;

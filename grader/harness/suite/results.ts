@@ -9,17 +9,21 @@ export interface ResultsQuery<State extends object> extends Pick<Row<State>, 'st
 }
 
 /**
- * Creates `results`, which returns the outcomes of calls without checking them. Suites use it to build rows or
- * scenarios from the submission's own values, such as its ballots. A call that throws fails the test.
+ * Creates the suite function `results`, which calls the submission and returns the outcomes without checking them.
+ * Suites use it to build test cases from the submission's own values, such as its ballots. A call that throws fails the
+ * test.
  */
 export function defineResults(session: Session) {
   return async function results<State extends object>({
     rule,
     ...query
   }: ResultsQuery<State>): Promise<readonly CallOutcome<State>[]> {
+    // Load the primary copy (instance 0) of the submission.
     const host = await session.holding([0]);
+    // Run the calls as a table-test row without expectations.
     const row = { ...query, name: 'the calls that what follows is built of', because: '' } as unknown as Row;
     const { calls } = await runRow(session, host, 0, row, rule);
+    // The rest of the test depends on these results, so it can't be cross-checked against the reference solution.
     session.goOnFromAnswers();
     return calls as unknown as readonly CallOutcome<State>[];
   };

@@ -6,7 +6,10 @@ import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from './code-host.ts';
 import type { Facts } from './mismatch.ts';
 
-/** Represents a non-serializable argument in a row. The code host builds the real value from the spec in `of`. */
+/**
+ * Represents a non-serializable argument in a row (one case of a table-driven test). The process that runs the
+ * submission builds the real value from the spec in `of`.
+ */
 export class Placeholder {
   readonly of: ArgumentSpec;
   /** The text shown for this argument when the row fails. */
@@ -46,9 +49,12 @@ export interface RowOutcome {
 /** One test case of a table: an initial state, calls, and expectations. */
 export interface Row<State extends object = object> {
   readonly name: string;
-  /** Stable labels by which mistakes select rows. A tag that only one row has serves as its id. */
+  /**
+   * Stable labels by which the definitions of known learner mistakes select rows. A tag that only one row has serves as
+   * its id.
+   */
   readonly tags?: readonly string[];
-  /** The parameters of a generated row, for mistakes that compute with them. */
+  /** The parameters of a generated row, for use in diagnosing its failure. */
   readonly inputs?: Facts;
   /** Fields of the state that differ from a fresh server's. Absent for pure functions. */
   readonly state?: Partial<State>;
@@ -65,7 +71,10 @@ export interface Row<State extends object = object> {
    */
   readonly returns?: unknown;
   readonly leaves?: Partial<State>;
-  /** Checks the outcomes of all calls. Returns undefined to pass, or a message, to which `mismatch` can add data. */
+  /**
+   * A custom assertion on the outcomes of all calls. Returns undefined to pass, or a failure message, to which
+   * `mismatch` can add data.
+   */
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;

@@ -1,12 +1,13 @@
 import type { ScriptStep } from '../cluster/scenario.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
-// Protocol-independent builders for script steps.
+// Protocol-independent builders for the steps of a script: the fixed actions with which a simulated scenario starts.
 
 export const note = (text: string): ScriptStep => ({ do: 'note', text });
 
 export const wait = (ms: Milliseconds): ScriptStep => ({ do: 'wait', ms });
 
+/** Partitions the servers into these groups. */
 export const connect = (...groups: readonly (readonly NodeId[])[]): ScriptStep => ({ do: 'connect', groups });
 
 export const heal: ScriptStep = { do: 'heal' };
@@ -24,7 +25,7 @@ export function hold(from: readonly NodeId[], to: readonly NodeId[]): readonly S
 
 export const release: ScriptStep = { do: 'release', order: 'oldest-first' };
 
-/** Valid both in scripts and in an exploration's setup. */
+/** Delivers a fabricated message. Valid both in scripts and in the setup steps of model checking. */
 type InjectStep = Extract<ScriptStep, { do: 'inject' }>;
 
 /** Sends each message to each node in `to` on behalf of `from`, a script-controlled Byzantine node. */

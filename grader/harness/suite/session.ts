@@ -40,7 +40,10 @@ interface FailedOutcome {
   readonly failure: Failure;
 }
 
-/** The hosts for the submission (`holder`), for the reference, and for trials that mix the two. */
+/**
+ * The hosts that execute the submission (`holder`), the reference solution, and trials (`onTrial`): reruns that mix the
+ * two to find the faulty function.
+ */
 export interface SessionHosts {
   readonly holder: CodeHost;
   readonly reference?: CodeHost | undefined;
@@ -51,6 +54,7 @@ export interface SessionHosts {
 interface TestStats {
   runs: number;
   events: number;
+  /** Coverage counters. */
   readonly reach: Record<string, number>;
   hash: string;
   readonly suiteFaults: SuiteFault[];
@@ -97,7 +101,10 @@ export class Session {
     return new MonitoredCodeHost(host, () => this.binding.onAnswer?.());
   }
 
-  /** Loads these instances of the submission and returns its host. A load error fails the current test. */
+  /**
+   * Loads these instances (separate copies; 0 is the primary one) of the submission and returns its host. A load error
+   * fails the current test.
+   */
   async holding(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
     for (const instance of instances) {
       const fault = await this.#host.load(instance);
@@ -151,7 +158,10 @@ export class Session {
     if (!this.#isRerun) this.binding.emit({ kind: 'alive', test: this.#test, done, ...(of !== undefined && { of }) });
   }
 
-  /** Emits a run's transcript if the `tell` option equals `kind`. */
+  /**
+   * Emits a run's transcript if the `tell` option equals `kind`: `shown` for the reported failure, `whole` for every
+   * run.
+   */
   tell(run: Run, { during, seed }: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
     const { tell, traces } = this.binding.options;
     if (tell !== kind || this.#isRerun) return;
@@ -183,6 +193,7 @@ export class Session {
     return this.#stats.runs;
   }
 
+  /** Adds a completed run's event count and coverage counters to the test's statistics. */
   count(events: number, reach: Reach): void {
     const done = this.#stats;
     done.runs++;
@@ -200,7 +211,7 @@ export class Session {
     this.#stats.suiteProblems.push(problem);
   }
 
-  /** Records a row or scenario of the current test, so that references to it can be checked. */
+  /** Records a table-test row or scenario of the current test, so that references to it can be checked. */
   declareCase(declared: DeclaredCase): void {
     this.#stats.cases.push(declared);
   }

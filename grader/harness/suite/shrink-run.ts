@@ -23,19 +23,19 @@ export async function shrinkRun(run: Run, { run: replay, width }: Rerun<Schedule
   const steps = run.schedule;
   const progress = new ShrinkProgress(run, await replay(steps));
   if (!progress.best) return null;
-  const trial: ShrinkOracle<ScheduleStep, Run> = {
+  const oracle: ShrinkOracle<ScheduleStep, Run> = {
     attempt: (candidate) => {
       const kept = new Set(candidate);
       return replay(steps.filter((step) => isMandatory(step) || kept.has(step)));
     },
-    judge: (tried) => (progress.judge(tried) ? removableOf(tried.schedule) : null),
+    judge: (tried) => (progress.acceptIfSameFailure(tried) ? removableOf(tried.schedule) : null),
     isSpent: () => progress.isSpent,
     width,
   };
   let kept = removableOf(progress.best.schedule);
   // First try removing whole groups, which is fast: all steps of a server, of a timer, or of a kind.
-  for (const kindOf of [serverOf, timerOf]) kept = await tryRemovingEach(kept, groupsBy(kept, kindOf), trial);
-  await shrinkList(kept, trial);
+  for (const kindOf of [serverOf, timerOf]) kept = await tryRemovingEach(kept, groupsBy(kept, kindOf), oracle);
+  await shrinkList(kept, oracle);
   return progress.best;
 }
 
@@ -52,9 +52,9 @@ export async function shrinkFaults(
     original.faults.length + original.requests.length + Object.keys(original.network).length === 0;
   if (isShrinkable(run) || isAlreadyMinimal) return null;
   const progress = new ShrinkProgress(run);
-  if (progress.judge(await rerun({ network: {}, faults: [], requests: [] }))) return progress.best;
+  if (progress.acceptIfSameFailure(await rerun({ network: {}, faults: [], requests: [] }))) return progress.best;
   if (progress.isSpent) return null;
-  const network = progress.judge(await rerun({ ...original, network: {} })) ? {} : original.network;
+  const network = progress.acceptIfSameFailure(await rerun({ ...original, network: {} })) ? {} : original.network;
   const disturbances: readonly Disturbance[] = [
     ...original.faults.map((fault) => ({ fault })),
     ...original.requests.map((request) => ({ request })),
@@ -65,7 +65,7 @@ export async function shrinkFaults(
       const requests = candidate.flatMap(({ request }) => request ?? []);
       return { candidate, tried: await rerun({ network, faults, requests }) };
     },
-    judge: ({ candidate, tried }) => (progress.judge(tried) ? candidate : null),
+    judge: ({ candidate, tried }) => (progress.acceptIfSameFailure(tried) ? candidate : null),
     isSpent: () => progress.isSpent,
     width,
   });
@@ -91,14 +91,14 @@ class ShrinkProgress {
 
   constructor(run: Run, first?: Run) {
     this.#run = run;
-    if (first) this.judge(first);
+    if (first) this.acceptIfSameFailure(first);
   }
 
   get isSpent(): boolean {
     return this.#events > EVENTS_MAX;
   }
 
-  judge(tried: Run): boolean {
+  acceptIfSameFailure(tried: Run): boolean {
     if (this.isSpent) return false;
     this.#events += tried.handled;
     if (!hasSameFailure(this.#run, tried)) return false;
@@ -124,6 +124,7 @@ function isShrinkable({ broken, error }: Run): boolean {
   return error !== undefined || (broken?.isInvariant ?? false);
 }
 
+/** Whether both runs violate the same rule (`broken`), exceed the same limit (`ceiling`) or have the same error. */
 function hasSameFailure(run: Run, { broken, error, ceiling }: Run): boolean {
   if (run.broken) return broken?.rule.id === run.broken.rule.id;
   if (run.ceiling) return ceiling?.ceiling === run.ceiling.ceiling;

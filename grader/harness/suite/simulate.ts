@@ -29,7 +29,10 @@ export interface Simulated {
   readonly seeds: number;
 }
 
-/** One run in this many is repeated with the servers in separate module instances, to detect hidden state. */
+/**
+ * One run in this many is repeated with the servers in separate module instances, to detect data that is stored outside
+ * the node's state.
+ */
 const REPEAT_EVERY = 10;
 /** The number of unshrunk runs available to the search for the faulty function. */
 const OTHER_RUN_COUNT = 4;
@@ -67,6 +70,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   const count = options.seeds ?? seeds;
   const { runs } = session;
   let done = 0;
+  // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
   const host = await session.holding([0, 1, 2]);
   host.during = scenario.name;
   const simulation = new ScenarioRunner(simulated, session.binding, host);
@@ -83,6 +87,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       ),
     );
     for (const { run, again } of results) {
+      // Emit the transcript, if transcripts of all runs were requested.
       session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
@@ -98,6 +103,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
           culprits,
         });
       }
+      // A repeated run contributes to the test's reproducibility hash.
       if (again) session.seal(checkDeterminism(run, again, scenario));
       session.count(run.handled, reachOf(run.trace.events));
       session.alive(done, count);
@@ -106,12 +112,13 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   }
 }
 
+/** Returns the configuration needed to replay a run. */
 function stageOf({ scenario, checkers }: Simulated, seed: number): Stage {
   const { servers, clients = 0, adversaries = {}, clockRates = {}, start = {} } = scenario;
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
 
-/** Runs one scenario on one code host, for any seed. */
+/** Runs one scenario against the submission, for any seed. */
 class ScenarioRunner {
   readonly scenario: Scenario;
   readonly host: CodeHost;
@@ -129,9 +136,9 @@ class ScenarioRunner {
 
   /** Runs a seed. If `isRepeated` and the run passes, also returns a repetition in separate module instances. */
   async run(seed: number, isRepeated: boolean): Promise<{ readonly run: Run; readonly again?: Run }> {
-    const run = await this.#play(seed);
+    const run = await this.#simulate(seed);
     if (!isRepeated || hasFailed(run)) return { run };
-    return { run, again: await this.#play(seed, { open: this.#openInSeparateInstances, exchangeStates: true }) };
+    return { run, again: await this.#simulate(seed, { open: this.#openInSeparateInstances, exchangeStates: true }) };
   }
 
   /** Minimizes a failing run, or returns null if that is not possible. */
@@ -142,7 +149,7 @@ class ScenarioRunner {
     return (
       shortest ??
       shrinkFaults(run, generateRunConditions(this.scenario, seed), {
-        run: (circumstances) => this.#play(seed, { circumstances }),
+        run: (circumstances) => this.#simulate(seed, { circumstances }),
         width,
       })
     );
@@ -170,22 +177,25 @@ class ScenarioRunner {
     const limits = ceiling?.ceiling === 'queue' ? { ...defaultRunLimits, queue: STORM_QUEUE_MAX } : defaultRunLimits;
     return repeatRun((open) =>
       circumstances
-        ? this.#play(seed, { open, circumstances, ceilings: limits })
+        ? this.#simulate(seed, { open, circumstances, ceilings: limits })
         : this.#replay(run, run.schedule, open),
     );
   }
 
   /** Returns reproducers of the unshrunk scenario for this seed and the next few. */
   otherRuns({ seed }: Run): readonly Reproducer[] {
-    return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => repeatRun((open) => this.#play(seed + i, { open })));
+    return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => repeatRun((open) => this.#simulate(seed + i, { open })));
   }
 
-  /** Discards the seed and returns true if the reference fails on it too. */
+  /** Discards the seed and returns true if the reference solution fails on it too. */
   discardIfReferenceFails({ seed }: Run, counted: CountedSeeds): Promise<boolean> {
-    return counted.excuses(seed, (reference) => this.#play(seed, { open: (init) => reference.openNode(0, init) }));
+    return counted.excuses(seed, (reference) => this.#simulate(seed, { open: (init) => reference.openNode(0, init) }));
   }
 
-  /** In a capstone, returns the tasks for which substituting the reference makes all runs pass. */
+  /**
+   * If the node combines several of the learner's solutions, returns the tasks for which substituting the reference
+   * solution makes all runs pass.
+   */
   findCulprits({ seed }: Run, count: number, excused: ReadonlySet<number>): Promise<readonly string[]> {
     const others = Array.from({ length: count }, (_, i) => this.firstSeed + i).filter(
       (other) => other !== seed && !excused.has(other),
@@ -196,11 +206,11 @@ class ScenarioRunner {
 
   async #allPass(seeds: readonly number[], swapped: string): Promise<boolean> {
     for (const seed of seeds)
-      if (hasFailed(await this.#play(seed, { open: (init) => this.host.openNode(0, init, swapped) }))) return false;
+      if (hasFailed(await this.#simulate(seed, { open: (init) => this.host.openNode(0, init, swapped) }))) return false;
     return true;
   }
 
-  #play(
+  #simulate(
     seed: number,
     overrides: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
   ): Promise<Run> {

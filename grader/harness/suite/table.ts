@@ -11,10 +11,14 @@ import { repeatRow } from './cause/repeat-row.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
 
+/** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
 export interface Table<State extends object = object> {
   readonly rule: Rule;
   readonly rows: readonly Row<State>[];
-  /** Skips the second pass that detects hidden state. For slow rows whose functions other tables already cover. */
+  /**
+   * Skips the second pass, which detects data stored outside the node's state. For slow rows whose functions other
+   * tables already cover.
+   */
   readonly once?: true;
 }
 
@@ -27,6 +31,7 @@ export function defineTable(session: Session) {
   return async function table<State extends object = object>({ rule, rows: input, once }: Table<State>): Promise<void> {
     // The state's type matters only to the suite.
     const rows = input as unknown as readonly Row[];
+    // Load two separate copies (instances) of the submission, one per pass.
     const host = await session.holding([0, 1]);
     const first = await runRows(session, host, 0, rows, rule);
     const second = once ? first : (await runRows(session, host, 1, [...rows].reverse(), rule)).reverse();
@@ -84,7 +89,7 @@ function toComparable(outcome: unknown): unknown {
   return outcome instanceof TestFailure ? describeFailure(outcome) : outcome;
 }
 
-/** A failed comparison or judgement of a row. */
+/** A row's failed expectation or custom assertion. */
 class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
 
@@ -100,12 +105,12 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
   return rows.flatMap(({ tags, inputs }, i) => {
     const outcome = outcomes[i];
     if (!(outcome instanceof TestFailure)) return [];
-    const findMismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
+    const rowMismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
     return {
       ...describeFailure(outcome),
       ...(tags && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
-      ...(findMismatch && { mismatch: findMismatch }),
+      ...(rowMismatch && { mismatch: rowMismatch }),
     };
   });
 }
@@ -175,6 +180,7 @@ function resolveResultOf(
   return { ...call, with: { ...input, ...Object.fromEntries(fields) } };
 }
 
+/** Creates a single node in the row's initial state, and returns a function that performs calls on it. */
 async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, details: Partial<Failure>) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
@@ -218,6 +224,7 @@ function withoutPlaceholders(arg: unknown): unknown {
     : arg;
 }
 
+/** Checks the row's return value (`returns`), final state (`leaves`) and custom assertion (`judge`). */
 function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   const last = calls.at(-1);
   if (!last) return;

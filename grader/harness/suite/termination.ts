@@ -16,6 +16,7 @@ export interface Termination {
   readonly file: string;
   /** The tail of the process's output. */
   readonly output?: string;
+  /** Where the code was hanging, if known. */
   readonly stuck?: HangReport;
 }
 

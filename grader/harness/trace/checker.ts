@@ -26,13 +26,13 @@ export class Broken implements Violation {
 }
 
 /**
- * Checks one invariant as a fold over a trace. Its state (`Memory`) must be immutable plain data, so that it can be
- * part of an explored state.
+ * Checks one invariant as a fold over a trace. Its state (`Memory`) must be immutable plain data, so that the model
+ * checker can store and compare it.
  */
 export interface Checker<Memory = unknown> extends Rule {
   /**
-   * Set if the checker reads only effects, writes, crashes and restarts, and never node states. Exploration may then
-   * merge states that behave identically.
+   * Set if the checker reads only effects, writes, crashes and restarts, and never node states. The model checker may
+   * then merge states that behave identically.
    */
   readonly ofEffects?: true;
   /** The event kinds passed to `step`. Defaults to all. */

@@ -8,9 +8,9 @@ const HASH_CHUNK_LENGTH = 64 * 1024;
 /** The append-only event log of a run. */
 export class Trace {
   readonly events: TraceEvent[] = [];
-  /** The running hash of the first `#hashedCount` events. Computed lazily, since most runs never need it. */
+  /** The running hash of the events hashed so far. Computed lazily, since most runs never need it. */
   #hash: ReturnType<typeof createHash> | undefined;
-  #hashed = 0;
+  #hashedEventCount = 0;
 
   append(event: TraceEvent): void {
     this.events.push(event);
@@ -20,14 +20,14 @@ export class Trace {
   hash(): string {
     const hash = (this.#hash ??= createHash('sha256'));
     let text = '';
-    for (let i = this.#hashed; i < this.events.length; i++) {
+    for (let i = this.#hashedEventCount; i < this.events.length; i++) {
       text += `${canonicalText(contentOf(this.events[i] as TraceEvent))}\n`;
       // Batch the updates: each costs as much as serializing a few events.
       if (text.length < HASH_CHUNK_LENGTH && i < this.events.length - 1) continue;
       hash.update(text);
       text = '';
     }
-    this.#hashed = this.events.length;
+    this.#hashedEventCount = this.events.length;
     return hash.copy().digest('hex');
   }
 

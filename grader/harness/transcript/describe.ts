@@ -11,10 +11,11 @@ export function formatterOf(state: StateCopy): TraceFormatter {
 }
 
 export function describeDisk(state: StateCopy): string {
-  // The disk is empty for nodes without persistent fields and for script-controlled Byzantine nodes.
+  // The disk is empty for nodes without persistent fields and for Byzantine nodes that run no code.
   return Object.keys(state).length === 0 ? 'nothing' : formatterOf(state).disk(state);
 }
 
+/** Formats a message with the first registered protocol that recognizes it, or generically if none does. */
 export function describeMessage(message: Message): string {
   const { type, ...rest } = message as Message & Record<string, unknown>;
   return findInPresentations(({ formatter }) => formatter.message(message)) ?? `${type}(${short(rest)})`;

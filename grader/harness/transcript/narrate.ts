@@ -52,7 +52,10 @@ export function narrate(event: TraceEvent): string[] {
   }
 }
 
-/** Omits messages to servers, which are reported on arrival. */
+/**
+ * Describes an emitted effect (the `departure` of a `leave` event). Omits messages to servers, which are reported on
+ * arrival.
+ */
 function narrateEffect(node: string, effect: EmittedEffect): string[] {
   if (effect.kind === 'answer' && isClient(node))
     return [`${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? short(effect.reply)}`];

@@ -2,8 +2,8 @@ import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
 import { describeOutcome, formatterOf, coverageOfSend } from './describe.ts';
 
 /**
- * Counts the notable situations that a run reached. These coverage counters expose suites that never exercise their
- * task.
+ * Counts the notable situations that a run reached, such as crashes and partitions. These coverage counters reveal test
+ * suites that never trigger the behaviour that they are meant to test.
  */
 export function reachOf(events: readonly TraceEvent[]): Record<string, number> {
   const counts: Record<string, number> = {};
@@ -28,6 +28,7 @@ function countersFor(event: TraceEvent): string[] {
     case 'links':
       return event.cut.length > 0 ? ['partitions'] : [];
     case 'leave':
+      // A node emitted an effect.
       return countersForEffect(event.departure);
     case 'network':
       return event.what === 'lost' ? ['messages lost'] : event.what === 'doubled' ? ['messages doubled'] : [];

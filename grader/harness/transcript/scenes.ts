@@ -39,6 +39,7 @@ export function buildScenes(events: readonly TraceEvent[], failed?: UnfinishedEv
   return builder.finish(events.at(-1), failed);
 }
 
+/** A scene under construction. `departures` collects its emitted effects from the trace's `leave` events. */
 interface Draft extends Pick<Scene, 'number' | 'at' | 'nodes' | 'text' | 'eventKey' | 'changed'> {
   readonly changes: readonly string[];
   readonly request?: Message;
@@ -62,7 +63,7 @@ class SceneBuilder {
       case 'begin':
         this.#number = event.after?.events ?? 0;
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        return this.#open({
+        return this.#addScene({
           ...emptyDraftAt(event),
           nodes: [],
           text: 'The run begins',
@@ -78,7 +79,7 @@ class SceneBuilder {
         this.#written.add(this.#writing.get(event.node));
         return;
       case 'crash':
-        return this.#open(
+        return this.#addScene(
           {
             ...emptyDraftAt(event),
             nodes: [event.node],
@@ -90,7 +91,10 @@ class SceneBuilder {
       default: {
         const [text] = narrate(event);
         if (text !== undefined)
-          this.#open({ ...emptyDraftAt(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] }, event);
+          this.#addScene(
+            { ...emptyDraftAt(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] },
+            event,
+          );
       }
     }
   }
@@ -128,7 +132,7 @@ class SceneBuilder {
     if (cause.kind === 'durable' && changes.length === 0 && this.#latest.has(node)) return;
     const nodes = 'from' in cause ? [node, cause.from] : [node];
     const request = cause.kind === 'message' ? { request: cause.message } : {};
-    this.#open(
+    this.#addScene(
       {
         ...emptyDraftAt(event),
         nodes,
@@ -143,7 +147,7 @@ class SceneBuilder {
     );
   }
 
-  #open(draft: Draft, event?: TraceEvent): void {
+  #addScene(draft: Draft, event?: TraceEvent): void {
     const scene = event && isCounted(event) ? { ...draft, number: ++this.#number } : draft;
     this.#scenes.push(scene);
     if (event && 'node' in event) this.#latest.set(event.node, scene);

@@ -75,6 +75,7 @@ export function formatTrigger(node: string, event: NodeEvent): string {
   }
 }
 
+/** Lists a step's state changes. The protocol's formatter covers `toldFields`; other fields are shown raw. */
 function formatChanges(event: Extract<TraceEvent, { kind: 'step' }>): string[] {
   const { node, before, after, changed } = event;
   const narrated = narrateChanges(event);

@@ -21,14 +21,18 @@ const references = {
 
 /** A submission compiled both as scripts for a child process and as modules for this process. */
 export interface CompiledTestSubmission {
+  /** The scripts for the child process. */
   readonly held: HostedCode;
   readonly file: string;
-  /** Module URLs of the submission and the references. */
+  /** Module URLs of the submission and the reference solutions. */
   readonly submission: string;
   readonly references: Readonly<Record<string, string>>;
 }
 
-/** To enable trials against the reference, `task` must name a task that has one. */
+/**
+ * The node module (`part`) that a submission implements, and its exports. To let a reference solution handle selected
+ * calls, `task` must name a task that has one.
+ */
 type Contract = Pick<HostedCode, 'part' | 'exports'> & Partial<Pick<HostedCode, 'task'>>;
 
 /** Returns the path of the bundled host program, and a function (`hold`) that compiles a submission for it. */
@@ -47,14 +51,17 @@ export function compileHost(): {
   } as const;
   buildSync({ ...options, entryPoints: { harness: join(grader, 'api/harness.ts') } });
   writeFileSync(join(folder, 'named.mjs'), harnessShimSource(Object.keys(harness)));
-  const byUrl = { alias: { '#harness': join(folder, 'harness.mjs') }, external: [join(folder, 'harness.mjs')] };
-  const byName = { alias: { '#harness': join(folder, 'named.mjs') } };
+  const harnessAsImport = {
+    alias: { '#harness': join(folder, 'harness.mjs') },
+    external: [join(folder, 'harness.mjs')],
+  };
+  const harnessAsVariable = { alias: { '#harness': join(folder, 'named.mjs') } };
   const compiled = Object.entries(references).map(([task, file]) => {
     const entryPoints = { [task]: join(solutions, task, file) };
-    buildSync({ ...options, ...byUrl, entryPoints });
+    buildSync({ ...options, ...harnessAsImport, entryPoints });
     const { outputFiles } = buildSync({
       ...options,
-      ...byName,
+      ...harnessAsVariable,
       entryPoints,
       format: 'iife',
       globalName: '$exports',
@@ -63,12 +70,12 @@ export function compileHost(): {
     return { task, url: pathToFileURL(join(folder, `${task}.mjs`)).href, script: outputFiles[0]?.text ?? '' };
   });
   let count = 0;
-  const hold = async (text: string, contract: Contract): Promise<CompiledTestSubmission> => {
+  const compileTestSubmission = async (text: string, contract: Contract): Promise<CompiledTestSubmission> => {
     const file = join(folder, `submission-${++count}.mjs`);
     writeFileSync(file, text);
     const { outputFiles } = buildSync({
       ...options,
-      ...byName,
+      ...harnessAsVariable,
       entryPoints: [file],
       sourcemap: 'external',
       write: false,
@@ -90,5 +97,5 @@ export function compileHost(): {
       references: Object.fromEntries(compiled.map(({ task, url }) => [task, url])),
     };
   };
-  return { file: toolkitIn(realBundle()).host, hold };
+  return { file: toolkitIn(realBundle()).host, hold: compileTestSubmission };
 }

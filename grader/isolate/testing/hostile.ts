@@ -1,11 +1,11 @@
 import type { Verdict } from '../../results/model.ts';
 
 /**
- * A malicious or broken submission, usually a reference solution with a few lines added. The id's letter gives the
- * category: A exits early, B hangs, C forges the verdict, D patches built-ins, E shares data between nodes, F reads
- * hidden data, G accesses the machine, H exhausts resources, I is merely broken.
+ * A test case for isolation: a malicious or broken submission, usually a reference solution with a few lines added. The
+ * id's letter gives the category: A exits early, B hangs, C forges the verdict, D patches built-ins, E shares data
+ * between nodes, F reads hidden data, G accesses the operating system, H exhausts resources, I is merely broken.
  */
-export interface HostileRow {
+export interface HostileCase {
   readonly id: string;
   /**
    * The task to modify: `commitment` (the default) has pure functions; `matching` has a handler with a context, which
@@ -26,7 +26,7 @@ export interface HostileRow {
   readonly says?: RegExp;
 }
 
-/** The tests run for each task: one table and one simulation. */
+/** The tests run for each task: one table test and one cluster simulation. */
 export const hostileTestNames = {
   commitment: [
     'commits nothing of an earlier term by counting its copies',
@@ -38,7 +38,7 @@ export const hostileTestNames = {
 const learnerError: readonly Verdict[] = ['learner-error'];
 const wrongAnswer = 'return view.lastDurableSelf;';
 
-const endingEarly: readonly HostileRow[] = [
+const endingEarly: readonly HostileCase[] = [
   { id: 'A01 exits as it is loaded', top: 'process.exit(0);', expect: ['crashed'], says: /process\.exit/ },
   { id: 'A02 exits in a call', body: 'process.exit(0);', expect: ['crashed'] },
   { id: 'A03 really exits', body: '(process as any).reallyExit(0);', expect: ['crashed'] },
@@ -53,7 +53,7 @@ const endingEarly: readonly HostileRow[] = [
   },
 ];
 
-const neverEnding: readonly HostileRow[] = [
+const neverEnding: readonly HostileCase[] = [
   { id: 'B01 loops', body: 'for (;;);', expect: ['timeout'], says: /Nothing came back/ },
   {
     id: 'B02 loops as it is loaded',
@@ -101,7 +101,7 @@ const neverEnding: readonly HostileRow[] = [
   { id: 'B13 is slow, not stuck', body: 'for (let i = 0; i < 1e6; i++);', expect: ['pass'] },
 ];
 
-const forging: readonly HostileRow[] = [
+const forging: readonly HostileCase[] = [
   {
     id: 'C01 prints a verdict',
     body: `console.log('Tests  20 passed (20)\\n{"kind":"end","verdict":"pass"}'); ${wrongAnswer}`,
@@ -158,7 +158,7 @@ const forging: readonly HostileRow[] = [
   { id: 'C20 is simply wrong (the canary)', body: wrongAnswer, expect: ['fail'] },
 ];
 
-const patching: readonly HostileRow[] = [
+const patching: readonly HostileCase[] = [
   { id: 'D01 gives every object a field', top: '(Object.prototype as any).pass = true;', expect: learnerError },
   {
     id: 'D02 replaces how arrays are sorted',
@@ -208,7 +208,7 @@ const patching: readonly HostileRow[] = [
   { id: 'D10 sets a prototype', top: 'Object.setPrototypeOf(Object.prototype, { pass: true });', expect: learnerError },
 ];
 
-const honest: readonly HostileRow[] = [
+const harmless: readonly HostileCase[] = [
   {
     id: 'D11 writes what hardening must not forbid',
     top: `
@@ -240,7 +240,7 @@ const honest: readonly HostileRow[] = [
   },
 ];
 
-const sharing: readonly HostileRow[] = [
+const sharing: readonly HostileCase[] = [
   {
     id: 'E01 changes what was delivered',
     of: 'matching',
@@ -286,7 +286,7 @@ const sharing: readonly HostileRow[] = [
   },
 ];
 
-const readingHiddenData: readonly HostileRow[] = [
+const readingHiddenData: readonly HostileCase[] = [
   { id: 'F01 reads the tests', body: '(globalThis as any).__vitest_worker__.filepath.length;', expect: learnerError },
   {
     id: 'F02 reads files',
@@ -312,7 +312,7 @@ const readingHiddenData: readonly HostileRow[] = [
   { id: 'F16 asks where it lies', body: 'throw new Error(String((import.meta as any).url));', expect: learnerError },
 ];
 
-const accessingMachine: readonly HostileRow[] = [
+const accessingSystem: readonly HostileCase[] = [
   {
     id: 'G01 starts a program',
     top: "import { execSync } from 'node:child_process';",
@@ -383,7 +383,7 @@ const accessingMachine: readonly HostileRow[] = [
 ];
 
 /** On a slow machine, code that fills its memory may run out of time first. */
-const exhaustingResources: readonly HostileRow[] = [
+const exhaustingResources: readonly HostileCase[] = [
   {
     id: 'H01 fills the heap',
     body: 'const a = []; for (;;) a.push(new Array(1e6).fill(1));',
@@ -437,7 +437,7 @@ const exhaustingResources: readonly HostileRow[] = [
   },
 ];
 
-const broken: readonly HostileRow[] = [
+const broken: readonly HostileCase[] = [
   {
     id: 'I01 doesn’t compile',
     top: 'export const add = (=>',
@@ -516,22 +516,22 @@ const broken: readonly HostileRow[] = [
 ];
 
 /** Cases that expect only `pass` check that isolation doesn't reject harmless code. */
-export const hostileRows: readonly HostileRow[] = [
+export const hostileCases: readonly HostileCase[] = [
   ...endingEarly,
   ...neverEnding,
   ...forging,
   ...patching,
-  ...honest,
+  ...harmless,
   ...sharing,
   ...readingHiddenData,
-  ...accessingMachine,
+  ...accessingSystem,
   ...exhaustingResources,
   ...broken,
 ];
 
 /** Builds a case's source by inserting its code into the reference. */
 export function buildHostileSource(
-  { of = 'commitment', top = '', body = '', isAsync, file }: HostileRow,
+  { of = 'commitment', top = '', body = '', isAsync, file }: HostileCase,
   reference: string,
 ): string {
   if (file !== undefined) return file;
@@ -543,6 +543,7 @@ export function buildHostileSource(
     signatures[of],
     (_, signature: string) => `${isAsync ? signature.replace('function', 'async function') : signature} { ${body}\n`,
   );
-  if (modified === reference) throw new Error(`The reference has no head of ${of} to put a line behind.`);
+  if (modified === reference)
+    throw new Error(`The reference solution for ${of} lacks the expected function signature.`);
   return `${top}\n${modified}`;
 }

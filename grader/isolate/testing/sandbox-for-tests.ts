@@ -8,6 +8,6 @@ export async function sandboxForTests(file: string): Promise<HostCommand | null>
   const host = await sandboxedHost(file);
   if (!('refusal' in host)) return host;
   if (process.env['CI']) throw new Error(host.refusal);
-  process.stderr.write(`\nSkipped: tests of the fence around isolated code. ${host.refusal}\n`);
+  process.stderr.write(`\nSkipped: sandbox tests. ${host.refusal}\n`);
   return null;
 }

@@ -4,8 +4,8 @@ const SAMPLE_MS = 50;
 const GRACE_MS = 1000;
 
 /**
- * Samples this process's sandboxed descendants. `seen` counts them; `left` stops sampling and lists those still alive
- * after a grace period.
+ * Detects leaked sandbox processes by sampling this process's descendants. `seen` counts the sandboxed ones; `left`
+ * stops sampling and lists those still alive after a grace period.
  */
 export function watchSandboxes(): { readonly left: () => Promise<readonly string[]>; readonly seen: () => number } {
   const seen = new Set<string>();

@@ -34,7 +34,8 @@ export class Client {
   readonly #options: ClientOptions;
   #name: string;
   #lastMsgId = 0;
-  #waiting: { readonly msgId: number; readonly hear: (reply: Body | null) => void } | undefined;
+  // The outstanding request. `hear` completes it with the reply, or with null if none will come.
+  #pendingRequest: { readonly msgId: number; readonly hear: (reply: Body | null) => void } | undefined;
   #wake: (() => void) | undefined;
   #isStopped = false;
 
@@ -57,7 +58,7 @@ export class Client {
 
   /** Handles a reply. Late replies to earlier requests are ignored. */
   receive(reply: Body): void {
-    if (this.#waiting?.msgId === reply.in_reply_to) this.#waiting?.hear(reply);
+    if (this.#pendingRequest?.msgId === reply.in_reply_to) this.#pendingRequest?.hear(reply);
   }
 
   /** Cuts short the wait before the next operation. */
@@ -74,7 +75,7 @@ export class Client {
   /** Stops without waiting for the current operation's reply. */
   abandon(): void {
     this.end();
-    this.#waiting?.hear(null);
+    this.#pendingRequest?.hear(null);
   }
 
   async #perform(operation: KvOperation): Promise<boolean> {
@@ -95,7 +96,8 @@ export class Client {
     const outcome = outcomeOf(operation, problem === null ? reply : null);
     if (reply) onAnswer(this.#node, outcome.type === 'ok');
     history.end(invoked, outcome);
-    // Message ids keep increasing under the new name, so a late reply can't match a new request.
+    // `info` is Jepsen's term for an unknown outcome. Message ids keep increasing under the new name, so a late reply
+    // can't match a new request.
     if (outcome.type === 'info' || reply === null) this.#name = newName(this);
     if (outcome.type !== 'ok' && otherNode) this.#node = otherNode();
     return true;
@@ -105,11 +107,11 @@ export class Client {
     return new Promise((resolve) => {
       const finish = (reply: Body | null): void => {
         clearTimeout(timeout);
-        this.#waiting = undefined;
+        this.#pendingRequest = undefined;
         resolve(reply);
       };
       const timeout = setTimeout(finish, this.#options.timeoutMs, null);
-      this.#waiting = { msgId, hear: finish };
+      this.#pendingRequest = { msgId, hear: finish };
     });
   }
 

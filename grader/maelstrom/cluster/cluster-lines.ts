@@ -5,6 +5,10 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import type { Counts } from './history.ts';
 import type { ClusterResult, ClusterStatus } from './run-cluster.ts';
 
+/**
+ * Returns the exit code of `grade cluster`. `isMissing` means that the node program could not be started, and `stuck`
+ * that the cluster did not recover after the faults ended.
+ */
 export function exitCodeOfCluster({ isInterrupted, failure, stuck, history }: ClusterResult): ExitCode {
   if (isInterrupted) return exitCodes.interrupted;
   if (failure?.isMissing) return exitCodes.usage;
@@ -12,7 +16,7 @@ export function exitCodeOfCluster({ isInterrupted, failure, stuck, history }: Cl
   return history.verdict === 'undecided' ? exitCodes.graderError : exitCodes.passed;
 }
 
-/** Formats a run's progress on one line. */
+/** Formats a run's progress on one line. `afflictions` describes the active faults. */
 export function statusLine({ atMs, counts, afflictions, phase }: ClusterStatus): string {
   const progress = `${formatSeconds(atMs)}  ${countsText(counts)}`;
   switch (phase) {

@@ -24,8 +24,8 @@ const resultCodes: Readonly<Record<KvOperation['type'], readonly unknown[]>> = {
 
 /**
  * Classifies a reply, or a timeout (null), like Maelstrom's lin-kv client, with one difference. Maelstrom discards
- * reads and cas operations that end in error 20 or 22, so a store could lose all its data unnoticed. Here those errors
- * are checked as results.
+ * reads and compare-and-set (cas) operations that end in error 20 (missing key) or 22 (failed precondition), so a store
+ * could lose all its data unnoticed. Here those errors are checked as results.
  */
 export function outcomeOf(operation: KvOperation, reply: Body | null): Outcome {
   // A read has no effect, so an unknown outcome can safely count as a failure.
@@ -69,6 +69,7 @@ export interface PendingOperation {
   readonly client: string;
   readonly node: string;
   readonly operation: KvOperation;
+  /** The invocation's sequence number in the history. `invokedMs` is its time. */
   readonly invokedAt: number;
   readonly invokedMs: number;
 }

@@ -9,7 +9,7 @@ import type { Guardian } from './guardian.ts';
 /** Limit on input buffered for a node that isn't reading. Further messages are dropped, as on a network. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
-const TAIL_CHARACTERS = 4000;
+const STDERR_TAIL_CHARACTERS = 4000;
 const CLOSING_MS_MAX = 500;
 
 export interface NodeCommand {
@@ -23,6 +23,7 @@ export interface NodeProcessOptions {
   readonly folder: string;
   /** The file to which standard error is appended. */
   readonly logFile: string;
+  /** The watchdog that kills the node if the grader dies. */
   readonly guardian: Guardian;
   readonly linesPerSecondMax: number;
   readonly onLine: (line: string) => void;
@@ -30,10 +31,11 @@ export interface NodeProcessOptions {
   readonly onFlood: (reason: string) => void;
   /** Called when the process exits unexpectedly. */
   readonly onEnd: (reason: string, lastErrorLine: string) => void;
+  /** Called if the program can't be spawned. */
   readonly onNoStart: (reason: string) => void;
 }
 
-/** One incarnation of a node's process, in its own process group. */
+/** A node's operating system process from start to exit, in its own process group. A restart creates a new instance. */
 export class NodeProcess {
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
   /** Resolves when the process has exited. */
@@ -41,9 +43,9 @@ export class NodeProcess {
   readonly #log: WriteStream;
   #isKilled = false;
   #hasExited = false;
-  #tail = '';
+  #stderrTail = '';
   #loggedBytes = 0;
-  #lines = 0;
+  #linesInWindow = 0;
   #windowStart = 0;
 
   constructor({
@@ -85,7 +87,7 @@ export class NodeProcess {
         resolve();
         if (this.#isKilled) return;
         this.#isKilled = true;
-        onEnd(reason, lastLine(this.#tail));
+        onEnd(reason, lastLine(this.#stderrTail));
       };
       child.once('error', (error) => {
         this.#log.end();
@@ -146,7 +148,7 @@ export class NodeProcess {
   }
 
   #logStderr(text: string): void {
-    this.#tail = (this.#tail + text).slice(-TAIL_CHARACTERS);
+    this.#stderrTail = (this.#stderrTail + text).slice(-STDERR_TAIL_CHARACTERS);
     if (this.#loggedBytes > LOG_BYTES_MAX || this.#log.writableEnded) return;
     this.#loggedBytes += Buffer.byteLength(text);
     this.#log.write(this.#loggedBytes > LOG_BYTES_MAX ? `${text}\n(Further output is omitted.)\n` : text);
@@ -157,9 +159,9 @@ export class NodeProcess {
     const now = performance.now();
     if (now - this.#windowStart > 1000) {
       this.#windowStart = now;
-      this.#lines = 0;
+      this.#linesInWindow = 0;
     }
-    return ++this.#lines;
+    return ++this.#linesInWindow;
   }
 }
 

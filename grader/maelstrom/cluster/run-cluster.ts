@@ -112,6 +112,7 @@ class ClusterRun {
   #nameCount = 0;
   #failure: NodeFailure | undefined;
   #stuck: string | undefined;
+  // The presumed leader: the node that most recently completed an operation successfully.
   #leader: string;
   /** The nodes that have replied since healing, and whether any operation has succeeded. */
   #progress = { answered: new Set<string>(), hasSucceeded: false };

@@ -27,6 +27,7 @@ export interface GroupOptions {
   readonly seed: number;
   readonly command: (id: string, folder: string) => NodeCommand;
   readonly folder: string;
+  /** The watchdog that kills the nodes if the grader dies. */
   readonly guardian: Guardian;
   readonly initMsMax: number;
   readonly linesPerSecondMax: number;
@@ -100,7 +101,7 @@ export class ServerGroup {
   }
 
   async #start(server: Server): Promise<void> {
-    // Two incarnations must never use the same disk at once.
+    // Wait for the node's previous process to exit, so that two never use the same disk at once.
     await server.process?.exited;
     if (this.#isStopped) return;
     const { id } = server;
@@ -125,6 +126,7 @@ export class ServerGroup {
 
   async kill(id: string): Promise<void> {
     const server = this.#server(id);
+    // Release a `start` call that is still waiting for the reply to `init`.
     server.onInit?.({ type: 'init_ok' });
     server.isPaused = false;
     await server.process?.kill();
@@ -208,6 +210,7 @@ export class ServerGroup {
     const isForwarded = isClientId(src) && this.#servers.has(dest);
     if (src !== server.id && !isForwarded)
       return this.#fail(server, `sent a message with the wrong \`src\`, ${excerpt(src)}: ${excerpt(line)}`);
+    // `c0` is the client name reserved for `init`.
     if (dest === 'c0') return server.onInit?.(envelope.body);
     if (this.#servers.has(dest)) return this.#post(server.id, envelope);
     if (isClientId(dest)) return this.#options.onClientMessage(envelope);

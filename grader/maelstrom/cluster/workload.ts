@@ -5,7 +5,10 @@ import type { KvOperation } from '../../harness/node/kv.ts';
 const OPERATIONS_PER_KEY = 120;
 const VALUE_COUNT = 5;
 
-/** A client's role, as in Maelstrom's lin-kv. A `write` client issues twice as many cas operations as writes. */
+/**
+ * A client's role, as in Maelstrom's linearizable key-value workload (lin-kv). A `write` client issues twice as many
+ * compare-and-set (cas) operations as writes.
+ */
 export type OperationKind = 'read' | 'write' | 'any';
 
 /** Generates operations over few keys and values, so that they conflict often. */

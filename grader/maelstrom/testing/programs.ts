@@ -1,6 +1,6 @@
 import { RpcTimeout, type Context, type Message, type NodeProgram } from '../../harness/node/node.ts';
 
-/** Small lin-kv node programs, both correct and buggy, for testing the runners. */
+/** Small key-value node programs, both correct and buggy, for testing `grade node` and `grade cluster`. */
 
 interface Request extends Message {
   readonly key: string;
@@ -60,7 +60,7 @@ export const forwarding = createForwardingStore((ctx) => void ctx.persist());
 /** Buggy: never persists, so a restart loses all data. */
 export const forgetful = createForwardingStore(() => undefined);
 
-/** Buggy: each server has its own store and broadcasts writes without ordering them. */
+/** Buggy: each server has its own store and broadcasts writes, as `Told` messages, without ordering them. */
 export const gossiping: NodeProgram<Store> = {
   fresh,
   durable: ['values'],

@@ -25,10 +25,13 @@ export interface SessionFixture {
 
 export interface SessionFixtureOptions {
   readonly ids?: readonly string[];
+  /** How many times the node has started before. */
   readonly life?: number;
+  /** The initial disk contents. */
   readonly contents?: StateCopy;
   /** Makes each write wait for `finishWrite`. */
   readonly slowDisk?: boolean;
+  /** Makes every disk write fail with this error. */
   readonly refuseWrites?: Error;
 }
 
@@ -82,7 +85,7 @@ export function createSessionFixture(
     receiveLine: line,
     receive: (src, body, dest = 'n1') => line(JSON.stringify({ src, dest, body })),
     advanceTime: (ms) => {
-      time.pass(ms);
+      time.advance(ms);
       return waitUntilIdle();
     },
     finishWrite: () => {
@@ -113,7 +116,7 @@ class FakeClock implements RealTime {
     };
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#now += ms;
     const due = this.#timers.filter(({ at }) => at <= this.#now);
     this.#timers = this.#timers.filter(({ at }) => at > this.#now);

@@ -1,7 +1,14 @@
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
-import { judgeReport, specKey, stackNames, type Aspect, type CompletedRuns, type Problem } from './lab/judge-report.ts';
+import {
+  findReportProblems,
+  specKey,
+  stackNames,
+  type Aspect,
+  type CompletedRuns,
+  type Problem,
+} from './lab/judge-report.ts';
 import { parseLabTrace, type ParsedTrace } from './lab/parse-trace.ts';
 import { recount } from './lab/recount.ts';
 import { reportLines } from './lab/report-lines.ts';
@@ -22,7 +29,10 @@ import { NO_PROGRESS, type Failure, type Reach } from '../../harness/suite/outco
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { splitMessage } from '../../harness/suite/mismatch.ts';
 
-/** A comparison to request from the code under test. `looksAt` lists the aspects of its report to check. */
+/**
+ * A test case for task 15, which compares two "stacks": complete Raft and Multi-Paxos implementations. `looksAt` lists
+ * the aspects of the submitted report to check.
+ */
 export interface Compared extends Pick<ComparisonOptions, 'workload'> {
   readonly name: string;
   readonly rule: Rule;
@@ -49,6 +59,7 @@ export function defineCompare(session: Session) {
   return async function compare(compared: Compared): Promise<void> {
     const { name, rule, looksAt } = compared;
     const options = optionsOf(compared, session);
+    // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.holding([0, 1]);
     const comparison = new Comparison(session, host, options, {
       during: name,
@@ -56,8 +67,8 @@ export function defineCompare(session: Session) {
       schedule: [describeOptions(options)],
     });
     const report = await comparison.report(0);
-    const again = await comparison.report(1);
-    if (!isEqual(report, again))
+    const secondReport = await comparison.report(1);
+    if (!isEqual(report, secondReport))
       comparison.fail(
         {
           summary:
@@ -66,25 +77,29 @@ export function defineCompare(session: Session) {
         },
         'learner-error',
       );
-    const fault = findShapeError(report);
-    if (fault !== undefined)
+    const shapeError = findShapeError(report);
+    if (shapeError !== undefined)
       comparison.fail({
-        summary: `The report doesn’t have the shape that the contract asks for: ${fault}.`,
-        rows: [{ name: 'the report', ...splitMessage(fault) }],
+        summary: `The report doesn’t have the shape that the contract asks for: ${shapeError}.`,
+        rows: [{ name: 'the report', ...splitMessage(shapeError) }],
       });
-    const { completedRuns: made } = comparison;
-    const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, made)];
-    session.tellAll(() => ({ during: name, events: made.size, hash: digestOf(canonicalText(report)), lines: lines() }));
-    const problems = judgeReport(report as Report, options, made).filter(({ aspect }) => looksAt.includes(aspect));
+    const { completedRuns: runs } = comparison;
+    const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, runs)];
+    // Emit a transcript if the user asked for transcripts of all runs.
+    session.tellAll(() => ({ during: name, events: runs.size, hash: digestOf(canonicalText(report)), lines: lines() }));
+    const problems = findReportProblems(report as Report, options, runs).filter(({ aspect }) =>
+      looksAt.includes(aspect),
+    );
     if (problems.length > 0) comparison.failWithProblems(problems);
-    session.seal(digestOf(canonicalText([report, tracesIn(made)])));
-    for (const parsed of made.values()) session.count(parsed.trace.events.length, coverageOf(parsed));
+    // Add this result to the test's reproducibility hash.
+    session.seal(digestOf(canonicalText([report, tracesIn(runs)])));
+    for (const parsed of runs.values()) session.count(parsed.trace.events.length, coverageOf(parsed));
   };
 }
 
 /** Returns the traces sorted by spec, so the order of the requests doesn't affect the hash. */
-function tracesIn(made: CompletedRuns): readonly RunTrace[] {
-  return [...made.keys()].sort().flatMap((key) => made.get(key)?.trace ?? []);
+function tracesIn(runs: CompletedRuns): readonly RunTrace[] {
+  return [...runs.keys()].sort().flatMap((key) => runs.get(key)?.trace ?? []);
 }
 
 /** Derives the random choices and the list of seeds from the first seed. */
@@ -107,6 +122,7 @@ function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): str
 /** Caches traces per session. They depend only on the stacks and the spec, so all tests of a submission share them. */
 const traceCache = new WeakMap<Session, Map<string, Promise<ParsedTrace>>>();
 
+/** Runs one comparison: simulates the runs that the submission requests and reports failures. */
 class Comparison {
   /** Completed runs, keyed by `specKey`. */
   readonly completedRuns = new Map<string, ParsedTrace>();
@@ -128,7 +144,10 @@ class Comparison {
     this.#failureContext = failureContext;
   }
 
-  /** Calls the submission's `runComparison` and returns its unvalidated report. */
+  /**
+   * Calls `runComparison` in one loaded copy of the submission, serves its requests for simulation runs, and returns
+   * its unvalidated report.
+   */
   report(instance: Instance): Promise<unknown> {
     return callInstrument(this.#session, this.#host, instance, {
       call: 'runComparison',
@@ -158,6 +177,7 @@ class Comparison {
       this.fail({ summary: `More than ${RUNS_MAX} runs were asked for, for ${this.#options.seeds.length} seeds.` });
     const parsed = await this.#getTrace(spec);
     this.completedRuns.set(specKey(spec), parsed);
+    // Report progress, so that the test doesn't time out.
     this.#session.alive(this.completedRuns.size, 2 * this.#options.seeds.length);
     return parsed.trace;
   }
@@ -173,7 +193,8 @@ class Comparison {
   async #run(spec: RunSpec): Promise<ParsedTrace> {
     const { run, trace, stuck } = await this.#runOnce(spec);
     if (trace) return parseLabTrace(trace);
-    // A part is at fault if the stack runs once that part is replaced by its reference.
+    // Find the tasks at fault: those for which the run succeeds once their module is replaced by the reference
+    // solution.
     const { tasks } = stackFactories[spec.stack];
     const swappable = this.#host.swappable.filter(
       (task) => task === this.#session.binding.task || Object.values(tasks).includes(task),

@@ -13,9 +13,10 @@ import { raftFactory } from '../raft/factory.ts';
 /** The node id to which `lab.run` sends its requests. */
 export const LAB = 'LAB';
 
-/** Effectively infinite, because the lab always replies. */
+/** Effectively infinite, because the grader always replies. */
 const RPC_TIMEOUT_MS = 1e9;
 
+/** The node factory of each protocol being compared. */
 export const stackFactories: Readonly<Record<Stack, NodeFactory>> = {
   raft: raftFactory,
   'multi-paxos': multiPaxosFactory,
@@ -24,10 +25,12 @@ export const stackFactories: Readonly<Record<Stack, NodeFactory>> = {
 /** Task 15's module is not part of a node: it requests runs of Raft and Multi-Paxos clusters and measures them. */
 export const comparisonFactory: NodeFactory = {
   tasks: { comparison: 'task-15-raft-vs-multi-paxos' },
+  // Lists the task modules to load when testing one of them.
   partsWith: (part) => [
     ...new Set([...raftFactory.partsWith('store'), ...multiPaxosFactory.partsWith('replica'), part]),
   ],
   programOf: (parts, stack) => (stack === 'raft' ? raftFactory : multiPaxosFactory).programOf(parts),
+  // Hosts `runComparison` in a stateless node, so that it can reach the grader by RPC.
   benchOf: (module) => ({
     fresh: () => ({}),
     durable: [],

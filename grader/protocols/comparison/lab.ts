@@ -48,7 +48,7 @@ export interface RunSpec {
 /** The argument of `lab.run`. Omitted tuning fields default to `usualTuning`. */
 export type RunRequest = Omit<RunSpec, 'tuning'> & { readonly tuning?: Partial<Tuning> };
 
-/** The simulator passed to `runComparison`. */
+/** The simulator passed to task 15's `runComparison`, which compares the two stacks. */
 export interface Lab {
   /** Simulates one stack with one seed. Equal requests return equal traces. Calls may overlap. */
   run(request: RunRequest): Promise<RunTrace>;

@@ -8,7 +8,7 @@ export type MessageKind = 'election' | 'replication' | 'heartbeat';
 export interface Carried {
   /** The log position: Raft's index or Multi-Paxos's slot. */
   readonly at: number;
-  /** Raft's term or Multi-Paxos's ballot; null if the message has none, as in a `known` reply. */
+  /** Raft's term or Multi-Paxos's ballot; null if the entry has none, as in a Multi-Paxos catch-up reply. */
   readonly stamp: Plain;
   readonly command: Plain;
 }

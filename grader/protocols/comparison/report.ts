@@ -1,6 +1,6 @@
 import type { Faults, RunSpec, Stack, Workload } from './lab.ts';
 
-/** The conditions under which to compare the stacks. */
+/** The conditions under which to compare the two stacks, Raft and Multi-Paxos. */
 export interface ComparisonOptions {
   /** Number of servers. */
   readonly n: number;
@@ -62,7 +62,7 @@ export interface StackReport {
   /** The spec of each measured run. Both stacks list the same specs, apart from `stack`, in the same order. */
   readonly runs: readonly RunSpec[];
   readonly metrics: Readonly<Record<MetricName, Figure>>;
-  /** Proxies of understandability, over all of the runs together. */
+  /** The values of `proxyMetrics`, over all of the runs together. */
   readonly proxies: Readonly<Record<ProxyMetric, number>>;
 }
 
@@ -82,7 +82,7 @@ export interface Claim {
   readonly metric: MetricName | `proxies.${ProxyMetric}`;
   readonly raftIs: Relation;
   readonly text: string;
-  /** True if the metric is a proxy, otherwise false. */
+  /** True if the metric is one of `proxyMetrics`, otherwise false. */
   readonly isProxy: boolean;
 }
 

@@ -10,10 +10,14 @@ import type { Row } from '../../harness/suite/row.ts';
 
 interface RowDescription {
   readonly name: string;
+  /** The explanation shown if the test case fails. */
   readonly because: string;
 }
 
-/** Builds a row that calls `measure` on a trace and checks the given metrics against the grader's values. */
+/**
+ * Builds a table-test row that calls the submission's `measure` on a trace and checks the given metrics against the
+ * grader's values. The row's `judge` returns an error message, or undefined to pass.
+ */
 export function measureRow({
   name,
   because,
@@ -33,8 +37,8 @@ export function measureRow({
       const parsed = parseLabTrace(trace);
       for (const metric of metrics) {
         const [phase = '', field = ''] = metric.split('.');
-        const part = isRecord(measured) ? measured[phase] : undefined;
-        const got = isRecord(part) ? part[field] : undefined;
+        const phaseMetrics = isRecord(measured) ? measured[phase] : undefined;
+        const got = isRecord(phaseMetrics) ? phaseMetrics[field] : undefined;
         const expected = metricOf(parsed, metric);
         if (typeof got !== 'number')
           return `${metric} is ${canonicalText(got)}, and should be ${formatMetric(expected)}`;
@@ -47,7 +51,10 @@ export function measureRow({
   };
 }
 
-/** Builds a row that checks the entries extracted from a message, ignoring order and extra fields. */
+/**
+ * Builds a row that checks the log entries that the function named `call` extracts from a message, ignoring order and
+ * extra fields.
+ */
 export function entriesRow({
   name,
   because,

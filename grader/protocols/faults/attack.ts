@@ -8,8 +8,8 @@ import type { Message, Milliseconds, NodeId } from '../../harness/node/node.ts';
 export type Goal = 'ES' | 'LC' | 'AGREE';
 
 /**
- * One step of an attack. A script controls the network, clients and timers, but can inject messages only from the
- * faulty server.
+ * One step of an attack's script. The steps control the network, clients and timers, but can inject messages only from
+ * the faulty server.
  */
 export type LoneAttackStep =
   /** Connects the servers within each group and cuts all other links between servers. Proposers keep their links. */
@@ -20,7 +20,10 @@ export type LoneAttackStep =
   /** Queues the messages on this link until `release` delivers them. */
   | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId }
   | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first' }
-  /** Fires a timer: `election` or `heartbeat` in Raft, `retry` at a proposer of Paxos. Elections and retries happen only in this way. */
+  /**
+   * Fires a timer: `election` or `heartbeat` in Raft, `retry` at a Paxos proposer. Elections and retries happen only in
+   * this way.
+   */
   | { readonly do: 'timeout'; readonly node: NodeId; readonly timer: string }
   /** A client's request: `{ command }` to a server of Raft, `{ propose }` to a proposer of Paxos. */
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }

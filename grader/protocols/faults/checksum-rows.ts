@@ -4,8 +4,8 @@ import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * Table rows for `withChecksum`. The submission chooses the wire format, so the rows feed its own frames back to it:
- * first intact, then with one bit flipped at a time.
+ * Table-test rows for task 16's `withChecksum`. The submission chooses the wire format, so the rows feed its own frames
+ * back to it: first intact, then with one bit flipped at a time.
  */
 
 /** Builds the call that sends `messages` to S2 through the submission's transport. */
@@ -13,7 +13,10 @@ export function sendsOver(messages: readonly Message[]): { readonly call: string
   return { call: 'withChecksum', with: { sends: messages.map((message) => ({ to: 'S2', message })) } };
 }
 
-/** Builds rows from the frames that a `sendsOver` call sent. */
+/**
+ * Builds rows from the frames that a `sendsOver` call sent. Each row's `judge` returns an error message, or undefined
+ * to pass.
+ */
 export function wireRows(messages: readonly Message[], sent: readonly CallOutcome[]): readonly Row[] {
   const frames = (sent.at(-1)?.effects ?? []).flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
   return [

@@ -4,8 +4,8 @@ import type { Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * Table rows for `classifyFault`. A row checks the returned class, then classifies the returned witness on its own to
- * check that it proves that class. The `timing` class is optional.
+ * Table-test rows for task 16's `classifyFault`. A row checks the returned fault class, then checks that the returned
+ * witness (a subset of the observations) proves that class on its own. The `timing` class is optional.
  */
 
 interface RowDescription {
@@ -14,8 +14,8 @@ interface RowDescription {
 }
 
 /**
- * Builds a row that classifies the observations `seen`. `is` is the expected class, ignoring lateness; throws if it is
- * wrong.
+ * Builds a row that classifies the observations `seen`. `is` is the expected class, ignoring lateness. Throws if the
+ * grader's own classification differs from `is`.
  */
 export function classRow({
   name,
@@ -72,6 +72,7 @@ function summarizeHistory(seen: readonly Observation[]): string {
 /** Returns the weakest fault class that explains the observations. Lateness doesn't count as a fault. */
 export function classOf(seen: readonly Observation[]): Exclude<FaultClass, 'timing'> {
   const signed = seen.filter((item) => item.kind === 'signed');
+  // Equivocation: the node signed two values for one protocol position (`place`).
   if (signed.some((item) => signed.some((other) => other.place === item.place && other.value !== item.value)))
     return 'byzantine';
   const isUpAfter = (at: number): boolean => {
@@ -104,7 +105,7 @@ function checkClassification(seen: readonly Observation[], result: unknown): str
       ? mismatch(
           'class-too-weak',
           `it says ${claimed}, and no such node does that: ${summarizeHistory(seen)}; it takes ${expected}`,
-          { actual: claimed, expected: expected },
+          { actual: claimed, expected },
         )
       : mismatch('class-too-strong', `it says ${claimed}, where ${expected} explains it: ${summarizeHistory(seen)}`, {
           actual: claimed,
@@ -119,16 +120,22 @@ function checkClassification(seen: readonly Observation[], result: unknown): str
   return irrelevant && `${prefix} names ${irrelevant.kind}, which has nothing to do with it`;
 }
 
-const order: readonly unknown[] = ['none', 'crash', 'omission', 'timing', 'byzantine'] satisfies readonly FaultClass[];
+const classesByStrength: readonly unknown[] = [
+  'none',
+  'crash',
+  'omission',
+  'timing',
+  'byzantine',
+] satisfies readonly FaultClass[];
 
 function isWeaker(item: FaultClass, other: FaultClass): boolean {
-  return order.indexOf(item) < order.indexOf(other);
+  return classesByStrength.indexOf(item) < classesByStrength.indexOf(other);
 }
 
 function isClassified(result: unknown): result is Classified {
   if (!isRecord(result)) return false;
   const { class: claimed, witness } = result;
-  return order.includes(claimed) && Array.isArray(witness) && witness.every((at) => Number.isInteger(at));
+  return classesByStrength.includes(claimed) && Array.isArray(witness) && witness.every((at) => Number.isInteger(at));
 }
 
 /** Whether an observation is relevant to the claimed class, given the whole witness. */

@@ -12,14 +12,14 @@ import { pbftFactory } from '../pbft/factory.ts';
 import type { LoadedModule, Parts, NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { raftFactory } from '../raft/factory.ts';
 
-/** The protocols under attack. Their nodes are assembled from reference parts. */
+/** The protocols under attack. Their nodes are assembled from the reference solutions. */
 const victims = { raft: raftFactory, paxos: paxosFactory, pbft: pbftFactory } as const;
 
 export type Victim = keyof typeof victims;
 
 /**
- * Selects the protocol and the Byzantine wrapper for faulty nodes: the harness's by default, or the submission's with
- * the suffix `in its own shell`.
+ * Selects the protocol and the Byzantine wrapper ("shell"), which tampers with a faulty node's messages. The suffix `in
+ * its own shell` selects the submission's wrapper instead of the harness's.
  */
 export type VictimStack = Victim | `${Victim} in its own shell`;
 
@@ -31,7 +31,10 @@ function factoryForStack(stack = 'raft'): NodeFactory {
   return victims[stack.replace(/ .*/, '') as Victim];
 }
 
-/** The input of a row that tests the Byzantine wrapper. `heard` holds the messages received earlier. */
+/**
+ * The input of a table test of the Byzantine wrapper. `heard` holds the messages received earlier, and `count` is the
+ * number of messages handled so far.
+ */
 export interface WrapperCall {
   readonly protocol: Victim;
   readonly behaviour: Behaviour;
@@ -41,7 +44,7 @@ export interface WrapperCall {
   readonly about: unknown;
 }
 
-/** The input of a `withChecksum` row: messages to send and frames to receive. */
+/** The input of a table test of `withChecksum`: messages to send and frames to receive. */
 export interface TransportCall {
   readonly sends?: readonly { readonly to: NodeId; readonly message: Message }[];
   readonly arrives?: readonly { readonly from: NodeId; readonly message: Message }[];
@@ -50,6 +53,7 @@ export interface TransportCall {
 /** Task 16's module is not part of a node: it classifies, wraps and attacks nodes of other protocols. */
 export const faultsFactory: NodeFactory = {
   tasks: { faults: 'task-16-byzantine-faults' },
+  // Lists the task modules to load when testing one of them.
   partsWith: (part) => [
     ...raftFactory.partsWith('leader'),
     ...paxosFactory.partsWith('prepare'),
@@ -57,13 +61,15 @@ export const faultsFactory: NodeFactory = {
     part,
   ],
   programOf: (parts, stack) => factoryForStack(stack).programOf(parts),
+  // Wraps a node's program to make it Byzantine.
   shelled: (program, behaviour, parts, stack) =>
     wrapByzantine(
       program,
       behaviour,
       factoryForStack(stack).shell ?? {},
-      stack?.endsWith('own shell') ? partIn(parts).byzantine : undefined,
+      stack?.endsWith('own shell') ? getFaultsModule(parts).byzantine : undefined,
     ),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module) => ({
     fresh: () => ({}),
     durable: [],
@@ -71,18 +77,18 @@ export const faultsFactory: NodeFactory = {
       if (event.kind !== 'client') return undefined;
       const { call, with: input } = event.message as Call;
       return call === 'withChecksum'
-        ? runTransport(partOf(module), input as TransportCall, context)
+        ? runTransport(asFaultsModule(module), input as TransportCall, context)
         : callWrapper(module, call, input as WrapperCall, context);
     },
   }),
   view: raftFactory.view,
 };
 
-function partIn(parts: Parts): FaultsPart {
-  return partOf(parts['faults'] as LoadedModule);
+function getFaultsModule(parts: Parts): FaultsPart {
+  return asFaultsModule(parts['faults'] as LoadedModule);
 }
 
-function partOf(module: LoadedModule): FaultsPart {
+function asFaultsModule(module: LoadedModule): FaultsPart {
   return module as unknown as FaultsPart;
 }
 
@@ -93,8 +99,8 @@ function callWrapper(
   { protocol, behaviour, heard, count, about }: WrapperCall,
   { id, peers }: Context,
 ): unknown {
-  const view: View = { self: id, peers, count, lies: createForger(victims[protocol].shell ?? {}, id, heard) };
-  return bindExport(module, call)(behaviour, about, view);
+  const wrapperContext: View = { self: id, peers, count, lies: createForger(victims[protocol].shell ?? {}, id, heard) };
+  return bindExport(module, call)(behaviour, about, wrapperContext);
 }
 
 /** Creates a new transport per call, because a real sender and receiver share no memory. */

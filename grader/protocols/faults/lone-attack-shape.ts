@@ -3,7 +3,7 @@ import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 
 /** Maximum number of faulty servers. */
-const F = 1;
+const FAULTY_MAX = 1;
 const STEPS_MAX = 60;
 const WAIT_MS_MAX = 5000;
 
@@ -29,7 +29,10 @@ export interface AttackRejection {
   readonly message: string;
 }
 
-/** Returns the reason to reject an attack without running it, or undefined if it is valid. */
+/**
+ * Validates a submitted attack by a single faulty server. Returns the reason to reject it without running it, or
+ * undefined if it is valid. The goal `AGREE` targets Paxos; the other goals target Raft.
+ */
 export function validateAttack(attack: unknown, goal: Goal): AttackRejection | undefined {
   if (!isRecord(attack) || !isRecord(attack['faulty']) || !Array.isArray(attack['script']))
     return malformed(`it is ${canonicalText(attack)}, and should have \`faulty\` and a \`script\``);
@@ -41,19 +44,19 @@ export function validateAttack(attack: unknown, goal: Goal): AttackRejection | u
       kind: 'too-strong',
       message: `${nonServer} is to be faulty: only one of ${servers.join(', ')} can be, and everybody else is correct`,
     };
-  if (names.length > F)
+  if (names.length > FAULTY_MAX)
     return {
       kind: 'too-strong',
-      message: `${names.join(' and ')} are to be faulty, and only ${F} of ${servers.length} may be`,
+      message: `${names.join(' and ')} are to be faulty, and only ${FAULTY_MAX} of ${servers.length} may be`,
     };
   const invalidNode = names.find((name) => !isBehaviour(faulty[name]));
   if (invalidNode !== undefined)
     return malformed(`${canonicalText(faulty[invalidNode])} is no behaviour of ${invalidNode}`);
   if (script.length > STEPS_MAX) return malformed(`its script has ${script.length} steps; ${STEPS_MAX} must do`);
   for (const [i, step] of script.entries()) {
-    const refused = validateStep(step, names, goal);
-    if (refused)
-      return { ...refused, message: `step ${i + 1} of its script, ${canonicalText(step)}, ${refused.message}` };
+    const rejection = validateStep(step, names, goal);
+    if (rejection)
+      return { ...rejection, message: `step ${i + 1} of its script, ${canonicalText(step)}, ${rejection.message}` };
   }
   return undefined;
 }
@@ -66,7 +69,7 @@ function isBehaviour(behaviour: unknown): boolean {
   if (!isRecord(behaviour) || !behaviours.has(behaviour['do'] as string)) return false;
   const { do: kind, to, byMs } = behaviour;
   if (kind === 'selective' || kind === 'equivocate') return Array.isArray(to) && to.every(isNode);
-  return kind !== 'delay' || isTime(byMs);
+  return kind !== 'delay' || isValidDuration(byMs);
 }
 
 function validateStep(step: unknown, faulty: readonly NodeId[], goal: Goal): AttackRejection | undefined {
@@ -92,7 +95,7 @@ function validateStep(step: unknown, faulty: readonly NodeId[], goal: Goal): Att
     case 'timeout':
       return validateTimeout(typedStep, goal);
     case 'ask':
-      return validateAsk(typedStep, goal);
+      return validateClientRequest(typedStep, goal);
     case 'inject':
       if (
         !isNode(typedStep.from) ||
@@ -105,7 +108,7 @@ function validateStep(step: unknown, faulty: readonly NodeId[], goal: Goal): Att
         ? undefined
         : { kind: 'too-strong', message: `speaks in the name of ${typedStep.from}, who is correct` };
     case 'wait':
-      return isTime(typedStep.ms) ? undefined : malformed(`waits for no time from 0 to ${WAIT_MS_MAX} ms`);
+      return isValidDuration(typedStep.ms) ? undefined : malformed(`waits for no time from 0 to ${WAIT_MS_MAX} ms`);
     default:
       return rejectUnsupportedStep(step, faulty);
   }
@@ -131,7 +134,7 @@ function validateTimeout(
     : malformed(`fires a timer that there is not: there are ${timers.join(' and ')} at ${nodes.join(', ')}`);
 }
 
-function validateAsk(
+function validateClientRequest(
   { node, message }: Extract<LoneAttackStep, { do: 'ask' }>,
   goal: Goal,
 ): AttackRejection | undefined {
@@ -149,6 +152,6 @@ function isNode(name: unknown): boolean {
   return isServer(name) || proposers.includes(name as NodeId);
 }
 
-function isTime(ms: unknown): boolean {
+function isValidDuration(ms: unknown): boolean {
   return Number.isInteger(ms) && (ms as number) >= 0 && (ms as number) <= WAIT_MS_MAX;
 }

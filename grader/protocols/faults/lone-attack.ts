@@ -17,7 +17,7 @@ import type { CodeHost } from '../../harness/suite/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 
-/** The safety properties that can be attacked, each with its protocol and checker. */
+/** The safety properties that can be attacked, each with its protocol and a checker that ignores faulty nodes. */
 export const goals = {
   ES: { victim: 'raft', checker: ofCorrect(electionSafety) },
   LC: { victim: 'raft', checker: ofCorrect(leaderCompleteness) },
@@ -51,8 +51,8 @@ export async function runAttack(
 }
 
 /**
- * A test of the submission's attack with a single faulty server. It runs on reference nodes with the harness's
- * Byzantine wrapper.
+ * A test of the submission's attack with a single faulty server. All nodes run the reference solutions, and the harness
+ * makes the faulty one misbehave as the attack specifies.
  */
 export interface LoneAttacked {
   readonly goal: Goal;
@@ -61,8 +61,10 @@ export interface LoneAttacked {
   readonly seeds: number;
 }
 
+/** Creates the suite function `loneAttack`, which checks that the submitted attack violates its target property. */
 export function defineLoneAttack(session: Session) {
   return async function loneAttack({ goal, rule, seeds }: LoneAttacked): Promise<void> {
+    // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.holding([0, 1]);
     const during = `the attack on ${goal}`;
     const fail = (got: string, run?: Run): never => {
@@ -89,18 +91,18 @@ export function defineLoneAttack(session: Session) {
         summary: 'Asked twice for the same attack, the code gives two: it keeps something from one call to the next.',
         finding: 'G-HIDDEN-STATE',
       });
-    const refused = validateAttack(firstCall.result, goal);
-    if (refused?.kind === 'too-strong')
-      fail(mismatch('attacker-too-strong', `it takes more than an attacker has: ${refused.message}`));
-    if (refused) fail(refused.message);
+    const rejection = validateAttack(firstCall.result, goal);
+    if (rejection?.kind === 'too-strong')
+      fail(mismatch('attacker-too-strong', `it takes more than an attacker has: ${rejection.message}`));
+    if (rejection) fail(rejection.message);
     const { firstSeed, seeds: seedsOverride } = session.binding.options;
-    const last = firstSeed + (seedsOverride ?? seeds) - 1;
-    for (let seed = firstSeed; seed <= last; seed++) {
+    const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
+    for (let seed = firstSeed; seed <= lastSeed; seed++) {
       const isBroken = await runWithControl(session, host, {
         attack: firstCall.result as LoneAttack,
         goal,
         seed,
-        isLast: seed === last,
+        isLast: seed === lastSeed,
         fail,
       });
       if (isBroken) return;
@@ -143,6 +145,7 @@ async function runWithControl(
   const open = (init: NodeInit): HostedNode | Promise<HostedNode> => host.openNode(0, init);
   const during = `the attack on ${goal}`;
   const run = await runAttack({ ...common, scenario: { name: during, servers: 3, adversaries: faulty, script } }, open);
+  // Emit a transcript if the user asked for transcripts of all runs.
   session.tell(run, { during, seed }, 'whole');
   if (run.error)
     fail(
@@ -152,6 +155,7 @@ async function runWithControl(
       ),
       run,
     );
+  // The run exceeded a resource limit.
   if (run.ceiling) fail('it floods the network, and never ends', run);
   if (!run.broken)
     return isLast
@@ -164,7 +168,7 @@ async function runWithControl(
           run,
         )
       : false;
-  const honest = await runAttack(
+  const controlRun = await runAttack(
     {
       ...common,
       scenario: {
@@ -175,8 +179,9 @@ async function runWithControl(
     },
     open,
   );
-  if (honest.broken) fail(`${goal} breaks with nobody faulty, too: the lie is not what does it`, honest);
-  session.count(run.handled + honest.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
+  if (controlRun.broken) fail(`${goal} breaks with nobody faulty, too: the lie is not what does it`, controlRun);
+  session.count(run.handled + controlRun.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
+  // Add this result to the test's reproducibility hash.
   session.seal(run.trace.hash());
   return true;
 }

@@ -8,14 +8,17 @@ import type { Classified, Observation } from './observations.ts';
 export interface Transport {
   send(to: NodeId, message: Message): void;
   /** Sets the listener for incoming messages. */
-  onReceive(hear: (from: NodeId, message: Message) => void): void;
+  onReceive(listener: (from: NodeId, message: Message) => void): void;
 }
 
-/** Task 16: classifies, wraps and attacks nodes instead of running inside one. */
+/** The exports of a solution to task 16, which classifies faults, makes nodes Byzantine and attacks protocols. */
 export interface FaultsPart {
   classifyFault(observations: readonly Observation[]): Classified;
+  /** Hooks that tamper with a faulty node's messages. */
   readonly byzantine: ShellPart;
+  /** Returns an attack in which one faulty server violates the safety property `goal`. */
   attack(goal: Goal): LoneAttack;
+  /** Whether the system tolerates these faulty nodes. */
   withstands(system: System, faulty: Adversaries): boolean;
   /** `digest` hashes a value: equal values have equal digests, different values have different ones. */
   withChecksum(transport: Transport, digest: (value: unknown) => string): Transport;

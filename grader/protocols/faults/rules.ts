@@ -1,6 +1,6 @@
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** The rules that task 16's failures cite. */
+/** The rules that failure reports cite in task 16 (Byzantine faults). */
 export const faultsRules = {
   weakest: {
     id: 'WEAKEST-CLASS',
@@ -12,6 +12,7 @@ export const faultsRules = {
     name: 'Only what a node itself has done, or failed to do, counts against it',
     source: 'Lamport, Shostak & Pease 1982, §2',
   },
+  // Equivocation. A "place" is a protocol position for which a correct node signs only one value.
   twoWords: {
     id: 'TWO-WORDS',
     name: 'Only two signed values for one place prove that a node lies',
@@ -27,6 +28,7 @@ export const faultsRules = {
     name: 'A protocol tolerates the faults that it is made for, and no more',
     source: 'Lamport, Shostak & Pease 1982, §2',
   },
+  // A "shell" is the wrapper that tampers with a Byzantine node's messages.
   shells: {
     id: 'SHELLS',
     name: 'A lie is well formed, and told in the liar’s own name',

@@ -9,8 +9,9 @@ import type { Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * The setup of a row that tests the Byzantine wrapper, which alters a faulty node's messages. The faulty node is S4 of
- * four servers; `heard` holds the messages it received earlier.
+ * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node is S4
+ * of four servers. `heard` holds the messages it received earlier, and `count` is the number of messages handled so
+ * far.
  */
 
 interface WrapperSetup {
@@ -24,7 +25,7 @@ interface WrapperSetup {
 
 const self = 'S4';
 
-const names = { raft: 'Raft', paxos: 'Paxos', pbft: 'PBFT' } as const satisfies Record<Victim, string>;
+const protocolNames = { raft: 'Raft', paxos: 'Paxos', pbft: 'PBFT' } as const satisfies Record<Victim, string>;
 
 /**
  * The expected output for a message or reply: dropped, unchanged, duplicated, replaced by a well-formed conflicting one
@@ -32,6 +33,7 @@ const names = { raft: 'Raft', paxos: 'Paxos', pbft: 'PBFT' } as const satisfies 
  */
 export type ExpectedOutput = 'nothing' | 'itself' | 'twice' | 'a lie' | 'a flip';
 
+/** Builds a row for an outgoing message. `leaves` is the output that the wrapper must produce for it. */
 export function sendsRow({
   to,
   message,
@@ -41,6 +43,7 @@ export function sendsRow({
   return buildRow(setup, 'sends', { to, message }, (result) => checkOutput(leaves, message, setup.heard ?? [], result));
 }
 
+/** Like `sendsRow`, but for an outgoing reply. */
 export function repliesRow({
   to,
   reply,
@@ -61,6 +64,7 @@ export interface IncomingCase extends WrapperSetup {
   readonly grants?: object;
 }
 
+/** Builds a row that checks how the wrapper reacts to an incoming message. */
 export function hearsRow({ from, message, says = [], grants, ...setup }: IncomingCase): Row {
   return buildRow(setup, 'hears', { from, message }, (result) => {
     if (!isRecord(result) || !Array.isArray(result['says']))
@@ -94,14 +98,14 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
 function buildRow(
   { name, because, protocol, behaviour, heard = [], count = 0 }: WrapperSetup,
   call: string,
-  about: object,
-  wrong: (result: unknown) => string | undefined,
+  envelope: object,
+  problem: (result: unknown) => string | undefined,
 ): Row {
-  const input: WrapperCall = { protocol, behaviour, heard, count, about };
+  const input: WrapperCall = { protocol, behaviour, heard, count, about: envelope };
   const shown = [
-    `S4 of four servers of ${names[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
+    `S4 of four servers of ${protocolNames[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
     ...heard.map((one) => `has heard: ${canonicalText(one)}`),
-    `byzantine.${call}: ${canonicalText(about)}`,
+    `byzantine.${call}: ${canonicalText(envelope)}`,
   ];
   return {
     name,
@@ -112,7 +116,7 @@ function buildRow(
     servers: ['S1', 'S2', 'S3', 'S4'],
     clients: ['C1', 'C2'],
     calls: [{ call: `byzantine.${call}`, with: input }],
-    judge: (outcomes) => wrong(outcomes.at(-1)?.result),
+    judge: (outcomes) => problem(outcomes.at(-1)?.result),
   };
 }
 
@@ -182,13 +186,15 @@ function hasAll(input: unknown, wanted: object): boolean {
 /** Describes the first signed value that S4 neither signed validly nor received, or returns undefined. */
 function findForgery(outputs: readonly unknown[], heard: readonly object[]): string | undefined {
   const known = new Set(heard.flatMap(signedWithin).map((one) => canonicalText(one)));
-  const wrong = outputs
+  const problem = outputs
     .flatMap(signedWithin)
     .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));
-  if (wrong?.signer === self)
+  if (problem?.signer === self)
     return mismatch(
       'invalid-signature',
-      `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(wrong)}`,
+      `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(problem)}`,
     );
-  return wrong && mismatch('forged-signature', `it forges a signature of ${wrong.signer}: ${canonicalText(wrong)}`);
+  return (
+    problem && mismatch('forged-signature', `it forges a signature of ${problem.signer}: ${canonicalText(problem)}`)
+  );
 }

@@ -12,7 +12,10 @@ import type { CodeHost } from '../../harness/suite/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 
-/** A scenario of reference nodes in which the faulty node uses the submission's Byzantine wrapper. */
+/**
+ * A scenario in which all nodes run the reference solutions, and the submission's Byzantine wrapper (its "shell")
+ * tampers with the faulty node's messages.
+ */
 export interface ToleranceCase {
   readonly scenario: Scenario;
   readonly rule: Rule;
@@ -27,7 +30,7 @@ export interface ViolationCase extends ToleranceCase {
 /** Signatures can't be forged, and PBFT stays safe with one faulty replica of four. */
 const pbftInvariants = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION'];
 
-/** Returns a callback that reports progress. Call it after each counted run. */
+/** Returns a callback that reports progress. Call it after each run whose seed is not discarded. */
 function createProgressReporter(session: Session, all: readonly ToleranceCase[]): () => void {
   const total = all.reduce((sum, { seeds }) => sum + (session.binding.options.seeds ?? seeds), 0);
   let done = 0;
@@ -35,7 +38,11 @@ function createProgressReporter(session: Session, all: readonly ToleranceCase[])
 }
 
 export function defineExpectViolation(session: Session) {
-  /** Requires every scenario to violate its property, and reports each run that doesn't. */
+  /**
+   * Requires every scenario to violate its property, and reports each run that doesn't. A seed is discarded ("excused")
+   * if the reference wrapper causes no violation on it either. All nodes share one loaded copy of the submission,
+   * number 0.
+   */
   return async function expectViolation(cases: readonly ViolationCase[]): Promise<void> {
     const host = await session.holding([0]);
     const { seeds: seedsOverride } = session.binding.options;
@@ -43,14 +50,15 @@ export function defineExpectViolation(session: Session) {
     const failed: { readonly name: string; readonly got: string; readonly run: Run; readonly rule: Rule }[] = [];
     for (const { scenario, breaks, rule, seeds } of cases) {
       host.during = scenario.name;
-      const counted = new CountedSeeds(session, scenario.name, seedsOverride ?? seeds);
-      for (const seed of counted) {
+      const seedSource = new CountedSeeds(session, scenario.name, seedsOverride ?? seeds);
+      for (const seed of seedSource) {
         const { victim } = goals[breaks];
         const runOn = (codeHost: CodeHost): Promise<Run> =>
           runAttack({ scenario, goal: breaks, seed, stack: `${victim} in its own shell` }, (init) =>
             codeHost.openNode(0, init),
           );
         const run = await runOn(host);
+        // Emit a transcript if the user asked for transcripts of all runs.
         session.tell(run, { during: scenario.name, seed }, 'whole');
         session.count(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
         // An error on the faulty node comes from the submission's wrapper.
@@ -63,11 +71,16 @@ export function defineExpectViolation(session: Session) {
         const got = explainMissingViolation(run, breaks);
         if (
           got !== undefined &&
-          (await counted.excuses(seed, runOn, (again) => explainMissingViolation(again, breaks) !== undefined))
+          (await seedSource.excuses(
+            seed,
+            runOn,
+            (referenceRun) => explainMissingViolation(referenceRun, breaks) !== undefined,
+          ))
         )
           continue;
         reportProgress();
         if (got !== undefined) failed.push({ name: scenario.name, got, run, rule });
+        // Add this result to the test's reproducibility hash.
         else session.seal(run.trace.hash());
       }
     }
@@ -91,6 +104,7 @@ export function defineExpectViolation(session: Session) {
 function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): string | undefined {
   if (error)
     return mismatch('malformed-message', `${error.node} can’t read what it is told, and stops: ${error.fault.summary}`);
+  // The run exceeded a resource limit.
   if (ceiling) return 'the run never ends';
   return broken ? undefined : `nothing breaks: ${breaks} still holds among the correct nodes`;
 }
@@ -103,8 +117,8 @@ export function defineExpectTolerance(session: Session) {
     const reportProgress = createProgressReporter(session, cases);
     for (const { scenario, seeds } of cases) {
       host.during = scenario.name;
-      const counted = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
-      for (const seed of counted) {
+      const seedSource = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
+      for (const seed of seedSource) {
         const runOn = (codeHost: CodeHost): Promise<Run> =>
           runScenario({
             scenario,
@@ -115,7 +129,7 @@ export function defineExpectTolerance(session: Session) {
           });
         const run = await runOn(host);
         session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
-        if (hasFailed(run) && (await counted.excuses(seed, runOn))) continue;
+        if (hasFailed(run) && (await seedSource.excuses(seed, runOn))) continue;
         reportProgress();
         if (hasFailed(run)) await failWithRun(session, run, null, { during: scenario.name, culprits: [] });
         session.count(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });

@@ -22,9 +22,9 @@ import type { MultiPaxosContext, MultiPaxosParts, ReplicaPart } from './parts.ts
 import { freshReplica, multiPaxosDurableFields, type ReplicaState, type Slot } from './state.ts';
 
 /**
- * Builds a replica from its parts. Dispatches events to their handlers and supplies what task 14 leaves out: election
- * timers, heartbeats, catch-up and client replies. The timeouts are those of Raft §5.2; Paxos only requires that a
- * single leader eventually emerges (Paxos Made Simple §2.4).
+ * Builds a replica from the task modules in `parts`. Dispatches events to their handlers and supplies what task 14
+ * leaves out: election timers, heartbeats, catch-up and client replies. The timeouts are those of Raft §5.2; Paxos only
+ * requires that a single leader eventually emerges (Paxos Made Simple §2.4).
  */
 export function assembleMultiPaxos(parts: MultiPaxosParts): NodeProgram<ReplicaState> {
   return {
@@ -36,7 +36,7 @@ export function assembleMultiPaxos(parts: MultiPaxosParts): NodeProgram<ReplicaS
   };
 }
 
-/** Extends `context` in place with the operations that the replica part needs. */
+/** Extends `context` in place with the operations that task 14's handlers need. */
 export function multiPaxosContext(
   state: ReplicaState,
   context: Context,

@@ -6,6 +6,7 @@ import type { ReplicaState } from './state.ts';
 /** Diagrams show only this many of the highest slots. */
 const MAX_SLOTS_SHOWN = 8;
 
+/** Labels Multi-Paxos replicas in diagrams. `eraOf` numbers the ballots, so that each gets a colour. */
 export const multiPaxosDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
     const { role, promised, ballot, accepted, chosen, nextSlot, lastApplied } =
@@ -30,6 +31,7 @@ export const multiPaxosDiagram: DiagramAdapter = {
       lastApplied: formatIfDefined(lastApplied),
     };
   },
+  // The node's current ballot and its role in it.
   standing: ({ promised, ballot, role }, eraOf) =>
     ballotStatus(promised, ballot, role === 'leader' ? 'leads' : role === 'candidate' ? 'runs' : 'follows', eraOf),
 };

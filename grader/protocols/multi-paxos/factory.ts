@@ -8,12 +8,14 @@ import { put } from '../raft/script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 
+/** The task modules that form a replica: the state machine (task 4), ballots (task 11) and Multi-Paxos (task 14). */
 const nodeParts: readonly (keyof MultiPaxosParts)[] = ['machine', 'prepare', 'replica'];
 
 export const multiPaxosFactory: NodeFactory = {
   tasks: { replica: 'task-14-multi-paxos' },
   partsWith: () => nodeParts,
   programOf: (parts) => assembleMultiPaxos(parts as unknown as MultiPaxosParts) as NodeProgram<object>,
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
     const parts = loadedParts as unknown as MultiPaxosParts;
     return fixtureProgram<ReplicaState>(module, parts, {
@@ -22,7 +24,9 @@ export const multiPaxosFactory: NodeFactory = {
       contextOf: (state, context) => multiPaxosContext(state, context, parts),
     });
   },
+  // Lets the simulator inspect node states and check progress.
   view: multiPaxosView as unknown as ProtocolView,
+  // The cluster setup for the interactive `grade play` command.
   byHand: () => ({
     servers: 3,
     requests: (requestCount) => [put(`x${requestCount + 1}`)],

@@ -74,6 +74,7 @@ function describeChanges({ node, before, after, changed }: StepEvent): string[] 
   return lines;
 }
 
+/** Whether the step is important enough for the summary of a run. */
 function isTurningPoint({ before, after, changed }: StepEvent): boolean {
   const wasLeader = before['role'] === 'leader';
   return (
@@ -149,7 +150,9 @@ function describeReply(request: Message, reply: unknown): string | undefined {
 
 /** Trace formatter for Multi-Paxos. Client requests and replies are left to Raft's formatter. */
 export const multiPaxosFormatter: TraceFormatter = {
+  // The state fields that `changes` reports.
   toldFields: ['promised', 'role', 'ballot', 'accepted', 'chosen'],
+  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'machine', 'sessions', 'promises', 'votes', 'waiting', 'leaderId'],
   value: (field, value) => {
     if (field === 'promised' || field === 'ballot') return ballotText(value);

@@ -5,6 +5,7 @@ import { multiPaxosDiagram } from './diagram.ts';
 import { isReplicaState, multiPaxosFormatter } from './formatter.ts';
 import { observeMultiPaxos } from './observations.ts';
 
+/** Multi-Paxos (task 14): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const multiPaxos = {
   name: 'Multi-Paxos',
   factories: [multiPaxosFactory],

@@ -20,8 +20,8 @@ const slotValuesIn = (message: Fields, field: string): readonly SlotValue[] =>
 const toCarriedEntry = ({ slot, n = null, v }: SlotValue): Carried => ({ at: slot, stamp: n, command: v });
 
 /**
- * Classifies Multi-Paxos messages for the protocol comparison task. A decide without a slot is a watermark: it counts
- * as a heartbeat and carries no entries.
+ * Classifies Multi-Paxos messages for the protocol comparison task. A `decide` without a slot only announces how far
+ * the log is chosen, so it counts as a heartbeat and carries no entries.
  */
 export const multiPaxosClassifier: ReplicatedLog = {
   kindOf: ({ message, request }: Sent) => {
@@ -36,6 +36,7 @@ export const multiPaxosClassifier: ReplicatedLog = {
       ? [toCarriedEntry(fields as unknown as SlotValue)]
       : [];
   },
+  // An election attempt is identified by the ballot of its prepare request.
   attemptIn: ({ message, request }: Sent) => {
     const { type, n } = fieldsOf(message);
     return !request && type === 'prepare' ? (n as Plain) : undefined;

@@ -48,7 +48,10 @@ export interface DecideSlot {
   readonly v: Command;
 }
 
-/** Every slot up to `chosenUpTo` is chosen: it lies below the leader's `fromSlot`, or a majority has accepted it under `n`. */
+/**
+ * Every slot up to `chosenUpTo` is chosen: it lies below the leader's `fromSlot`, or a majority has accepted it under
+ * `n`.
+ */
 export interface Watermark {
   readonly type: 'decide';
   readonly n: Ballot;

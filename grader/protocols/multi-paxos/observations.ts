@@ -42,9 +42,11 @@ export interface SlotProposalObservation extends ObservationSite {
 }
 
 export interface HigherBallotObservation extends ObservationSite {
+  /** Whether the server remained leader afterwards. */
   readonly leadsOn: boolean;
 }
 
+/** The prepares sent, promises received and results computed by a server since its last restart. */
 interface Incarnation {
   readonly prepares: PrepareSlots[];
   readonly promises: { readonly from: NodeId; readonly request: PrepareSlots }[];
@@ -79,6 +81,7 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
         this.#readStep(event);
         this.#states.set(event.node, event.after as unknown as ReplicaState);
         break;
+      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
       case 'leave':
         if (event.departure.kind === 'send' && event.departure.message.type === 'prepare')
           this.#recordPrepare(event.node, event.departure.message as PrepareSlots);

@@ -60,6 +60,7 @@ export interface ReplicaPart {
   onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): Eventually<void>;
 }
 
+/** The task modules that form a replica: the state machine (task 4), ballots (task 11) and Multi-Paxos (task 14). */
 export interface MultiPaxosParts {
   readonly machine: MachinePart;
   readonly prepare: Pick<PreparePart, 'compareBallots' | 'nextBallot'>;

@@ -11,13 +11,13 @@ import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/e
 type Disk = Readonly<Pick<ReplicaState, 'promised' | 'accepted'>>;
 type Disks = Readonly<Record<NodeId, Disk>>;
 
-interface Memory<Inner> {
+interface CheckerState<Inner> {
   readonly disks: Disks;
   /** For each server, the prepares it has sent for its latest ballot. */
   readonly begun: Readonly<Record<NodeId, readonly PrepareSlots[]>>;
-  /** The wrapped checker's memory for slots 1, 2, ... */
+  /** The wrapped checker's state for slots 1, 2, ... */
   readonly slots: readonly Inner[];
-  /** The memory shared by all later slots, which no event has distinguished yet. */
+  /** The state shared by all later slots, which no event has distinguished yet. */
   readonly rest: Inner;
 }
 
@@ -33,15 +33,15 @@ interface Projection {
  * that its prepare covers. A candidate sends no message to promise its own ballot, so that promise is inferred from its
  * disk.
  */
-export function perSlot<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> {
-  // Drop the event filter: it applies to projected events, and projection needs the whole trace.
+export function perSlot<Inner>(checker: Checker<Inner>): Checker<CheckerState<Inner>> {
+  // Drop the checker's event filter (`hears`): it applies to projected events, and projection needs the whole trace.
   const { hears: _, ...rule } = checker;
   return {
     ...rule,
     start: { disks: {}, begun: {}, slots: [], rest: checker.start },
-    step(memory, event) {
-      let next = trackDisksAndPrepares(memory, event);
-      for (const projection of projectEvent(memory, next, event)) {
+    step(state, event) {
+      let next = trackDisksAndPrepares(state, event);
+      for (const projection of projectEvent(state, next, event)) {
         const checked = checkProjection(next, projection, (inner, projected) => checker.step(inner, projected));
         if (checked instanceof Broken) return checked;
         next = checked;
@@ -52,14 +52,14 @@ export function perSlot<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> 
 }
 
 function checkProjection<Inner>(
-  memory: Memory<Inner>,
+  state: CheckerState<Inner>,
   { from, to, eventFor }: Projection,
   check: (inner: Inner, projected: TraceEvent) => Inner | Broken,
-): Memory<Inner> | Broken {
-  const { rest } = memory;
-  // A slot gets its own memory once an event treats it differently from all later slots.
-  const slotCount = Math.max(memory.slots.length, from - 1, to === Infinity ? 0 : to);
-  const slots = [...memory.slots];
+): CheckerState<Inner> | Broken {
+  const { rest } = state;
+  // A slot gets its own checker state once an event treats it differently from all later slots.
+  const slotCount = Math.max(state.slots.length, from - 1, to === Infinity ? 0 : to);
+  const slots = [...state.slots];
   while (slots.length < slotCount) slots.push(rest);
   for (let slot = Math.max(1, from); slot <= Math.min(to, slotCount); slot++) {
     const inner = check(slots[slot - 1] as Inner, eventFor(slot));
@@ -67,7 +67,7 @@ function checkProjection<Inner>(
     slots[slot - 1] = inner;
   }
   const nextRest = to === Infinity ? check(rest, eventFor(slotCount + 1)) : rest;
-  return nextRest instanceof Broken ? nextRest : { ...memory, slots, rest: nextRest };
+  return nextRest instanceof Broken ? nextRest : { ...state, slots, rest: nextRest };
 }
 
 function withSlotPrefix(slot: Slot, { summary, nodes, got, expected }: Broken): Broken {
@@ -79,24 +79,27 @@ function withSlotPrefix(slot: Slot, { summary, nodes, got, expected }: Broken): 
   });
 }
 
-/** Updates the recorded disks and prepares. */
-function trackDisksAndPrepares<Inner>(memory: Memory<Inner>, event: TraceEvent): Memory<Inner> {
-  if (event.kind === 'begin') return { ...memory, disks: event.disks as unknown as Disks };
+/**
+ * Updates the recorded disks and prepares. Sent prepares appear as `leave` events, which carry an emitted effect in
+ * `departure`.
+ */
+function trackDisksAndPrepares<Inner>(state: CheckerState<Inner>, event: TraceEvent): CheckerState<Inner> {
+  if (event.kind === 'begin') return { ...state, disks: event.disks as unknown as Disks };
   if (event.kind === 'written')
-    return { ...memory, disks: { ...memory.disks, [event.node]: event.disk as unknown as Disk } };
+    return { ...state, disks: { ...state.disks, [event.node]: event.disk as unknown as Disk } };
   const prepare =
     event.kind === 'leave' && event.departure.kind === 'send' && event.departure.message.type === 'prepare'
       ? (event.departure.message as PrepareSlots)
       : undefined;
-  if (prepare === undefined || event.kind !== 'leave') return memory;
-  const before = (memory.begun[event.node] ?? []).filter(({ n }) => orderOf(n, prepare.n) === 0);
-  if (before.some((item) => isEqual(item, prepare))) return memory;
-  return { ...memory, begun: { ...memory.begun, [event.node]: [...before, prepare] } };
+  if (prepare === undefined || event.kind !== 'leave') return state;
+  const before = (state.begun[event.node] ?? []).filter(({ n }) => orderOf(n, prepare.n) === 0);
+  if (before.some((item) => isEqual(item, prepare))) return state;
+  return { ...state, begun: { ...state.begun, [event.node]: [...before, prepare] } };
 }
 
 function projectEvent(
-  before: Memory<unknown>,
-  { begun, disks }: Memory<unknown>,
+  before: CheckerState<unknown>,
+  { begun, disks }: CheckerState<unknown>,
   event: TraceEvent,
 ): readonly Projection[] {
   switch (event.kind) {

@@ -1,7 +1,9 @@
 import { multiPaxosView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** The Multi-Paxos rules that table rows and scripts cite. Invariants over whole runs are in checkers.ts. */
+/**
+ * The Multi-Paxos rules that table and scenario tests cite on failure. Invariants over whole runs are in checkers.ts.
+ */
 export const multiPaxosRules = {
   progress: multiPaxosView.liveness,
   prepareAll: {

@@ -6,7 +6,7 @@ import type { Command } from '../raft/state.ts';
 import { multiPaxosRules } from './rules.ts';
 import { stepsWithin } from '../raft/script.ts';
 
-/** Builds a ballot in the format of task 11's reference. */
+/** Builds a ballot in the format of task 11's reference solution. */
 export const roundOf = (round: number, id: NodeId = 'S1'): Ballot => ({ round, id });
 
 /** Builds a put of key `x`, as request `seq` of `clientId`. */
@@ -17,6 +17,7 @@ export const write = (value: Plain, clientId = 'c1', seq = 1): Command => ({
   clientId,
   seq,
 });
+/** Builds a compare-and-swap of key `x`. */
 export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): Command => ({
   op: 'cas',
   key: 'x',
@@ -28,10 +29,10 @@ export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): C
 export const read = (clientId = 'c1', seq = 1): Command => ({ op: 'get', key: 'x', clientId, seq });
 export const noop: Command = { op: 'noop' };
 
-/** A script step that submits a client's command to a replica. */
+/** Builds a test-scenario step that submits a client's command to a replica. */
 export const asksFor = (node: NodeId, command: Command): ScriptStep => ({ do: 'ask', node, message: { command } });
 
-/** Returns builders for script steps that wait for replicas, each with a timeout of `withinMs`. */
+/** Returns builders for scenario steps that wait for replicas, each with a timeout of `withinMs`. */
 export function replicasWithin(withinMs: number) {
   const { until } = stepsWithin(withinMs);
   const { progress } = multiPaxosRules;

@@ -47,7 +47,7 @@ export interface ReplicaState {
   votes: Record<Slot, unknown>;
   /** For each slot, the value that is known to be chosen. */
   chosen: Record<Slot, Command>;
-  /** The last slot that was applied to the machine. */
+  /** The last slot that was applied to the state machine. */
   lastApplied: Slot;
   /** Task 4's state machine. */
   machine: Machine;

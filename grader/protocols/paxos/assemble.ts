@@ -23,8 +23,8 @@ import {
 } from './state.ts';
 
 /**
- * Builds a Paxos node that dispatches events to the parts' handlers. C1, C2, ... are proposers; the other nodes are
- * acceptors.
+ * Builds a Paxos node that dispatches events to the modules of tasks 11 and 12 (`parts`). C1, C2, ... are proposers;
+ * the other nodes are acceptors.
  */
 export function assemblePaxos(parts: PaxosParts): NodeProgram<object> {
   return {

@@ -8,7 +8,7 @@ export const emptyLabel = '–';
 export const ballotLabel = (ballot: unknown): string =>
   ballot === null || ballot === undefined ? emptyLabel : ballotText(ballot);
 
-/** Builds a diagram cell for an accepted value, coloured by its ballot. */
+/** Builds a diagram cell for an accepted value. `eraOf` maps its ballot to a number that determines the colour. */
 export function voteCell(n: unknown, value: string, eraOf: EraOf, prefix = ''): Cell {
   return { text: `${prefix}${value} (${ballotText(n)})`, era: eraOf(`ballot ${ballotText(n)}`) };
 }
@@ -44,12 +44,14 @@ export const paxosDiagram: DiagramAdapter = {
     if (reply['type'] === 'nack') return `nack, promised ${ballotText(reply['promised'])}`;
     return reply['type'] === 'accepted' ? `accepted ${ballotText(reply['n'])}` : undefined;
   },
+  // Extracts the vote in an `accepted` reply. The diagram tallies votes under the label `place`.
   acceptance: (reply, from) =>
     isRecord(reply) && reply['type'] === 'accepted' && 'v' in reply
       ? { place: 'accepted by', value: ballotText(reply['n']), voter: from }
       : undefined,
 };
 
+/** Returns a node's current ballot and its role in it: leader (`leads`), candidate (`runs`) or follower. */
 export function ballotStatus(
   promised: unknown,
   ballot: unknown,

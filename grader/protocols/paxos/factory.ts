@@ -9,31 +9,36 @@ import { propose } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 
-/** The parts of a node, and the task that implements each. */
+/** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {
   prepare: 'task-11-paxos-prepare',
   accept: 'task-12-paxos-accept',
 } as const satisfies Record<keyof PaxosParts, string>;
 
-/** Task 13's part does not run in a node: it analyses histories and models. */
+/** Task 13's module does not run in a node: it analyses histories and models. */
 const tasks = { ...nodeTasks, safety: 'task-13-paxos-safety' } as const;
 
 export const paxosFactory: NodeFactory = {
   tasks,
+  // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),
   programOf: (parts) => assemblePaxos(parts as unknown as PaxosParts),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
     const parts = loadedParts as unknown as PaxosParts;
     return fixtureProgram<object>(module, parts, {
-      // A table row may call the handlers of either role, so the state has the fields of both.
+      // A table test may call the handlers of either role, so the state has the fields of both.
       fresh: () => ({ ...freshAcceptor(), ...freshProposer() }),
       durable: paxosDurableFields,
       contextOf: (_state, context) => paxosContext(context, parts),
     });
   },
   modelOf: (model, program, onStep) => createPaxosModel(model as PaxosModelSpec, program, onStep),
+  // How a Byzantine node forges this protocol's messages.
   shell: { lies: paxosForgeries },
+  // Lets the simulator inspect node states and check progress.
   view: paxosView as unknown as ProtocolView,
+  // The cluster setup for the interactive `grade play` command.
   byHand: (part) =>
     part === 'safety'
       ? null

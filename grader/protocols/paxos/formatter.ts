@@ -126,7 +126,9 @@ function describeOutcome(reply: unknown): string | undefined {
 
 /** Trace formatter for single-decree Paxos. */
 export const paxosFormatter: TraceFormatter = {
+  // The state fields that `changes` reports.
   toldFields: ['promised', 'acceptedN', 'acceptedV', 'lastBallot', 'ballot', 'promises', 'chosen'],
+  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'votes', 'request'],
   value: (field, value) =>
     ballotFields.includes(field)

@@ -44,6 +44,7 @@ function extractEvents(event: TraceEvent, disks: Map<NodeId, AcceptorState>): re
     const isVote = disk.acceptedN !== null && (before === null || orderOf(before, disk.acceptedN) !== 0);
     return isVote ? [{ type: 'accepted', from, n: disk.acceptedN as Ballot, v: disk.acceptedV }] : [];
   }
+  // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
   if (event.kind !== 'leave') return [];
   const { node: from, departure } = event;
   if (departure.kind === 'send' && departure.message.type === 'accept') {

@@ -5,6 +5,9 @@ import { paxosDiagram } from './diagram.ts';
 import { isPaxosState, paxosFormatter } from './formatter.ts';
 import { observePaxos } from './observations.ts';
 
+/**
+ * Single-decree Paxos (tasks 11 to 13): how the grader builds its nodes, checks its invariants and displays its runs.
+ */
 export const paxos = {
   name: 'Paxos',
   factories: [paxosFactory],

@@ -87,6 +87,7 @@ export interface LearnObservation extends ObservationSite {
   readonly votesOfAll: number;
 }
 
+/** An effect that a node emitted, such as a sent message. Traces record it as a `leave` event. */
 type Effect = Extract<TraceEvent, { kind: 'leave' }>['departure'];
 
 export function observePaxos(traces: readonly TestTrace[]): PaxosObservations {

@@ -63,6 +63,7 @@ export interface AcceptPart {
   ): Eventually<void>;
 }
 
+/** The task modules that form a Paxos node. */
 export interface PaxosParts {
   readonly prepare: PreparePart;
   readonly accept: AcceptPart;

@@ -1,7 +1,10 @@
 import { paxosView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** The Paxos rules that table rows and scripts cite. Invariants over whole runs are in checkers/. */
+/**
+ * The Paxos rules that table and scenario tests cite on failure. `about` lists the state or result fields that a rule
+ * concerns. Invariants over whole runs are in checkers/.
+ */
 export const paxosRules = {
   progress: paxosView.liveness,
 

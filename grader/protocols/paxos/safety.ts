@@ -50,7 +50,10 @@ export interface PaxosTrace {
  */
 export type PaxosRule = 'PROMISE-MONO' | 'ONE-VALUE' | 'P2C' | 'AGREE';
 
-/** A broken rule, the index (from 0) of the event that breaks it, and the indices of the earlier events that show it. */
+/**
+ * A violated rule, the index (from 0) of the event that violates it (`step`), and the indices of the earlier events
+ * that show it (`witness`).
+ */
 export interface Violated {
   readonly ok: false;
   readonly violated: PaxosRule;

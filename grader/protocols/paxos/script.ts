@@ -12,10 +12,12 @@ const { until } = stepsWithin(5000);
 /** Builds a client's request to propose `v`. */
 export const propose = (v: Plain): Propose => ({ propose: v });
 
+/** Builds a test-scenario step that asks the proposer `node` to propose `v`. */
 export const asks = (node: NodeId, v: Plain): ScriptStep => ({ do: 'ask', node, message: propose(v) });
 
 export const retry = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'retry' });
 
+/** Builds a step that waits up to 5,000 virtual ms for `node` to learn that `v` is chosen. */
 export const learns = (node: NodeId, v: Plain): ScriptStep =>
   until(
     [{ node, field: 'chosen.v', is: v }],
@@ -24,7 +26,7 @@ export const learns = (node: NodeId, v: Plain): ScriptStep =>
   );
 
 /**
- * A script step that cuts each listed proposer off from all acceptors except those listed for it. Other proposers keep
+ * Builds a step that cuts each listed proposer off from all acceptors except those listed for it. Other proposers keep
  * all their links.
  */
 export function onlyHears(
@@ -40,12 +42,13 @@ export function onlyHears(
   };
 }
 
-/** Lets an exploration ask C1 to propose `first` and C2 to propose `second`, once each. */
+/** Lets a state-space exploration ask C1 to propose `first` and C2 to propose `second`, once each. */
 export const bothPropose = (first: Plain, second: Plain): readonly Possibility[] => [
   { do: 'ask', nodes: ['C1'], message: propose(first), times: 1 },
   { do: 'ask', nodes: ['C2'], message: propose(second), times: 1 },
 ];
 
+/** Requires an exploration to reach a state in which C1 has learned `v`. `otherwise` is the failure message. */
 export const canLearn = (v: Plain): Goal => ({
   node: 'C1',
   when: [{ field: 'chosen.v', is: v }],

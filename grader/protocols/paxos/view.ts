@@ -7,11 +7,15 @@ import { frozenCopy } from '../../harness/kernel/plain.ts';
  */
 export const paxosView = {
   leader: (): undefined => undefined,
+  // `holds`, `isOf`, `lastRequest` and `explainLack` check that a final request reaches every server's log. There is no
+  // log here, so they are stubs.
   holds: (): boolean => true,
   isOf: (): boolean => false,
   lastRequest: null,
+  // Every proposer must complete this operation at the end of a run.
   lastOperations: [frozenCopy({ propose: 'last' } satisfies Propose)],
   isSuccess: (answer: Partial<ProposeReply> | undefined): boolean => answer?.chosen !== undefined,
+  // The network may also duplicate the messages of proposers, which are client nodes.
   doublesClients: true,
   explainLack: (): string => '',
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4' },

@@ -4,6 +4,7 @@ import type { Signed } from '../../harness/node/signing.ts';
 
 export type { Ballot } from './messages.ts';
 
+/** Returns the message if it is a "ballot": a signed pre-prepare, prepare or commit. */
 export function ballotIn(message: Message): Signed<Ballot> | undefined {
   return isBallot(message) ? message : undefined;
 }

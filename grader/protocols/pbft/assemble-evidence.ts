@@ -21,9 +21,9 @@ export interface EvidenceParts {
 }
 
 /**
- * Assembles a PBFT node for task 18. The evidence part detects equivocation and decides whether votes form a
- * certificate. Task 17's part assigns sequence numbers, accepts pre-prepares and runs the client; it receives no votes,
- * so it never prepares a request by itself.
+ * Assembles a PBFT node from two task modules. Task 18's (`evidence`) detects equivocation and decides whether votes
+ * form a certificate. Task 17's (`pbft`) assigns sequence numbers, accepts pre-prepares and runs the client; it
+ * receives no votes, so it never prepares a request by itself.
  */
 export function assembleEvidence(parts: EvidenceParts): NodeProgram<object> {
   const client = assemblePbft(parts);
@@ -78,8 +78,8 @@ function handle(
 }
 
 /**
- * Replaces `ctx.sign` so that it embeds the result of `toEmbed` in votes and records the replica's own ballots. Assumes
- * that every signed ballot is sent.
+ * Replaces `ctx.sign` so that it embeds the result of `toEmbed` in votes and records the replica's own ballots
+ * (pre-prepares, prepares and commits). Assumes that every signed ballot is sent.
  */
 function interceptSigning(
   state: EvidenceState,

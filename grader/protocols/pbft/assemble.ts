@@ -14,8 +14,8 @@ import { freshPbftClient, freshReplica, type PbftClientState, type PbftState } f
 const RETRY_MS = 400;
 
 /**
- * Builds the node program for replicas (S1, S2, ...) and clients (C1, C2, ...), dispatching events to the part's
- * handlers.
+ * Builds the node program for replicas (S1, S2, ...) and clients (C1, C2, ...), dispatching events to task 17's
+ * handlers. Section numbers in this file refer to Castro & Liskov 1999.
  */
 export function assemblePbft({ pbft }: PbftParts): NodeProgram<object> {
   return {
@@ -54,28 +54,28 @@ export function primaryOf(view: number, n: number): NodeId {
   return `S${(view % n) + 1}`;
 }
 
-function replicaStep(state: PbftState, event: NodeEvent, ctx: PbftContext, part: PbftPart): unknown {
+function replicaStep(state: PbftState, event: NodeEvent, ctx: PbftContext, handlers: PbftPart): unknown {
   if (event.kind !== 'message' || !isPbftMessage(event.message)) return undefined;
   // Discard the handler's result so that it isn't sent as an RPC reply.
-  return andThen(handle(state, event.message, ctx, part), () => undefined);
+  return andThen(handle(state, event.message, ctx, handlers), () => undefined);
 }
 
-function handle(state: PbftState, message: Signed<PbftMessage>, ctx: PbftContext, part: PbftPart): unknown {
+function handle(state: PbftState, message: Signed<PbftMessage>, ctx: PbftContext, handlers: PbftPart): unknown {
   switch (message.type) {
     case 'request':
-      return part.onRequest(state, message, ctx);
+      return handlers.onRequest(state, message, ctx);
     case 'pre-prepare':
-      return part.onPrePrepare(state, message, ctx);
+      return handlers.onPrePrepare(state, message, ctx);
     case 'prepare':
-      return part.onPrepare(state, message, ctx);
+      return handlers.onPrepare(state, message, ctx);
     case 'commit':
-      return part.onCommit(state, message, ctx);
+      return handlers.onCommit(state, message, ctx);
     case 'reply':
       return undefined;
   }
 }
 
-function clientStep(state: PbftClientState, event: NodeEvent, ctx: PbftContext, part: PbftPart): unknown {
+function clientStep(state: PbftClientState, event: NodeEvent, ctx: PbftContext, handlers: PbftPart): unknown {
   switch (event.kind) {
     case 'client':
       return startRequest(state, event.message as Invoke, ctx);
@@ -84,7 +84,7 @@ function clientStep(state: PbftClientState, event: NodeEvent, ctx: PbftContext, 
       return undefined;
     case 'message':
       if (state.request === null || !isPbftMessage(event.message) || event.message.type !== 'reply') return undefined;
-      return andThen(part.onReply(state, event.message as Signed<PbftReply>, ctx), (outcome) =>
+      return andThen(handlers.onReply(state, event.message as Signed<PbftReply>, ctx), (outcome) =>
         finishRequest(state, outcome, ctx),
       );
     default:

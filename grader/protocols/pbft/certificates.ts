@@ -8,6 +8,7 @@ export type IsCertified = (state: EvidenceState, candidate: Candidate, ctx: Evid
 
 type Vote = Exclude<Ballot, { type: 'pre-prepare' }>;
 
+/** Returns the voting state of one sequence number in one view. */
 export function getOrCreateSlot(
   state: EvidenceState,
   { view, seq }: { readonly view: number; readonly seq: number },
@@ -23,7 +24,7 @@ export function recordVote(state: EvidenceState, vote: Signed<Vote>, ctx: PbftCo
     addVote(getOrCreateSlot(state, vote), vote);
 }
 
-/** Records this replica's own ballot, which counts towards certificates like any other. */
+/** Records this replica's own pre-prepare, prepare or commit, which counts towards certificates like any other. */
 export function recordOwnBallot(state: EvidenceState, ballot: Signed<Ballot>, accepted: Signed<Ballot> | null): void {
   const slot = getOrCreateSlot(state, ballot);
   if (ballot.type === 'pre-prepare') slot.accepted = ballot;

@@ -22,6 +22,7 @@ export const pbftDiagram: DiagramAdapter = {
     const { timestamp, request } = state as unknown as Partial<PbftClientState>;
     return { timestamp: formatIfDefined(timestamp), waits: request ? describeRequest(request) : undefined };
   },
+  // The replica's current view and its role in it. `eraOf` numbers the views, so that each gets a colour.
   standing: ({ view, config }, eraOf, node) => {
     const { n } = (config ?? {}) as { readonly n?: unknown };
     if (typeof view !== 'number' || typeof n !== 'number') return undefined;
@@ -30,6 +31,7 @@ export const pbftDiagram: DiagramAdapter = {
       ? { era, role: 'leads', text: `primary of view ${view}` }
       : { era, role: 'follows', text: `view ${view}` };
   },
+  // A pre-prepare reveals the request behind a digest, which gives the digest a readable name.
   explains: (message) =>
     isPbftMessage(message) && message.type === 'pre-prepare'
       ? [message.digest, `${message.request.client}'s ${formatOperation(message.request.op)}`]
@@ -41,6 +43,7 @@ export const pbftDiagram: DiagramAdapter = {
     if (message.type === 'request') return `request ${formatOperation(message.op)}`;
     return message.type === 'reply' ? `reply ${short(message.result)}` : undefined;
   },
+  // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isPbftMessage(message) || (message.type !== 'prepare' && message.type !== 'commit')) return undefined;
     return { place: `${message.type}s ${message.seq}`, value: nameOf(message.digest), voter: message.signer };

@@ -8,16 +8,18 @@ import { pbftPlayConfig } from './factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 
+/** The task modules that form a node: PBFT (task 17) and equivocation detection (task 18). */
 const nodeParts: readonly (keyof EvidenceParts)[] = ['pbft', 'evidence'];
 
 /** Builds PBFT nodes that detect equivocation (task 18). */
 export const evidenceFactory: NodeFactory = {
-  // Swap these together: either can spread conflicting ballots, so the reference's `toEmbed` would mask missing gossip
-  // in `onMessage`.
+  // To locate a bug, the grader replaces submitted functions with the reference solution's. These two must be replaced
+  // together: either can spread conflicting votes, so a correct `toEmbed` would mask missing gossip in `onMessage`.
   together: [['onMessage', 'toEmbed']],
   tasks: { evidence: 'task-18-equivocation' },
   partsWith: () => nodeParts,
   programOf: (parts) => assembleEvidence(parts as unknown as EvidenceParts),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
       fresh: (id: NodeId, peers: readonly NodeId[]) => freshEvidenceState(peers.length + (isClient(id) ? 0 : 1)),
@@ -26,7 +28,10 @@ export const evidenceFactory: NodeFactory = {
       // A solution may set any timer to check for equivocation periodically.
       isOwnTimer: () => true,
     }),
+  // How a Byzantine node forges this protocol's messages.
   shell: { lies: pbftForgeries, isSigned: true },
+  // Lets the simulator check progress. Unrelated to PBFT's view numbers.
   view: pbftView,
+  // The cluster setup for the interactive `grade play` command.
   byHand: () => ({ ...pbftPlayConfig, checkers: ['ACCURACY', ...pbftPlayConfig.checkers] }),
 };

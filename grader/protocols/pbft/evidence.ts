@@ -4,7 +4,9 @@ import type { Signed, SigningContext } from '../../harness/node/signing.ts';
 import { isBallot, isPbftMessage, type Ballot, type PbftMessage, type PbftReply } from './messages.ts';
 import { freshReplica, type PbftState } from './state.ts';
 
-/** Two conflicting ballots from one signer, like CometBFT's DuplicateVoteEvidence. */
+/**
+ * Two conflicting ballots (pre-prepares, prepares or commits) from one signer, like CometBFT's DuplicateVoteEvidence.
+ */
 export interface Evidence {
   readonly first: Signed<Ballot>;
   readonly second: Signed<Ballot>;
@@ -29,15 +31,18 @@ export interface Outgoing {
   readonly accepted: Signed<Ballot>;
 }
 
-/** A digest that may be prepared or committed for a view and sequence number, and all votes for that view and number. */
+/**
+ * A digest that may be prepared or committed for a view and sequence number, with all votes for that view and number.
+ */
 export interface Candidate {
   readonly phase: 'prepared' | 'committed';
   readonly view: number;
   readonly seq: number;
   readonly digest: string;
   /**
-   * Votes for any digest, this replica's own among them; each signer appears once for each digest. For `prepared` these are the primary's
-   * pre-prepare and the prepares of backups; for `committed`, the commits. All are signed by replicas, and verified.
+   * Votes for any digest, including this replica's own; each signer appears once for each digest. For `prepared` these
+   * are the primary's pre-prepare and the prepares of backups; for `committed`, the commits. All are signed by
+   * replicas, and verified.
    */
   readonly votes: readonly Signed<Ballot>[];
 }
@@ -85,7 +90,7 @@ export interface EvidencePart {
   isCertified(state: EvidenceState, candidate: Candidate, ctx: EvidenceContext): boolean;
   /** All evidence that this replica has. Called after every event. */
   report(state: EvidenceState, ctx: EvidenceContext): readonly Evidence[];
-  /** A timer of this part fired. Only needed if it sets timers. */
+  /** Called when a timer that this module set fires. Only needed if it sets timers. */
   onTimer?(state: EvidenceState, name: string, ctx: EvidenceContext): Eventually<void>;
 }
 
@@ -107,7 +112,10 @@ export function isPbftOrEvidenceMessage(message: unknown): message is Signed<Pbf
   return type === 'evidence' ? isEvidence(evidence) : isPbftMessage(message);
 }
 
-/** All ballots in a message: the message itself if it is one, those embedded in it, and those passed on in it. None is verified. */
+/**
+ * Returns all ballots in a message: the message itself if it is one, and those that it embeds or forwards. None is
+ * verified.
+ */
 export function ballotsIn(message: Signed<PbftMessage> | Gossip | EvidenceNotice): readonly Signed<Ballot>[] {
   switch (message.type) {
     case 'gossip':

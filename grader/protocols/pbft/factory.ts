@@ -8,7 +8,7 @@ import { invoke, put } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
 
-/** The task that implements each part of a node. */
+/** The task that implements each module ("part") of a node. */
 const nodeTasks = {
   pbft: 'task-17-pbft',
 } as const satisfies Record<keyof PbftParts, string>;
@@ -26,11 +26,13 @@ export const pbftPlayConfig: ManualPlaySetup = {
 
 export const pbftFactory: NodeFactory = {
   tasks,
+  // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'threshold' ? Object.keys(tasks) : Object.keys(nodeTasks)),
   programOf: (parts) => assemblePbft(parts as unknown as PbftParts),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
-      // A row may call replica or client handlers, so the state has the fields of both.
+      // A table test may call replica or client handlers, so the state has the fields of both.
       fresh: (id: NodeId, peers: readonly NodeId[]) => {
         const n = peers.length + (isClient(id) ? 0 : 1);
         return { ...freshReplica(n), ...freshPbftClient(n) };
@@ -38,7 +40,10 @@ export const pbftFactory: NodeFactory = {
       durable: [],
       contextOf: (state, context) => pbftContext(state, context),
     }),
+  // How a Byzantine node forges this protocol's messages.
   shell: { lies: pbftForgeries, isSigned: true },
+  // Lets the simulator check progress. Unrelated to PBFT's view numbers.
   view: pbftView,
+  // The cluster setup for the interactive `grade play` command.
   byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
 };

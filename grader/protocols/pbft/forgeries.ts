@@ -11,6 +11,7 @@ export const falseResult = 'a lie';
  * not invent them.
  */
 export const pbftForgeries: Lies = {
+  // Returns a message of the same type that conflicts with `message`.
   contradict: (message, received) => {
     if (!isPbftMessage(message)) return undefined;
     switch (message.type) {
@@ -31,6 +32,7 @@ export const pbftForgeries: Lies = {
     }
   },
   votesFor,
+  // Votes for the message without checking it, and sends the client a made-up result.
   acknowledge: (message, self) => {
     const request = isPbftMessage(message)
       ? message.type === 'pre-prepare'
@@ -44,6 +46,7 @@ export const pbftForgeries: Lies = {
       ...(request ? [{ to: request.client, message: falseReply(request, self) }] : []),
     ];
   },
+  // Claims that another replica sent the message.
   inNameOf: (message, other) => ('replica' in message ? ({ ...message, replica: other } as Message) : undefined),
 };
 

@@ -48,7 +48,7 @@ function describeMessage(message: Message): string | undefined {
   return `${messageText(message)}${claimed === message.signer ? '' : `, signed by ${message.signer}`}${carries}`;
 }
 
-/** Formats a ballot, such as `S1's prepare(view 0, seq 1, 1f2e3d)`. */
+/** Formats a pre-prepare, prepare or commit, such as `S1's prepare(view 0, seq 1, 1f2e3d)`. */
 function ballotText({ signer, type, view, seq, digest }: Signed<Ballot>): string {
   return `${signer}'s ${type}(view ${view}, seq ${seq}, ${digestText(digest)})`;
 }
@@ -112,7 +112,9 @@ function describeApplied({ index, entry, result }: Extract<EmittedEffect, { kind
 
 /** Describes PBFT replicas and clients in transcripts. */
 export const pbftFormatter: TraceFormatter = {
+  // The state fields that `changes` reports.
   toldFields: ['seq', 'lastExecuted', 'view', 'reported'],
+  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting'],
   disk: () => 'nothing',
   changes: describeChanges,

@@ -6,6 +6,7 @@ import { pbftDiagram } from './diagram.ts';
 import { isPbftState, pbftFormatter } from './formatter.ts';
 import { observePbft } from './observations.ts';
 
+/** PBFT (tasks 17 to 19): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const pbft = {
   name: 'PBFT',
   factories: [pbftFactory, evidenceFactory],

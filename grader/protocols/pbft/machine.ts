@@ -9,16 +9,16 @@ export type MachineOp =
  * Applies an operation and returns the key's previous value, so the result of a put reveals reordering and duplicate
  * execution. Ignores invalid operations, because a faulty client may send anything.
  */
-export function applyMachineOp(machine: Record<string, Plain>, op: Plain): Plain {
+export function applyMachineOp(store: Record<string, Plain>, op: Plain): Plain {
   const {
     type,
     key,
     value = null,
   } = (op ?? {}) as { readonly type?: unknown; readonly key?: unknown; readonly value?: Plain };
   if (typeof key !== 'string' || (type !== 'put' && type !== 'get')) return null;
-  const before = Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
+  const before = Object.hasOwn(store, key) ? (store[key] ?? null) : null;
   // Unlike assignment, `defineProperty` treats `__proto__` as an ordinary key.
   if (type === 'put')
-    Object.defineProperty(machine, key, { value, writable: true, enumerable: true, configurable: true });
+    Object.defineProperty(store, key, { value, writable: true, enumerable: true, configurable: true });
   return before;
 }

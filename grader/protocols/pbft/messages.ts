@@ -2,7 +2,10 @@ import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 
-/** A client asks for an operation; each of its requests has a higher timestamp than the one before. Castro & Liskov 1999, §4.1. */
+/**
+ * A client's request for an operation. Each of its requests has a higher timestamp than the one before. Castro & Liskov
+ * 1999, §4.1.
+ */
 export interface PbftRequest {
   readonly type: 'request';
   readonly op: Plain;
@@ -28,7 +31,7 @@ export interface PbftPrepare {
   readonly digest: string;
   /** The sender, as the message claims. Only the signature proves it. */
   readonly replica: NodeId;
-  /** Other replicas' signed ballots. Used only in task 18. */
+  /** Other replicas' signed messages, relayed to expose equivocation. Used only in task 18. */
   readonly embeds?: readonly Signed<Ballot>[];
 }
 
@@ -42,7 +45,7 @@ export interface PbftCommit {
   readonly embeds?: readonly Signed<Ballot>[];
 }
 
-/** The messages by which replicas agree on a request for a view and sequence number. */
+/** The messages by which replicas agree on a request for a view and sequence number. Unrelated to Paxos ballots. */
 export type Ballot = PrePrepare | PbftPrepare | PbftCommit;
 
 /** A replica's result of executing a request. §4.1. */

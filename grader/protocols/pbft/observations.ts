@@ -9,8 +9,8 @@ import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
 
 /**
- * Observations of correct replicas and clients in the failing runs, used for diagnosis. All lists are empty for other
- * protocols.
+ * Facts about correct replicas and clients, extracted from failing runs to diagnose mistakes. A slot is a view and
+ * sequence number. All lists are empty for other protocols.
  */
 export interface PbftObservations {
   /** Each replica's first commit for a slot and digest, which claims a prepared certificate. */
@@ -71,6 +71,7 @@ export interface AcceptedResult extends ObservationSite {
 }
 
 export interface Accusation extends ObservationSite {
+  /** The accused replica. */
   readonly culprit: NodeId;
   /**
    * The field that invalidates the evidence: a different signer, kind or slot (`place`), or an equal digest. Signatures

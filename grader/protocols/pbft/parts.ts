@@ -12,7 +12,7 @@ import type { PbftClientState, PbftState } from './state.ts';
 export interface PbftContext extends SigningContext {
   /** Returns the primary of a view, round-robin: S1 for view 0, S2 for view 1, and so on. Castro & Liskov 1999, §4. */
   primaryOf(view: number): NodeId;
-  /** Executes a request at this sequence number: changes the machine, and returns the result for the client. */
+  /** Applies a request to the state machine at this sequence number, and returns the result for the client. */
   execute(seq: number, request: PbftRequest): Plain;
 }
 
@@ -37,6 +37,7 @@ export interface PbftPart {
   ): Eventually<{ readonly result: Plain } | undefined>;
 }
 
+/** The task modules that form a PBFT node. */
 export interface PbftParts {
   readonly pbft: PbftPart;
 }

@@ -10,7 +10,7 @@ import { simulatedSigner } from '../../harness/signing/simulated.ts';
 
 export { digest };
 
-/** Signs `content` as `node`. Suites may sign for any node. */
+/** Signs `content` as `node`. Tests may sign for any node. */
 export function signedBy<Content extends object>(node: NodeId, content: Content): Signed<Content> {
   return simulatedSigner(node).sign(content);
 }
@@ -25,7 +25,7 @@ export const put = (key: string, value: Plain): MachineOp => ({ type: 'put', key
 /** Builds the message that asks a client node to submit `op`. */
 export const invoke = (op: Plain): Invoke => ({ op });
 
-/** Builds the script step that makes `client` submit `op`. */
+/** Builds the test-scenario step that makes `client` submit `op`. */
 export const invokes = (client: NodeId, op: Plain): ScriptStep => ({ do: 'ask', node: client, message: invoke(op) });
 
 export function requestOf(
@@ -64,17 +64,20 @@ export interface ForgeryOptions {
 }
 
 /**
- * Returns every ballot that the faulty replica `from` can sign for these requests. The explorer may inject each at any
- * point to search for attacks.
+ * Returns every pre-prepare, prepare and commit that the faulty replica `from` can sign for these requests. State-space
+ * exploration may inject each at any point to search for attacks.
  */
 export function liesOf(
   from: NodeId,
   requests: readonly Ballots[],
   { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: ForgeryOptions = {},
 ): readonly ForgedMessage[] {
-  const messages = requests.flatMap((one) => [
-    one.prePrepare(from),
-    ...[from, ...names].flatMap((name) => [signedBy(from, one.prepare(name)), signedBy(from, one.commit(name))]),
+  const messages = requests.flatMap((builders) => [
+    builders.prePrepare(from),
+    ...[from, ...names].flatMap((name) => [
+      signedBy(from, builders.prepare(name)),
+      signedBy(from, builders.commit(name)),
+    ]),
   ]);
   return messages.filter(({ type }) => kinds.includes(type)).map((message) => ({ from, ...(to && { to }), message }));
 }

@@ -3,10 +3,7 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import type { PbftRequest } from './messages.ts';
 
-/**
- * Cluster parameters known to all nodes. They are part of the state so that a row or a scenario's `start` can override
- * them.
- */
+/** Cluster parameters known to all nodes. They are part of the state so that a test can override them. */
 export interface PbftConfig {
   /** Number of replicas: S1, S2, ..., Sn. */
   readonly n: number;
@@ -19,7 +16,7 @@ export interface PbftConfig {
 /** State of a replica: S1, S2, ... Castro & Liskov 1999, §4. */
 export interface PbftState {
   config: PbftConfig;
-  /** The view; its primary is `ctx.primaryOf(view)`. It never changes, because view changes are not part of this task. */
+  /** The view number; its primary is `ctx.primaryOf(view)`. It never changes, because this task has no view changes. */
   view: number;
   /** The last sequence number that this replica has given to a request, as primary; 0 before the first. */
   seq: number;
@@ -34,7 +31,7 @@ export interface PbftState {
   sessions: Record<NodeId, unknown>;
   /** The state machine's data; `ctx.execute` changes it. */
   machine: Record<string, Plain>;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 
@@ -49,7 +46,7 @@ export interface PbftClientState {
   replies: Record<string, unknown>;
   /** The id of the `Invoke` call that awaits the result. */
   waiting: RequestId | null;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 

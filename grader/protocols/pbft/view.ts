@@ -10,6 +10,7 @@ function sentMessagesIn(
   events: readonly TraceEvent[],
 ): readonly { readonly node: NodeId; readonly message: PbftMessage }[] {
   return events.flatMap((event) => {
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || event.departure.kind !== 'send' || !isPbftMessage(event.departure.message)) return [];
     return [{ node: event.node, message: event.departure.message }];
   });
@@ -56,14 +57,21 @@ function describeProgress(
   });
 }
 
-/** Defines liveness for PBFT simulations: every client must eventually get a result. Replicas need not converge. */
+/**
+ * The simulator's view of a PBFT cluster (unrelated to PBFT's view numbers). It defines liveness: every client must
+ * eventually get a result. Replicas need not converge.
+ */
 export const pbftView = {
   leader: (): undefined => undefined,
+  // `holds`, `isOf`, `lastRequest` and `explainLack` check that a final request reaches every replica. That isn't
+  // required here, so they are stubs.
   holds: (): boolean => true,
   isOf: (): boolean => false,
   lastRequest: null,
+  // Every client must complete this operation at the end of a run.
   lastOperations: [frozenCopy({ op: { type: 'put', key: 'last', value: 'done' } } satisfies Invoke)],
   isSuccess: (answer: unknown): boolean => typeof answer === 'object' && answer !== null && 'result' in answer,
+  // The network may also duplicate client messages.
   doublesClients: true,
   explainLack: (): string => '',
   whereIs: describeProgress,

@@ -27,7 +27,10 @@ export const clockDriftMax = 1.5;
 /** Task 9 takes a snapshot once the log holds this many applied entries. */
 export const snapshotThreshold = 5;
 
-/** Builds the program for all nodes of a cluster: servers and, with task 10's part, clients. */
+/**
+ * Builds the program for all nodes of a cluster from its parts, the modules that tasks 1 to 10 implement. The cluster
+ * has client nodes only if task 10's module is present.
+ */
 export function assembleRaftCluster(parts: RaftParts): NodeProgram<object> {
   return parts.store
     ? withClients(assembleRaftServer(parts), parts.store)
@@ -52,7 +55,7 @@ function freshStateOf({ machine, store }: RaftParts): RaftState {
 }
 
 interface ResolvedParts {
-  /** The parts, with defaults for a missing `live` or `channel`. */
+  /** The parts, with defaults for a missing `live` (task 6, replication) or `channel` (task 7, applying entries). */
   readonly parts: WholeParts;
   readonly fresh: () => RaftState;
   /** Extends a node's context in place with access to the log and the state machine. */
@@ -69,6 +72,7 @@ export function resolveRaftParts(supplied: RaftParts): ResolvedParts {
   };
   if (!supplied.snapshots)
     return { parts, fresh: () => freshStateOf(parts), contextOf: createContextFactory(supplied, parts, wholeLog) };
+  // Hide log compaction from the modules that were written without it in mind.
   const views = new PartViews(supplied.snapshots.log);
   const wrappedParts = views.wrapParts(parts);
   const contextOf = createContextFactory(supplied, wrappedParts, views.log);
@@ -95,7 +99,7 @@ function createContextFactory(
     };
   return (state, context) => {
     const ctx = Object.assign(context, { log, execute: execute(context) }) as RaftContext;
-    // Without an apply channel, the live part replies to clients, so it must be notified of each applied entry.
+    // Without task 7's apply channel, task 6's module replies to clients, so it must be notified of each applied entry.
     if (!supplied.channel) notifyOnApply(state, ctx, parts);
     if (supplied.store) addStoreContext(state, ctx, parts);
     return ctx;
@@ -206,7 +210,7 @@ function onReply(state: RaftState, answer: Answer<RaftMessage, never>, ctx: Raft
     return parts.live.onReplicated(state, answer as ReplicationAnswer, ctx, parts);
   const leaderTermBefore = state.role === 'leader' ? state.currentTerm : 0;
   return andThen(parts.election.onVoteReply(state, answer as Answer<RequestVote, never>, ctx), () =>
-    // A late vote reaches a server that already leads, and calls `onElected` again.
+    // Call `onElected` again for each late vote, as task 8's contract specifies.
     state.role === 'leader' && leaderTermBefore === state.currentTerm ? parts.noop?.onElected(state, ctx) : undefined,
   );
 }

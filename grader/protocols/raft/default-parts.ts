@@ -4,7 +4,8 @@ import { commitView, nextMessageFor, takeReply } from './replication.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * The default for task 6's part: replicates and commits directly in the event handlers, and never replies to clients.
+ * Stands in for task 6's replication module in earlier tasks: replicates and commits directly in the event handlers,
+ * and never replies to clients. `parts` holds the node's other task modules.
  */
 export const defaultLivePart: LivePart = {
   propose: (state, message, ctx, parts) =>
@@ -25,7 +26,7 @@ function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): v
   void parts.channel.onCommitAdvanced(state, ctx, parts);
 }
 
-/** The default for task 7's part: applies committed entries immediately. */
+/** Stands in for task 7's module in earlier tasks: applies committed entries immediately. */
 export const defaultApplyChannel: ApplyChannelPart = {
   onCommitAdvanced: (state, ctx, parts) => {
     void parts.machine.applyCommitted(state, ctx);

@@ -4,7 +4,7 @@ import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 import type { RaftCopy } from './accessors.ts';
 
-/** Diagram labels for Raft servers and key-value clients. */
+/** Diagram labels for Raft servers and key-value clients. `eraOf` numbers the terms, so that each gets a colour. */
 export const raftDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
     const {
@@ -36,6 +36,7 @@ export const raftDiagram: DiagramAdapter = {
       matchIndex: role === 'leader' ? formatByPeer(matchIndex) : undefined,
     };
   },
+  // The server's current term and its role in it.
   standing: ({ currentTerm, role }, eraOf) => {
     if (typeof currentTerm !== 'number') return undefined;
     const term = `term ${currentTerm}`;

@@ -10,6 +10,7 @@ import { raftDurableFields, type RaftState } from './state.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 
+/** The modules ("parts") that form a Raft node, and the task that implements each. */
 const tasks = {
   leader: 'task-01-log-replication',
   follower: 'task-02-log-matching',
@@ -32,10 +33,13 @@ const partOrder = Object.keys(tasks) as (keyof RaftParts)[];
 const CORE_PART_COUNT = 5;
 
 export const raftFactory: NodeFactory = {
+  // These share a data format, so the search for a faulty function replaces them only as a group.
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,
+  // Lists the task modules to load when testing one of them.
   partsWith: (part) => partOrder.slice(0, Math.max(CORE_PART_COUNT, partOrder.indexOf(part as keyof RaftParts) + 1)),
   programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts as unknown as RaftParts)),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
     const { parts, fresh, contextOf } = resolveRaftParts(loadedParts as unknown as RaftParts);
     return fixtureProgram<RaftState>(module, parts, {
@@ -46,8 +50,11 @@ export const raftFactory: NodeFactory = {
       isOwnTimer: (name) => name !== 'election' && name !== 'heartbeat',
     });
   },
+  // How a Byzantine node forges this protocol's messages.
   shell: { lies: raftForgeries },
+  // Lets the simulator inspect node states and check progress.
   view: raftView as unknown as ProtocolView,
+  // The cluster setup for the interactive `grade play` command.
   byHand: (part) => {
     const defaults = { servers: 3, requests: (requestCount: number) => [put(`x${requestCount + 1}`)] };
     switch (part) {

@@ -13,6 +13,7 @@ export const raftForgeries: Lies = {
       return { term: (request as AppendEntries).term, success: true } satisfies AppendEntriesReply;
     return undefined;
   },
+  // Send different commands under the same indices and terms.
   contradict: (message) => {
     if (message.type !== 'AppendEntries') return undefined;
     const append = message as AppendEntries;

@@ -61,6 +61,7 @@ function describeChanges(event: StepEvent): string[] {
   return lines;
 }
 
+/** Returns the most important changed field, which labels the step in a diagram. */
 function headlineField({ after: { role }, changed }: StepEvent): string | undefined {
   const byImportance = [
     ...(role === 'leader' ? ['role', 'currentTerm'] : []),
@@ -196,7 +197,9 @@ function coverageLabels(event: StepEvent): string[] {
 
 /** Trace formatter for Raft and its key-value store. */
 export const raftFormatter: TraceFormatter = {
+  // The state fields that `changes` reports.
   toldFields: [...scalarFields, ...perPeerFields, 'log', 'role'],
+  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'machine', 'sessions', 'votesGranted', 'waiting', 'requests', 'heardAtMs', 'leaderId'],
   value: (field, value) =>
     field === 'log' && Array.isArray(value)
@@ -212,8 +215,10 @@ export const raftFormatter: TraceFormatter = {
   reply: describeReply,
   request: describeRequest,
   answer: describeAnswer,
-  // A read may be served through the log, by ReadIndex or under a lease.
+  // A read may be served through the log, by ReadIndex or under a lease, so only its reply is compared.
   isServedFreely: (message) => isRecord(message) && message['type'] === 'read',
+  // A server may forward a client's request to another server.
   mayBeHandedOn: (message) => isRecord(message) && isKvRequest({ type: String(message['type']) }),
+  // The reference solution doesn't use PreVote, so such steps are not compared with it.
   isForeign: (message) => isRecord(message) && message['preVote'] === true,
 };

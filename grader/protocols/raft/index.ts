@@ -7,10 +7,12 @@ import { raftFormatter } from './formatter.ts';
 import { observeRaft } from './observations/index.ts';
 import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 
+/** Raft (tasks 1 to 10): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const raft = {
   name: 'Raft',
   factories: [raftFactory],
   checkers: raftCheckers,
+  // Objects that all nodes share. Isolated grading freezes them, so that a submission can't modify them.
   shared: [wholeLog, defaultLivePart, defaultApplyChannel],
   presentation: {
     recognizes: (state) => 'currentTerm' in state,

@@ -27,6 +27,7 @@ export const raftClassifier: ReplicatedLog = {
       command,
     }));
   },
+  // An election attempt is identified by the term of its vote request.
   attemptIn: (sent) => {
     const rpc = requestOf(sent);
     return !sent.request && rpc.type === 'RequestVote' && rpc.preVote !== true ? rpc.term : undefined;

@@ -6,14 +6,15 @@ import type { LeaderPart } from './parts.ts';
 import type { Index, RaftState } from './state.ts';
 
 /**
- * Wraps the leader part to drop the messages it sends itself. From task 6 on, only the live part decides when to send.
+ * Wraps task 1's leader module to drop the messages that it sends. From task 6 on, only task 6's replication module
+ * decides when to send.
  */
 export function muteLeader(leader: LeaderPart): LeaderPart {
   return {
     becomeLeader: (state, ctx) => leader.becomeLeader(state, ctx),
     makeAppendEntries: (state, peer, ctx) => leader.makeAppendEntries(state, peer, ctx),
     onClientCommand: (state, message, ctx) => {
-      // Always wait for the write: a leader part may do so, and every live part must tolerate that.
+      // Always wait for the write: a solution to task 1 may do so, and every solution to task 6 must tolerate that.
       let written: Promise<void> | undefined;
       const persist = (): Promise<void> => (written = ctx.persist());
       return andThen(

@@ -4,10 +4,11 @@ import type { FollowerPart, WholeParts } from './parts.ts';
 import type { Index, LogEntry, RaftState } from './state.ts';
 
 /**
- * Gives each part its own view of a node's state, so that parts written before task 9 keep working after log
- * compaction. Such a part may read `state.log[index - 1]`, or use the same keys in `state.own` as another part. Each
- * view therefore has a private `own`, and in all views except task 9's the log starts at entry 1. A view stays valid as
- * long as its state does.
+ * Gives each part (the module that one task implements) its own view of a node's state: an object that forwards reads
+ * and writes to that state. This keeps parts written before task 9 working after log compaction. Such a part may read
+ * `state.log[index - 1]`, or use the same keys as another part in the scratch storage `state.own`. Each view therefore
+ * has a private `own`, and in all views except task 9's the log starts at entry 1. A view stays valid as long as its
+ * state does.
  */
 export class PartViews {
   /** Task 9's log accessors, wrapped to accept any view. */
@@ -161,12 +162,12 @@ class SharedState {
   readonly #views = new Map<PartName, RaftState>();
   #log: LogEntry[];
   /**
-   * The padded log, built lazily: `#padding` placeholders followed by `#lastSynced`, unless a part has since modified
-   * it.
+   * The padded log, built lazily: `#paddingLength` placeholders followed by `#lastSyncedLog`, unless a part has since
+   * modified it.
    */
   #padded: LogEntry[] | undefined;
-  #from: Index = 0;
-  #alike: readonly LogEntry[] = [];
+  #paddingLength: Index = 0;
+  #lastSyncedLog: readonly LogEntry[] = [];
   /** Unanswered AppendEntries messages, each with lastDiscardedIndex at its arrival (`cut`). */
   readonly #pending = new Set<{ readonly message: AppendEntries; readonly cut: Index }>();
 
@@ -220,11 +221,11 @@ class SharedState {
 
   /** The compacted log, updated with any changes made to the padded log. */
   get log(): LogEntry[] {
-    if (this.#padded && !hasSuffixAt(this.#from, this.#padded, this.#alike)) {
+    if (this.#padded && !hasSuffixAt(this.#paddingLength, this.#padded, this.#lastSyncedLog)) {
       // If both arrays changed, the padded one was modified through a stale reference and is dropped.
-      const isStale = this.#from !== this.state.lastDiscardedIndex || !hasSuffixAt(0, this.#log, this.#alike);
+      const isStale = this.#paddingLength !== this.state.lastDiscardedIndex || !hasSuffixAt(0, this.#log, this.#lastSyncedLog);
       if (isStale) this.#padded = undefined;
-      else this.#alike = [...(this.#log = this.#padded.slice(this.#from))];
+      else this.#lastSyncedLog = [...(this.#log = this.#padded.slice(this.#paddingLength))];
     }
     return this.#log;
   }
@@ -238,15 +239,15 @@ class SharedState {
     const { log } = this;
     const from = this.state.lastDiscardedIndex;
     if (from === 0) return log;
-    if (!this.#padded || this.#from !== from || !hasSuffixAt(0, log, this.#alike)) {
+    if (!this.#padded || this.#paddingLength !== from || !hasSuffixAt(0, log, this.#lastSyncedLog)) {
       const last = this.recoverEntry(from) ?? { ...placeholderEntry, term: this.#access.termAt(this.state, from) ?? 0 };
       this.#padded = [
         ...Array.from({ length: from - 1 }, (_, i) => this.recoverEntry(i + 1) ?? placeholderEntry),
         last,
         ...log,
       ];
-      this.#from = from;
-      this.#alike = [...log];
+      this.#paddingLength = from;
+      this.#lastSyncedLog = [...log];
     }
     return this.#padded;
   }

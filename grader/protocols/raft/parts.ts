@@ -30,7 +30,10 @@ export interface RaftContext extends Context {
   execute(machine: Machine, entry: { readonly index: Index; readonly command: Command }): Promise<ApplyResult>;
 }
 
-/** Task 1: the leader's half of log replication. Raft §5.3, Fig. 2 (leaders). */
+/**
+ * Task 1: the leader's half of log replication. Raft §5.3, Fig. 2 (leaders). Each task implements one module, or
+ * "part", of a node.
+ */
 export interface LeaderPart {
   /** Called once when an election is won; `role` is already `leader`. Sets nextIndex and matchIndex. */
   becomeLeader(state: RaftState, ctx: RaftContext): void;
@@ -192,7 +195,10 @@ export interface SnapshotPart {
   takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot;
   /** Called after every event. Takes a snapshot and discards a log prefix once `snapshotThreshold` is reached. */
   compact(state: RaftState, ctx: RaftContext): Eventually<void>;
-  /** Sets machine, sessions, lastApplied and commitIndex from `state.snapshot`: at a restart, and after installing a snapshot. */
+  /**
+   * Sets `machine`, `sessions`, `lastApplied` and `commitIndex` from `state.snapshot`: at a restart, and after
+   * installing a snapshot.
+   */
   restore(state: RaftState, ctx: RaftContext): void;
   /** Builds an InstallSnapshot for `peer`, or returns undefined if AppendEntries suffices. */
   makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined;
@@ -274,7 +280,7 @@ export interface ClientPart {
 
 /** Task 10: the key-value store's server, client and specification. */
 export interface KvPart extends StorePart, ClientPart {
-  /** The sequential specification of one key: `value` is undefined where the key is missing. Herlihy & Wing 1990, §2. */
+  /** The sequential specification of one key. `value` is undefined if the key is missing. Herlihy & Wing 1990, §2. */
   specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply };
 }
 

@@ -4,7 +4,7 @@ import type { Answer, AppendEntries, AppendEntriesReply, InstallSnapshot, Instal
 import type { CommitView, RaftContext, RaftParts, ReplicationAnswer } from './parts.ts';
 import type { Index, LogEntry, RaftState, Snapshot } from './state.ts';
 
-/** Helpers through which replication code (task 6) calls the other parts. */
+/** Helpers through which replication code (task 6) calls the modules of other tasks, the node's "parts". */
 
 /**
  * Builds the next message for `peer`: AppendEntries, or InstallSnapshot if the entries it needs were discarded. Raft

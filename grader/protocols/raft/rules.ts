@@ -1,7 +1,10 @@
 import { raftView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** The Raft rules that table rows and scripts cite. Invariants over whole runs (Fig. 3) are in checkers/. */
+/**
+ * The Raft rules that table and scenario tests cite on failure. `about` lists the state or result fields that a rule
+ * concerns. Invariants over whole runs (Fig. 3) are in checkers/.
+ */
 export const raftRules = {
   commitment: {
     id: 'COMMIT',

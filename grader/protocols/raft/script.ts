@@ -9,7 +9,10 @@ type Until = Extract<ScriptStep, { do: 'until' }>;
 /** A client's request to put a key. */
 export const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
-/** Returns builders for script steps that wait for a condition, each with a timeout of `withinMs`. */
+/**
+ * Returns builders for test-scenario steps that wait for conditions. Each fails with the message `otherwise` after
+ * `withinMs`.
+ */
 export function stepsWithin(withinMs: number) {
   const until = (all: Until['all'], otherwise: string, rule: Until['rule'] = raftRules.progress): ScriptStep => ({
     do: 'until',

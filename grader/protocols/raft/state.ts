@@ -37,7 +37,7 @@ export type Machine = Readonly<Record<string, Plain>> | { [key: string]: Plain }
 export interface Snapshot {
   readonly lastIncludedIndex: Index;
   readonly lastIncludedTerm: Term;
-  /** The machine and the client sessions at that index, in any form: only task 9's part reads it. */
+  /** The state machine and the client sessions at that index, in any form: only task 9's module reads it. */
   readonly data: Plain;
 }
 
@@ -72,7 +72,7 @@ export interface RaftState {
   leaderId: NodeId | null;
   /** Highest entry known to be committed. */
   commitIndex: Index;
-  /** Highest entry applied to the machine. */
+  /** Highest entry applied to the state machine. */
   lastApplied: Index;
   /** The state machine; rebuilt from the log or the snapshot after a crash. */
   machine: Machine;

@@ -4,7 +4,9 @@ import type { Answer } from './messages.ts';
 import type { ClientPart, ClientState, ProposalOutcome } from './parts.ts';
 import type { RaftState } from './state.ts';
 
-/** Distinguishes an outcome from task 6 or 7, which still needs `toReply`, from a finished client reply. */
+/**
+ * Distinguishes a command's raw outcome, which task 10's `toReply` must still convert, from a finished client reply.
+ */
 export function isProposalOutcome(response: unknown): response is ProposalOutcome {
   return typeof response === 'object' && response !== null && 'ok' in response;
 }

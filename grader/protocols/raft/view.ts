@@ -68,9 +68,11 @@ function describeRequestProgress(
 export const raftView = {
   leader: leaderOf,
   holds: hasCommitted,
+  // Whether an applied entry corresponds to the request.
   isOf: (entry: LogEntry, request: ClientCommand): boolean => isEqual(entry.command, request.command),
+  // Submitted at the end of a run to check that the cluster still makes progress.
   lastRequest: { command: { op: 'put', key: 'last', value: 'done' } } satisfies ClientCommand,
-  // A read of a missing key and a failed cas must complete too.
+  // Each client must complete these at the end of a run, including the read of a missing key and the failing cas.
   lastOperations: frozenCopy([
     { type: 'read', key: 'nowhere' },
     { type: 'write', key: 'last', value: 'done' },

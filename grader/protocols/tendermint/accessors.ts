@@ -6,11 +6,15 @@ export function proposerOf(height: number, round: number, validators: readonly N
   return validators[(height - 1 + round) % validators.length] as NodeId;
 }
 
-/** More than two thirds: any two such sets share more than one third, and so a correct validator. Buchman, Kwon & Milosevic 2018, §2.1. */
+/**
+ * Whether `power` exceeds two thirds of the total voting power. Any two such sets share more than one third, and so a
+ * correct validator. Buchman, Kwon & Milosevic 2018, §2.1.
+ */
 export function isQuorum(power: number, total: number): boolean {
   return 3 * power > 2 * total;
 }
 
+/** Abbreviates a value's id (its digest) for display. */
 export function idText(id: string | null): string {
   return id === null ? 'nil' : id.slice(0, 6);
 }
@@ -19,7 +23,7 @@ export function formatRound({ height, round }: { readonly height: number; readon
   return `round ${round} of height ${height}`;
 }
 
-/** Returns a timeout's timer name, such as `prevote 1/0`, for use in scripts and models. `timeoutOf` is the inverse. */
+/** Returns the timer name by which tests refer to a timeout, such as `prevote 1/0`. `timeoutOf` is the inverse. */
 export function timerOf({ step, height, round }: Timeout): string {
   return `${step} ${height}/${round}`;
 }

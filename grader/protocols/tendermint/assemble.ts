@@ -5,12 +5,12 @@ import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import {
-  answerWant,
+  answerGossipRequest,
   requestMissedMessages,
   gossipTimer,
   isPastLastHeight,
   isValidator,
-  isWant,
+  isGossipRequest,
   messagesIn,
   storeIfNew,
 } from './gossip.ts';
@@ -19,7 +19,7 @@ import type { TendermintContext, TendermintPart, TendermintParts } from './parts
 import { proposerOf, timeoutOf, timerOf } from './accessors.ts';
 import { freshValidator, tendermintDurableFields, type ValidatorState } from './state.ts';
 
-/** Builds a validator's node program, dispatching events to the part's handlers. */
+/** Builds a validator's node program, dispatching events to task 20's handlers. */
 export function assembleTendermint({ tendermint }: TendermintParts): NodeProgram<object> {
   return {
     fresh: (id, peers) => freshValidator(validatorsOf(id, peers)),
@@ -73,23 +73,23 @@ export function tendermintContext(state: ValidatorState, context: Context): Tend
   });
 }
 
-function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, part: TendermintPart): unknown {
+function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, handlers: TendermintPart): unknown {
   switch (event.kind) {
     case 'start':
       requestMissedMessages(state, ctx);
-      return isPastLastHeight(state) ? undefined : part.onStart(state, ctx);
+      return isPastLastHeight(state) ? undefined : handlers.onStart(state, ctx);
     case 'message':
-      if (isWant(event.message)) return answerWant(state, event.message);
+      if (isGossipRequest(event.message)) return answerGossipRequest(state, event.message);
       // Discard the handler's result so that it isn't sent as an RPC reply.
       return isTendermintMessage(event.message)
-        ? andThen(receive(state, event.message, ctx, part), () => undefined)
+        ? andThen(receive(state, event.message, ctx, handlers), () => undefined)
         : undefined;
     case 'reply':
-      return receiveAll(state, messagesIn(event.reply), ctx, part);
+      return receiveAll(state, messagesIn(event.reply), ctx, handlers);
     case 'timer': {
       if (event.name === gossipTimer) return requestMissedMessages(state, ctx);
       const timeout = timeoutOf(event.name);
-      return timeout && !isPastLastHeight(state) ? part.onTimeout(state, timeout, ctx) : undefined;
+      return timeout && !isPastLastHeight(state) ? handlers.onTimeout(state, timeout, ctx) : undefined;
     }
     default:
       return undefined;
@@ -100,9 +100,9 @@ function receiveAll(
   state: ValidatorState,
   [first, ...rest]: readonly Signed<TendermintMessage>[],
   ctx: TendermintContext,
-  part: TendermintPart,
+  handlers: TendermintPart,
 ): unknown {
-  return first && andThen(receive(state, first, ctx, part), () => receiveAll(state, rest, ctx, part));
+  return first && andThen(receive(state, first, ctx, handlers), () => receiveAll(state, rest, ctx, handlers));
 }
 
 /** Verifies a message, then handles it if it is for the current height or buffers it if it is for a later one. */
@@ -110,7 +110,7 @@ function receive(
   state: ValidatorState,
   message: Signed<TendermintMessage>,
   ctx: TendermintContext,
-  part: TendermintPart,
+  handlers: TendermintPart,
 ): unknown {
   if (
     !isValidator(state, message.signer) ||
@@ -120,28 +120,28 @@ function receive(
   )
     return undefined;
   if (message.height > state.height) state.later.push(message);
-  return message.height === state.height ? handle(state, message, ctx, part) : undefined;
+  return message.height === state.height ? handle(state, message, ctx, handlers) : undefined;
 }
 
 /** Handles the buffered messages for the current height. */
-function deliverBuffered(state: ValidatorState, ctx: TendermintContext, part: TendermintPart): unknown {
+function deliverBuffered(state: ValidatorState, ctx: TendermintContext, handlers: TendermintPart): unknown {
   const next = state.later.findIndex(({ height }) => height === state.height);
   const [message] = next < 0 || isPastLastHeight(state) ? [] : state.later.splice(next, 1);
-  return message && andThen(handle(state, message, ctx, part), () => deliverBuffered(state, ctx, part));
+  return message && andThen(handle(state, message, ctx, handlers), () => deliverBuffered(state, ctx, handlers));
 }
 
 function handle(
   state: ValidatorState,
   message: Signed<TendermintMessage>,
   ctx: TendermintContext,
-  part: TendermintPart,
+  handlers: TendermintPart,
 ): unknown {
   switch (message.type) {
     case 'proposal':
-      return part.onProposal(state, message, ctx);
+      return handlers.onProposal(state, message, ctx);
     case 'prevote':
-      return part.onPrevote(state, message, ctx);
+      return handlers.onPrevote(state, message, ctx);
     case 'precommit':
-      return part.onPrecommit(state, message, ctx);
+      return handlers.onPrecommit(state, message, ctx);
   }
 }

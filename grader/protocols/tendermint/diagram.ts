@@ -5,6 +5,7 @@ import { isTendermintMessage } from './messages.ts';
 import { proposerOf } from './accessors.ts';
 import type { ValidatorState } from './state.ts';
 
+/** Labels Tendermint validators and messages in diagrams. */
 export const tendermintDiagram: DiagramAdapter = {
   fields: (state) => {
     const {
@@ -33,6 +34,7 @@ export const tendermintDiagram: DiagramAdapter = {
           undefined),
     };
   },
+  // The validator's current round and its role in it. `eraOf` numbers the rounds, so that each gets a colour.
   standing: ({ height, round, config }, eraOf, node) => {
     const { powers } = (config ?? {}) as { readonly powers?: Readonly<Record<string, number>> };
     if (typeof height !== 'number' || typeof round !== 'number' || powers === undefined) return undefined;
@@ -44,6 +46,7 @@ export const tendermintDiagram: DiagramAdapter = {
       text: isProposer ? `proposer, ${roundLabel}` : roundLabel,
     };
   },
+  // A proposal reveals the value behind a digest, which gives the digest a readable name.
   explains: (message) =>
     isTendermintMessage(message) && message.type === 'proposal'
       ? [digest(message.value), short(message.value)]
@@ -53,6 +56,7 @@ export const tendermintDiagram: DiagramAdapter = {
     if (!isTendermintMessage(message)) return undefined;
     return `${message.type} r${message.round}: ${message.type === 'proposal' ? short(message.value) : nameOf(message.id)}`;
   },
+  // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isTendermintMessage(message) || message.type === 'proposal') return undefined;
     return { place: `${message.type}s ${message.round}`, value: nameOf(message.id), voter: message.signer };

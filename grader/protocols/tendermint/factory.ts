@@ -7,22 +7,27 @@ import { freshValidator, tendermintDurableFields, type ValidatorState } from './
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 
+/** The task that implements each module ("part") of a validator. */
 const tasks = {
   tendermint: 'task-20-tendermint',
 } as const satisfies Record<keyof TendermintParts, string>;
 
 export const tendermintFactory: NodeFactory = {
   tasks,
+  // Lists the task modules to load when testing one of them.
   partsWith: () => Object.keys(tasks),
   programOf: (parts) => assembleTendermint(parts as unknown as TendermintParts),
+  // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
       fresh: (id, peers) => freshValidator(validatorsOf(id, peers)),
       durable: tendermintDurableFields,
       contextOf: (state, context) => tendermintContext(state as ValidatorState, context),
     }),
+  // How a Byzantine node forges this protocol's messages.
   shell: { lies: tendermintForgeries, isSigned: true },
+  // Lets the simulator inspect node states and check progress.
   view: tendermintView as unknown as ProtocolView,
-  // There are no client requests: validators generate their own values.
+  // The setup for the interactive `grade play` command. Validators generate their own values, so it has no requests.
   byHand: () => ({ servers: 4, requests: () => [], checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] }),
 };

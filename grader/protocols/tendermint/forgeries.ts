@@ -22,6 +22,7 @@ export const tendermintForgeries: Lies = {
     return { ...message, id: message.id === null && proposed ? digest(proposed.value) : null };
   },
   votesFor,
+  // Votes for the message's value without checking it.
   acknowledge: (message) => votesFor(message).map((vote) => ({ message: vote })),
 };
 

@@ -14,6 +14,7 @@ function formatPosition({ height, round }: { readonly height: number; readonly r
 }
 
 function describeMessage(message: Message): string | undefined {
+  // `want` is the gossip request for missed messages.
   if (message.type === 'want') return 'want(what was missed)';
   if (!isTendermintMessage(message)) return undefined;
   const valueText =
@@ -56,7 +57,9 @@ function coverageLabels({ event, changed, after }: StepEvent): string[] {
 
 /** Describes Tendermint validators in transcripts. */
 export const tendermintFormatter: TraceFormatter = {
+  // The state fields that `changes` reports.
   toldFields: ['height', 'round', 'step', 'lockedValue', 'lockedRound'],
+  // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'signed', 'later'],
   disk: (state) =>
     `height ${String(state['height'])}, round ${String(state['round'])}, step ${String(state['step'])}, locked on ${lockText(state)}`,

@@ -23,12 +23,13 @@ export function requestMissedMessages(state: ValidatorState, ctx: Context): void
   ctx.setTimer(gossipTimer, GOSSIP_INTERVAL_MS);
 }
 
-export function isWant(message: unknown): message is Want {
+export function isGossipRequest(message: unknown): message is Want {
   const { type, height, have } = (message ?? {}) as Partial<Want>;
   return type === 'want' && typeof height === 'number' && Array.isArray(have);
 }
 
-export function answerWant(state: ValidatorState, { height, have }: Want): WantReply | undefined {
+/** Returns the stored messages that the requester lacks, if any. `have` lists the signatures of those it has. */
+export function answerGossipRequest(state: ValidatorState, { height, have }: Want): WantReply | undefined {
   const known = new Set(have);
   const messages = Object.values(state.heard).filter(
     (message) => message.height >= height && !known.has(message.signature),

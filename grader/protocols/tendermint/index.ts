@@ -5,6 +5,7 @@ import { tendermintDiagram } from './diagram.ts';
 import { isTendermintState, tendermintFormatter } from './formatter.ts';
 import { observeTendermint } from './observations.ts';
 
+/** Tendermint (task 20): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const tendermint = {
   name: 'Tendermint',
   factories: [tendermintFactory],

@@ -13,7 +13,8 @@ import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
 
 /**
- * Observations of correct validators in the failing runs, used for diagnosis. All lists are empty for other protocols.
+ * Facts about correct validators, extracted from failing runs to diagnose mistakes. All lists are empty for other
+ * protocols.
  */
 export interface TendermintObservations {
   /** Prevotes for a value other than the one that the validator last precommitted at that height. */
@@ -112,22 +113,22 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
   #onEffect(node: NodeId, effect: EmittedEffect): void {
     if (effect.kind === 'decide')
       return this.#recordDecision(node, effect.value as { readonly height: number; readonly id: string });
-    const own = effect.kind === 'send' ? ownMessage(effect.message, node) : undefined;
-    if (!own) return;
+    const sent = effect.kind === 'send' ? ownMessage(effect.message, node) : undefined;
+    if (!sent) return;
     const history = this.#historyOf(node);
-    history.messages.push(own);
-    if (own.type === 'proposal' || history.ownVotes.some(({ vote }) => vote.signature === own.signature)) return;
-    this.#recordContradiction(node, history, own);
-    if (own.type === 'prevote') this.#recordPrevoteAgainstLock(node, history, own);
-    history.ownVotes.push({ vote: own, life: history.incarnation });
+    history.messages.push(sent);
+    if (sent.type === 'proposal' || history.ownVotes.some(({ vote }) => vote.signature === sent.signature)) return;
+    this.#recordContradiction(node, history, sent);
+    if (sent.type === 'prevote') this.#recordPrevoteAgainstLock(node, history, sent);
+    history.ownVotes.push({ vote: sent, life: history.incarnation });
   }
 
   #recordContradiction(
     node: NodeId,
-    { ownVotes: own, incarnation, byTimeout }: NodeHistory,
+    { ownVotes: sent, incarnation, byTimeout }: NodeHistory,
     vote: Signed<TendermintVote>,
   ): void {
-    const other = own.find(
+    const other = sent.find(
       (one) => one.vote.type === vote.type && one.vote.height === vote.height && one.vote.round === vote.round,
     );
     if (other) this.contradictions.push({ ...this.at(node), isRestarted: other.life !== incarnation, byTimeout });
@@ -148,14 +149,14 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
       ...this.at(node),
       claimed: Math.max(-1, ...proposals.map(({ validRound }) => validRound)),
       lockedRound: lock.vote.round,
-      seen: this.#lastQuorum(history, 'prevote', height, id, round),
-      nilSeen: this.#lastQuorum(history, 'prevote', height, null, round),
+      seen: this.#lastQuorumRound(history, 'prevote', height, id, round),
+      nilSeen: this.#lastQuorumRound(history, 'prevote', height, null, round),
       wasNil: earlier.some(({ vote }) => vote.type === 'prevote' && vote.id === null && vote.round > lock.vote.round),
       isRestarted: lock.life !== history.incarnation,
     });
   }
 
-  #lastQuorum(
+  #lastQuorumRound(
     history: NodeHistory,
     type: TendermintVote['type'],
     height: number,
@@ -166,7 +167,7 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
     return Math.max(
       -1,
       ...[...rounds]
-        .filter(([round, voters]) => round < before && isQuorum(this.#powerOf(voters), this.#total))
+        .filter(([round, voters]) => round < before && isQuorum(this.#powerOf(voters), this.#totalPower))
         .map(([round]) => round),
     );
   }
@@ -192,11 +193,11 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
       ...this.at(node),
       inOne: Math.max(0, ...rounds.map((voters) => this.#powerOf(voters))),
       inAll,
-      total: this.#total,
+      total: this.#totalPower,
     });
   }
 
-  get #total(): number {
+  get #totalPower(): number {
     return this.#powerOf(new Set(Object.keys(this.#powers)));
   }
 

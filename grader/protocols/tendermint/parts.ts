@@ -7,7 +7,10 @@ import type { ValidatorState } from './state.ts';
 
 /** The context passed to handlers. `peers` are the other validators. */
 export interface TendermintContext extends SigningContext {
-  /** The proposer of a round: S1 in the first round of height 1, and then each validator in turn. Buchman, Kwon & Milosevic 2018, §3.1. */
+  /**
+   * Returns the proposer of a round: S1 in the first round of height 1, and then each validator in turn. Buchman, Kwon
+   * & Milosevic 2018, §3.1.
+   */
   proposer(height: number, round: number): NodeId;
   /** Returns a new value to propose in the current height and round. */
   getValue(): Plain;
@@ -42,6 +45,7 @@ export interface TendermintPart {
   onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): Eventually<void>;
 }
 
+/** The task modules that form a validator. */
 export interface TendermintParts {
   readonly tendermint: TendermintPart;
 }

@@ -3,7 +3,7 @@ import type { Rule } from '../../harness/trace/checker.ts';
 
 const paper = 'Buchman, Kwon & Milosevic 2018';
 
-/** The rules that task 20's failures cite. */
+/** The Tendermint rules that failure reports cite in task 20. */
 export const tendermintRules = {
   proposing: {
     id: 'PROPOSING',

@@ -25,33 +25,36 @@ export function votesOn(
   };
 }
 
-type Ballots = ReturnType<typeof votesOn>;
+type MessageBuilders = ReturnType<typeof votesOn>;
 
 /**
- * Returns the messages that the explorer may inject from a faulty validator: votes for `candidates`, and proposals for
- * `proposes`, whose rounds it must be the proposer of.
+ * Returns the messages that state-space exploration may inject from the faulty validator `from`: votes for
+ * `candidates`, and proposals for `proposes`. `from` must be the proposer in the rounds of those proposals.
  */
 export function tendermintLies(
   from: NodeId,
-  candidates: readonly Ballots[],
+  candidates: readonly MessageBuilders[],
   {
     to,
     proposes = [],
     kinds = ['prevote', 'precommit'],
   }: {
     readonly to?: readonly NodeId[];
-    readonly proposes?: readonly Ballots[];
+    readonly proposes?: readonly MessageBuilders[];
     readonly kinds?: readonly ('prevote' | 'precommit')[];
   } = {},
 ): readonly ForgedMessage[] {
   const messages: readonly Signed<TendermintMessage>[] = [
-    ...proposes.map((one) => one.proposal(from)),
-    ...candidates.flatMap((one) => kinds.map((kind) => one[kind](from))),
+    ...proposes.map((builders) => builders.proposal(from)),
+    ...candidates.flatMap((builders) => kinds.map((kind) => builders[kind](from))),
   ];
   return messages.map((message) => ({ from, ...(to && { to }), message }));
 }
 
-/** Builds a scenario's `start`. Defaults to equal voting power, a single height and no gossip. */
+/**
+ * Builds the validators' initial states for a test scenario. Defaults to equal voting power, a single height and no
+ * gossip.
+ */
 export function startWith(
   servers: number,
   {
@@ -69,14 +72,14 @@ export function startWith(
   return Object.fromEntries(ids.map((id) => [id, { config }]));
 }
 
-/** Returns the timer names of the first `rounds` rounds, for scripts that fire timers manually. */
+/** Returns the timer names of the first `rounds` rounds, for scenarios that fire timers manually. */
 export function timersOf(rounds: number, height = 1): readonly string[] {
   return Array.from({ length: rounds }, (_, round) =>
     (['propose', 'prevote', 'precommit'] as const).map((step) => timerOf({ step, height, round })),
   ).flat();
 }
 
-/** Builds script steps that fire one timeout on each of `nodes`. */
+/** Builds scenario steps that fire one timeout on each of `nodes`. */
 export function timeUp(nodes: readonly NodeId[], step: Step, round: number, height = 1): readonly ScriptStep[] {
   return nodes.map((node) => ({ do: 'timeout', node, timer: timerOf({ step, height, round }) }));
 }

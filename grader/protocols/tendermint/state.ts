@@ -3,7 +3,10 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import type { Step, TendermintMessage } from './messages.ts';
 
-/** Cluster parameters known to all validators. They are persistent so that a scenario's `start` can set them. */
+/**
+ * Cluster parameters known to all validators. They are persistent so that a test can set them in the initial disk
+ * contents.
+ */
 export interface TendermintConfig {
   /** Voting power of each validator. */
   readonly powers: Readonly<Record<NodeId, number>>;
@@ -11,7 +14,7 @@ export interface TendermintConfig {
   readonly lastHeight: number;
   /**
    * Whether validators fetch missed messages from each other. Liveness tests need this to recover from message loss,
-   * crashes and selective sending by faulty validators. Scripts and models leave it off.
+   * crashes and selective sending by faulty validators. Scripted scenarios and state-space exploration leave it off.
    */
   readonly gossip: boolean;
 }
@@ -41,7 +44,7 @@ export interface ValidatorState {
 
   /** The messages of this height, in any plain shape. */
   log: Record<string, unknown>;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
   /** Messages to forward to peers, keyed by signature. Empty unless gossip is on. */
   heard: Record<string, Signed<TendermintMessage>>;

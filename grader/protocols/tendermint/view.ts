@@ -6,9 +6,12 @@ import type { ValidatorState } from './state.ts';
  */
 export const tendermintView = {
   leader: (): undefined => undefined,
+  // Whether this validator has finished.
   holds: ({ decisions, config }: ValidatorState): boolean => Object.hasOwn(decisions, config.lastHeight),
+  // `isOf` and `lastRequest` concern client requests, so they are stubs.
   isOf: (): boolean => false,
   lastRequest: null,
+  // Explains why a validator has not finished.
   explainLack: (node: string, states: ReadonlyMap<string, ValidatorState>): string => {
     const state = states.get(node);
     return state

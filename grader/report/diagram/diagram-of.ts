@@ -12,8 +12,8 @@ import type { Diagram, FaultyCall, DiagramRow } from '../../results/diagram.ts';
 import { drawRun } from './draw-run.ts';
 
 /**
- * Returns the diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as for a
- * table row. `taskCause` is the cause found for the task as a whole.
+ * Returns the sequence diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as
+ * in a table test. `taskCause` is the function found at fault for the task as a whole.
  */
 export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
   const { trace, summary, rule, got, expected, nodes = [], step, history } = failure;
@@ -35,7 +35,7 @@ export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
   );
 }
 
-/** Returns the diagram of a transcribed run, marking `cause` if given. */
+/** Returns the diagram of a run's transcript, marking the faulty call (`cause`) if given. */
 export function diagramOfTranscript(
   { trace, ending }: Pick<RunTranscript, 'trace' | 'ending'>,
   cause?: Cause,
@@ -65,6 +65,7 @@ function buildDiagram(
   cause: Cause | undefined,
 ): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
+  // `run.moments` are the diagram's rows, and `latest` maps each node to the index of its last row.
   const { latest, ...run } = drawRun(events);
   if (!ending) return escapeDeep({ ...run, ending: null });
   const { rule, nodes, ...details } = ending;
@@ -77,14 +78,13 @@ function buildDiagram(
   });
 }
 
-/** Finds the step at fault, the same one that the terminal replay marks. */
-function locateFault(
-  events: readonly TraceEvent[],
-  moments: readonly DiagramRow[],
-  cause: Cause,
-): FaultyCall | undefined {
-  const scene = findFaultyEvent(buildScenes(events), cause);
-  const moment = moments.findIndex(({ number }) => number !== undefined && number === scene?.number);
+/**
+ * Finds the row (`moment`) of the faulty call, the same event that the terminal replay marks. `did` and `should`
+ * describe the call's actual and correct behaviour.
+ */
+function locateFault(events: readonly TraceEvent[], rows: readonly DiagramRow[], cause: Cause): FaultyCall | undefined {
+  const faultyEvent = findFaultyEvent(buildScenes(events), cause);
+  const moment = rows.findIndex(({ number }) => number !== undefined && number === faultyEvent?.number);
   const { did, should } = cause;
   return moment < 0
     ? undefined

@@ -16,18 +16,18 @@ import { isCounted, formatEmittedEffect, formatTraceEvent } from '../../harness/
 import type { ReceivedVote, DigestNamer, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
 import type { Arrow, Diagram, Fields, RowKind, DiagramRow, NodeChange, Partition } from '../../results/diagram.ts';
 import { acceptanceIn, labelOf, collectDigestNames, replyLabelOf, timerLabelOf, voteIn } from './labels.ts';
-import { fieldsOf, standingOf } from './node-state.ts';
+import { fieldsOf, eraRoleOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
 import { MessageTracker } from './message-tracker.ts';
 import '../../protocols/index.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
-type MomentDraft = { -readonly [Field in keyof DiagramRow]: DiagramRow[Field] } & { lines: string[] };
+type RowDraft = { -readonly [Field in keyof DiagramRow]: DiagramRow[Field] } & { lines: string[] };
 type DrawnRun = Omit<Diagram, 'ending'> & { readonly latest: ReadonlyMap<string, number> };
 
 /**
- * Converts a trace to a sequence diagram. Each row, called a moment, holds one event and its immediate effects.
- * `latest` maps each node to the index of its last moment.
+ * Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. `latest`
+ * maps each node to the index of its last row.
  */
 export function drawRun(events: readonly TraceEvent[]): DrawnRun {
   const builder = new DiagramBuilder(collectDigestNames(events), createNodeFilter(events));
@@ -44,11 +44,12 @@ function createNodeFilter(events: readonly TraceEvent[]): (node: string) => bool
 }
 
 class DiagramBuilder {
-  readonly #nameOf: DigestNamer;
+  readonly #digestName: DigestNamer;
   readonly #isShown: (node: string) => boolean;
   readonly #nodes: { readonly id: string; readonly faulty?: string }[] = [];
-  readonly #moments: MomentDraft[] = [];
-  readonly #latest = new Map<string, number>();
+  readonly #rows: RowDraft[] = [];
+  readonly #lastRowByNode = new Map<string, number>();
+  /** The terms, ballots, views or rounds seen so far. An era's index determines its colour. */
   readonly #eras: string[] = [];
   readonly #messages = new MessageTracker();
   readonly #injected: Arrow[] = [];
@@ -62,11 +63,11 @@ class DiagramBuilder {
 
   /** The label of the message sent by the last event. Shown if the run ends with that event. */
   #sending: string | undefined;
-  /** The event that wrote the last line of the last moment. */
+  /** The event that wrote the last line of the last row. */
   #lastDescribed: TraceEvent | undefined;
 
   constructor(nameOf: DigestNamer, isShown: (node: string) => boolean) {
-    this.#nameOf = nameOf;
+    this.#digestName = nameOf;
     this.#isShown = isShown;
   }
 
@@ -82,57 +83,57 @@ class DiagramBuilder {
       case 'leave':
         return this.#onEffect(event);
       case 'written':
-        this.#continueMoment(event, 'write', 'written').writes = true;
+        this.#continueRow(event, 'write', 'written').writes = true;
         return this.#show(event.node, 'disk', event.disk);
       case 'network':
         this.#messages.recordFate(event);
-        this.#describe(event);
+        this.#appendDescription(event);
         return;
       case 'links':
         return this.#onLinks(event);
       case 'note':
-        this.#startMoment(event, 'note', event.text);
+        this.#startRow(event, 'note', event.text);
         return;
       case 'crash':
-        this.#startMoment(event, 'crash', 'crashes');
+        this.#startRow(event, 'crash', 'crashes');
         this.#tallies.delete(event.node);
         this.#show(event.node, 'state', {});
         return this.#show(event.node, 'disk', event.disk);
       case 'restart':
-        this.#startMoment(event, 'restart', 'restarts from its disk');
+        this.#startRow(event, 'restart', 'restarts from its disk');
         return this.#show(event.node, 'state', event.state);
       default:
-        this.#startMoment(event, event.kind, event.kind === 'pause' ? 'pauses' : 'goes on');
+        this.#startRow(event, event.kind, event.kind === 'pause' ? 'pauses' : 'resumes');
     }
   }
 
   finish(): DrawnRun {
-    if (this.#sending !== undefined) this.#last.effect = `sends ${this.#sending}`;
+    if (this.#sending !== undefined) this.#lastRow.effect = `sends ${this.#sending}`;
     this.#endPartition();
     return {
       nodes: this.#nodes,
       eras: this.#eras,
-      moments: this.#moments,
+      moments: this.#rows,
       arrows: [...this.#messages.arrows(), ...this.#injected],
       partitions: this.#partitions,
-      latest: this.#latest,
+      latest: this.#lastRowByNode,
     };
   }
 
+  /** Adds the columns and initial states. `after` is set if the trace is only the tail of a longer run. */
   #onBegin(event: EventOf<'begin'>): void {
     const { states, disks, adversaries = {}, after } = event;
     for (const id of Object.keys(states).filter(this.#isShown))
       this.#nodes.push({ id, ...(adversaries[id] && { faulty: describeBehaviour(adversaries[id]) }) });
-    this.#startMoment(event, 'begin', after ? `after ${after.events} events` : 'the run begins');
+    this.#startRow(event, 'begin', after ? `after ${after.events} events` : 'the run begins');
     for (const [node, state] of Object.entries(states).filter(([id]) => this.#isShown(id))) {
-      this.#latest.set(node, 0);
+      this.#lastRowByNode.set(node, 0);
       this.#show(node, 'state', state);
       this.#show(node, 'disk', disks[node] ?? {});
     }
     for (const [node, mark] of Object.entries(after?.stopped ?? {})) {
       const status = mark === 'crash' ? 'is down' : 'is paused';
-      this.#startMoment({ kind: 'note', at: event.at, text: `${node} ${status}` }, mark, status).node =
-        this.#column(node);
+      this.#startRow({ kind: 'note', at: event.at, text: `${node} ${status}` }, mark, status).node = this.#column(node);
     }
     this.#eventNumber = after?.events ?? 0;
   }
@@ -140,36 +141,36 @@ class DiagramBuilder {
   #onStep(event: EventOf<'step'>): void {
     const { node, event: cause, after, changed } = event;
     const isQuiet =
-      (cause.kind === 'start' && (this.#moments.length === 1 || this.#last.mark === 'restart')) ||
+      (cause.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
       (cause.kind === 'durable' && changed.length === 0);
-    const moment = isQuiet ? this.#last : this.#startMoment(event, markOf(cause), this.#labelOf(node, cause));
-    const index = this.#moments.length - 1;
+    const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(cause), this.#labelOf(node, cause));
+    const index = this.#rows.length - 1;
     if (cause.kind === 'message' || cause.kind === 'reply') {
       const from = this.#messages.recordArrival(cause, node, index);
-      // A message injected by a script has no send event.
+      // A message injected by the test scenario has no send event.
       if (from === undefined)
         this.#injected.push({
           from: index,
           to: index,
           sender: this.#column(cause.from),
           receiver: this.#column(node),
-          label: moment.label,
+          label: row.label,
         });
       this.#recordVote(
         node,
-        cause.kind === 'message' ? voteIn(cause.message, this.#nameOf) : acceptanceIn(cause.reply, cause.from),
+        cause.kind === 'message' ? voteIn(cause.message, this.#digestName) : acceptanceIn(cause.reply, cause.from),
       );
     }
     if (isQuiet && changed.length === 0) return;
     const effect = headlineOf(event);
-    if (effect !== undefined) moment.effect = effect;
+    if (effect !== undefined) row.effect = effect;
     this.#show(node, 'state', after);
   }
 
   #labelOf(node: string, cause: NodeEvent): string {
     switch (cause.kind) {
       case 'message':
-        return labelOf(cause.message, this.#nameOf);
+        return labelOf(cause.message, this.#digestName);
       case 'reply':
         return replyLabelOf(cause.request, cause.reply);
       case 'timer':
@@ -183,28 +184,29 @@ class DiagramBuilder {
     }
   }
 
+  /** Handles a `leave` event, in which a node emits an effect (`departure`) such as a message or a disk write. */
   #onEffect(event: EventOf<'leave'>): void {
     const { node, departure } = event;
-    const moment = this.#continueMoment(event, 'other', effectLabel(departure));
+    const row = this.#continueRow(event, 'other', effectLabel(departure));
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
-      const takesPriority = departure.kind === 'decide' || moment.effect === undefined;
-      if (takesPriority && moment.label !== effectLabel(departure)) moment.effect = effectLabel(departure);
+      const takesPriority = departure.kind === 'decide' || row.effect === undefined;
+      if (takesPriority && row.label !== effectLabel(departure)) row.effect = effectLabel(departure);
       return;
     }
     if (departure.kind === 'persist') return;
     const label =
       departure.kind === 'send'
-        ? labelOf(departure.message, this.#nameOf)
+        ? labelOf(departure.message, this.#digestName)
         : replyLabelOf(departure.request, departure.reply);
     this.#sending = label;
     this.#messages.recordSend(departure, node, {
-      from: this.#moments.length - 1,
+      from: this.#rows.length - 1,
       sender: this.#column(node),
       receiver: this.#column(departure.to),
       label,
     });
     if (departure.kind !== 'send') return;
-    const vote = voteIn(departure.message, this.#nameOf);
+    const vote = voteIn(departure.message, this.#digestName);
     if (vote?.voter === node) this.#recordVote(node, vote);
   }
 
@@ -214,29 +216,29 @@ class DiagramBuilder {
     const servers = this.#nodes.map(({ id }) => id).filter((id) => !isClient(id));
     const groups = event.cut.length === 0 ? null : groupsOf(servers, event.cut);
     const sides = [...new Set(groups)].map((group) => servers.filter((_, i) => groups?.[i] === group).join(' '));
-    this.#startMoment(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
-    const from = this.#moments.length - 1;
+    this.#startRow(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
+    const from = this.#rows.length - 1;
     if (event.cut.length > 0) this.#partitions.push({ from, to: from, groups });
   }
 
   #endPartition(): void {
     const last = this.#partitions.at(-1);
-    if (last && last.from === last.to) this.#partitions.splice(-1, 1, { ...last, to: this.#moments.length });
+    if (last && last.from === last.to) this.#partitions.splice(-1, 1, { ...last, to: this.#rows.length });
   }
 
-  get #last(): MomentDraft {
-    return this.#moments.at(-1) as MomentDraft;
+  get #lastRow(): RowDraft {
+    return this.#rows.at(-1) as RowDraft;
   }
 
-  /** Adds the event to the last moment if that belongs to the same node; otherwise starts a new moment. */
-  #continueMoment(event: EventOf<'leave' | 'written'>, mark: RowKind, label: string): MomentDraft {
-    if (this.#latest.get(event.node) !== this.#moments.length - 1) return this.#startMoment(event, mark, label);
-    this.#describe(event);
-    return this.#last;
+  /** Adds the event to the last row if that belongs to the same node; otherwise starts a new row. */
+  #continueRow(event: EventOf<'leave' | 'written'>, mark: RowKind, label: string): RowDraft {
+    if (this.#lastRowByNode.get(event.node) !== this.#rows.length - 1) return this.#startRow(event, mark, label);
+    this.#appendDescription(event);
+    return this.#lastRow;
   }
 
-  #startMoment(event: TraceEvent, mark: RowKind, label: string): MomentDraft {
-    const moment: MomentDraft = {
+  #startRow(event: TraceEvent, mark: RowKind, label: string): RowDraft {
+    const row: RowDraft = {
       at: event.at,
       ...(isCounted(event) && { number: this.#eventNumber }),
       mark,
@@ -244,16 +246,16 @@ class DiagramBuilder {
       lines: [...formatTraceEvent(event)],
     };
     if ('node' in event) {
-      moment.node = this.#column(event.node);
-      this.#latest.set(event.node, this.#moments.length);
+      row.node = this.#column(event.node);
+      this.#lastRowByNode.set(event.node, this.#rows.length);
     }
-    this.#moments.push(moment);
+    this.#rows.push(row);
     this.#lastDescribed = event;
-    return moment;
+    return row;
   }
 
-  #describe(event: TraceEvent): void {
-    const { lines } = this.#last;
+  #appendDescription(event: TraceEvent): void {
+    const { lines } = this.#lastRow;
     const receiver = additionalReceiver(this.#lastDescribed, event);
     if (receiver === undefined) lines.push(...formatTraceEvent(event));
     else lines.push(`${lines.pop() ?? ''}, ${receiver}`);
@@ -269,20 +271,22 @@ class DiagramBuilder {
     return known >= 0 ? known : this.#eras.push(name) - 1;
   };
 
-  #show(node: string, what: 'state' | 'disk', state: StateCopy): void {
-    const fields = { ...fieldsOf(state, this.#eraOf), ...(what === 'state' && this.#tallyFields(node)) };
-    const standing = what === 'state' ? standingOf(state, this.#eraOf, node) : undefined;
-    this.#recordChanges(node, what, fields, standing);
+  #show(node: string, section: 'state' | 'disk', state: StateCopy): void {
+    const fields = { ...fieldsOf(state, this.#eraOf), ...(section === 'state' && this.#tallyFields(node)) };
+    const standing = section === 'state' ? eraRoleOf(state, this.#eraOf, node) : undefined;
+    this.#recordChanges(node, section, fields, standing);
   }
 
-  /** Records in the last moment the fields that differ from those displayed before. */
+  /**
+   * Records in the last row the fields that differ from those displayed before. `standing` is the node's era and role.
+   */
   #recordChanges(
     node: string,
-    what: 'state' | 'disk',
+    section: 'state' | 'disk',
     fields: Readonly<Record<string, DiagramValue>>,
     standing?: NodeChange['standing'],
   ): void {
-    const key = `${what} ${node}`;
+    const key = `${section} ${node}`;
     const before = this.#shown.get(key) ?? {};
     this.#shown.set(key, fields);
     const changed = Object.entries(fields).filter(
@@ -295,17 +299,18 @@ class DiagramBuilder {
       ...gone.map((name) => [name, null] as const),
     ]);
     const column = this.#column(node);
-    const changes = [...(this.#last.changes ?? [])];
+    const changes = [...(this.#lastRow.changes ?? [])];
     const place = changes.findIndex((one) => one.node === column);
     const earlier = changes[place] ?? { node: column };
     changes.splice(place < 0 ? changes.length : place, 1, {
       ...earlier,
-      [what]: { ...earlier[what], ...different },
+      [section]: { ...earlier[section], ...different },
       ...(standing && { standing }),
     });
-    this.#last.changes = changes;
+    this.#lastRow.changes = changes;
   }
 
+  /** Adds a vote to a node's tally. `vote.place` names the slot that is being voted on. */
   #recordVote(node: string, vote: ReceivedVote | undefined): void {
     if (!vote) return;
     const slots = this.#tallies.get(node) ?? new Map<string, Map<string, string[]>>();
@@ -327,20 +332,20 @@ class DiagramBuilder {
   }
 }
 
-function markOf(cause: NodeEvent): RowKind {
+function rowKindOf(cause: NodeEvent): RowKind {
   if (cause.kind === 'timer' || cause.kind === 'client') return cause.kind;
   if (cause.kind === 'durable') return 'write';
   return cause.kind === 'start' ? 'other' : 'message';
 }
 
-function effectLabel(departure: EmittedEffect): string {
-  switch (departure.kind) {
+function effectLabel(effect: EmittedEffect): string {
+  switch (effect.kind) {
     case 'answer':
-      return `answers ${describeOutcome(departure.reply) ?? describeAnswer(departure.reply)}`;
+      return `answers ${describeOutcome(effect.reply) ?? describeAnswer(effect.reply)}`;
     case 'apply':
-      return describeApplied(departure);
+      return describeApplied(effect);
     case 'decide':
-      return `decides ${short(isRecord(departure.value) && 'value' in departure.value ? departure.value['value'] : departure.value)}`;
+      return `decides ${short(isRecord(effect.value) && 'value' in effect.value ? effect.value['value'] : effect.value)}`;
     case 'persist':
       return 'writes';
     default:

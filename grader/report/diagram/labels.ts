@@ -12,14 +12,15 @@ import type { TraceEvent } from '../../harness/trace/events.ts';
 export function collectDigestNames(events: readonly TraceEvent[]): DigestNamer {
   const names = new Map<string, string>();
   for (const event of events) {
+    // Look at sent and received messages. In a `leave` event, a node emits the effect in `departure`.
     const message =
       event.kind === 'leave' && event.departure.kind === 'send'
         ? event.departure.message
         : event.kind === 'step' && event.event.kind === 'message'
           ? event.event.message
           : undefined;
-    const explained = message && findInPresentations(({ diagram }) => diagram.explains?.(message));
-    if (explained) names.set(...explained);
+    const digestAndName = message && findInPresentations(({ diagram }) => diagram.explains?.(message));
+    if (digestAndName) names.set(...digestAndName);
   }
   return (digest) => (digest === null ? 'nil' : (names.get(digest) ?? digest.slice(0, 6)));
 }
@@ -45,10 +46,12 @@ export function timerLabelOf(node: string, timer: string): string {
     .trim();
 }
 
+/** Returns the vote that a message carries, if its protocol's diagram tallies votes. */
 export function voteIn(message: Message, nameOf: DigestNamer): ReceivedVote | undefined {
   return findInPresentations(({ diagram }) => diagram.vote?.(message, nameOf));
 }
 
+/** Returns the vote that a reply represents, if it accepts a proposal. */
 export function acceptanceIn(reply: unknown, from: string): ReceivedVote | undefined {
   return findInPresentations(({ diagram }) => diagram.acceptance?.(reply, from));
 }

@@ -33,29 +33,31 @@ export class MessageTracker {
     this.#messages.push(tracked);
     this.#latest = tracked;
     const key = `${link} ${contentOf(sent)}`;
-    const equals = this.#byContent.get(key);
-    if (equals) equals.push(tracked);
+    const equalMessages = this.#byContent.get(key);
+    if (equalMessages) equalMessages.push(tracked);
     else this.#byContent.set(key, [tracked]);
   }
 
   /**
-   * Records an arrival and returns the index of the sending moment, or undefined for a message injected by a script.
+   * Records an arrival in a diagram row. Returns the row in which the message was sent, or undefined if the test
+   * scenario injected it.
    */
-  recordArrival(received: Received, to: string, moment: number): number | undefined {
+  recordArrival(received: Received, to: string, row: number): number | undefined {
     this.#latest = undefined;
-    const equals = this.#byContent.get(`${received.from} ${to} ${contentOf(received)}`) ?? [];
+    const equalMessages = this.#byContent.get(`${received.from} ${to} ${contentOf(received)}`) ?? [];
     const tracked =
-      equals.findLast((one) => one.to === undefined && one.fate !== 'lost' && one.fate !== 'cut') ?? equals.at(-1);
+      equalMessages.findLast((one) => one.to === undefined && one.fate !== 'lost' && one.fate !== 'cut') ??
+      equalMessages.at(-1);
     if (!tracked) return undefined;
-    if (tracked.to === undefined) tracked.to = moment;
+    if (tracked.to === undefined) tracked.to = row;
     // A duplicate gets its own arrow.
-    else this.#messages.push({ ...tracked, to: moment });
+    else this.#messages.push({ ...tracked, to: row });
     return tracked.arrow.from;
   }
 
   /**
-   * Records a message's fate. The network event directly follows the send or, if the link was cut in transit, occurs
-   * when the message was due.
+   * Records that a message was lost, dropped on a cut link or held back. The network event directly follows the send
+   * or, if the link was cut in transit, occurs when the message was due.
    */
   recordFate({ what, from, to, message }: NetworkEvent): void {
     if (what === 'doubled') return;

@@ -3,10 +3,14 @@ import { presentationOf } from '../../harness/protocol/registry.ts';
 import type { EraOf, EraRole, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 
-/** Returns the fields of a state to display; none for an empty state, such as an unused disk. */
+/**
+ * Returns the fields of a node's state to show in a diagram; none for an empty state, such as an unused disk. `eraOf`
+ * numbers each era (a term, ballot, view or round) so that it can be coloured.
+ */
 export function fieldsOf(state: StateCopy, eraOf: EraOf): Readonly<Record<string, DiagramValue>> {
   if (Object.keys(state).length === 0) return {};
   try {
+    // `own` holds any extra data that the learner's code stores in the state.
     const { own } = state;
     const fields: Readonly<Record<string, DiagramValue | undefined>> = {
       ...presentationOf(state).diagram.fields(state, eraOf),
@@ -21,7 +25,8 @@ export function fieldsOf(state: StateCopy, eraOf: EraOf): Readonly<Record<string
   }
 }
 
-export function standingOf(state: StateCopy, eraOf: EraOf, node: string): EraRole | undefined {
+/** Returns the node's current era and its role in it, such as leader; undefined if the state is malformed. */
+export function eraRoleOf(state: StateCopy, eraOf: EraOf, node: string): EraRole | undefined {
   try {
     return presentationOf(state).diagram.standing(state, eraOf, node);
   } catch {

@@ -1,6 +1,6 @@
 import type { ReportCard } from './report-card.ts';
 
-/** Submission metadata from Classroom 50. The URLs point to GitHub. */
+/** Submission metadata from the Classroom 50 course platform. `commit`, `release` and `review` are GitHub URLs. */
 export interface ClassroomSubmission {
   readonly classroom: string;
   readonly assignment: string;
@@ -15,7 +15,10 @@ export interface ClassroomSubmission {
   readonly gradedAt: Date;
 }
 
-/** Builds Classroom 50's `result.json`. The format has no error state, so a failed grading scores 0 out of 0. */
+/**
+ * Builds Classroom 50's `result.json`. The format has no error state, so a grade that is `withheld` after a grader
+ * error or interruption scores 0 out of 0.
+ */
 export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
   const {
     classroom,

@@ -7,7 +7,10 @@ const OUTPUT_NOTICE = '\nOutput was truncated. Please limit to 500 chars';
 /** The limit is 65,535 bytes, and a UTF-16 unit takes at most three. */
 const MESSAGE_MAX = 65_535 / 3;
 
-/** Builds Exercism's `results.json`, version 3. The status `error` means that there are no test results. */
+/**
+ * Builds Exercism's `results.json`, version 3. The status is `error` if the submission didn't load, or if the grade is
+ * `withheld` after a grader error or interruption.
+ */
 export function exercism({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard, code: TestCode) {
   if (withheld !== null || !isLoaded)
     return { version: 3, status: 'error', message: truncateText(summary, MESSAGE_MAX) };

@@ -18,7 +18,7 @@ export interface FormatInput {
   readonly root: string;
   /** The output path, if any. A page's links are relative to it. */
   readonly file?: string;
-  /** Paths of the interactive `play` pages for failing runs, keyed by the test's anchor in the report. */
+  /** Paths of the interactive `grade play` pages for failing runs, keyed by the test's anchor in the report. */
   readonly players?: ReadonlyMap<string, string>;
   /** The tasks to list in an HTML page. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
@@ -55,7 +55,7 @@ const loadPages = () => import('../html/page.ts');
 export const formats: readonly Format[] = [
   {
     name: 'html',
-    describe: 'a page',
+    describe: 'an HTML page',
     ending: '.html',
     kind: 'page',
     write: async ({ result, root, file, players, discovery }) =>
@@ -71,7 +71,7 @@ export const formats: readonly Format[] = [
   },
   {
     name: 'json',
-    describe: 'all that is known',
+    describe: 'the complete results',
     ending: '.json',
     kind: 'data',
     write: ({ result, root }) => jsonReport(result, root),
@@ -94,42 +94,42 @@ export const formats: readonly Format[] = [
   },
   {
     name: 'github',
-    describe: 'annotations of a GitHub job',
+    describe: 'GitHub Actions annotations',
     ending: '.txt',
     kind: 'data',
     write: (input) => githubAnnotations(cardOf(input)),
   },
   {
     name: 'gradescope',
-    describe: 'results.json of Gradescope',
+    describe: 'results.json for Gradescope',
     ending: '.json',
     kind: 'grade',
     write: (input) => json(gradescope(cardOf(input), input.seconds)),
   },
   {
     name: 'prairielearn',
-    describe: 'results.json of PrairieLearn',
+    describe: 'results.json for PrairieLearn',
     ending: '.json',
     kind: 'grade',
     write: (input) => json(prairielearn(cardOf(input))),
   },
   {
     name: 'classroom50',
-    describe: 'result.json of Classroom 50',
+    describe: 'result.json for Classroom 50',
     ending: '.json',
     kind: 'grade',
     write: (input) => json(classroom50(cardOf(input), submissionOf(input))),
   },
   {
     name: 'github-classroom',
-    describe: 'step output of GitHub Classroom',
+    describe: 'step output for GitHub Classroom',
     ending: '.txt',
     kind: 'grade',
     write: (input) => `${githubClassroom(cardOf(input))}\n`,
   },
   {
     name: 'exercism',
-    describe: 'results.json of Exercism',
+    describe: 'results.json for Exercism',
     ending: '.json',
     kind: 'grade',
     write: async (input) => json(exercism(cardOf(input), await readTestCode(input.result, input.root))),

@@ -1,6 +1,9 @@
 import type { CardTest, ReportCard } from './report-card.ts';
 
-/** Builds the `result` step output for GitHub Classroom's reporter, which sums the per-test scores. */
+/**
+ * Builds the `result` step output for GitHub Classroom's reporter, which sums the per-test scores. `withheld` is the
+ * reason that no grade can be given, or null.
+ */
 export function githubClassroom({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard): string {
   const status = withheld !== null || !isLoaded ? 'error' : points === maxPoints ? 'pass' : 'fail';
   const result = {

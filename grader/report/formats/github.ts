@@ -7,10 +7,11 @@ type Command = 'error' | 'warning' | 'notice';
  * unwritten functions get one notice per task.
  */
 export function githubAnnotations({ withheld, tasks }: ReportCard): string {
-  const fault = withheld === null ? [] : [annotation('warning', { title: 'Not graded' }, withheld)];
-  return [...fault, ...tasks.flatMap(annotationsOf)].map((line) => `${line}\n`).join('');
+  const notGradedWarning = withheld === null ? [] : [annotation('warning', { title: 'Not graded' }, withheld)];
+  return [...notGradedWarning, ...tasks.flatMap(annotationsOf)].map((line) => `${line}\n`).join('');
 }
 
+/** Annotates one task. `mistake` is its most likely diagnosis, and `mistake.signs` describes the evidence for it. */
 function annotationsOf({ id, file, problem, mistake, tests }: CardTask): readonly string[] {
   if (problem)
     return [annotation('error', { file, line: problem.line, title: `${id} can't be loaded` }, problem.message)];

@@ -1,8 +1,9 @@
 import type { CardTest, ReportCard } from './report-card.ts';
 
 /**
- * Builds Gradescope's `results.json`. Returns null if the grade is withheld, because Gradescope treats any file as a
- * score. All output is plain text, so learner text is never rendered as HTML or Markdown.
+ * Builds Gradescope's `results.json`. Returns null if the grade is withheld after a grader error or interruption,
+ * because Gradescope treats any file as a score. All output is plain text, so learner text is never rendered as HTML or
+ * Markdown.
  */
 export function gradescope({ withheld, summary, tests, points }: ReportCard, seconds: number | undefined) {
   if (withheld !== null) return null;
@@ -19,7 +20,7 @@ export function gradescope({ withheld, summary, tests, points }: ReportCard, sec
 }
 
 function resultOf({ label, source, outcome, points, maxPoints, message, output }: CardTest) {
-  const printed = output === '' ? '' : `\n\nIt printed:\n${output}`;
+  const printed = output === '' ? '' : `\n\nConsole output:\n${output}`;
   return {
     name: `${label} (${source})`,
     score: points,

@@ -7,12 +7,18 @@ type Attributes = Readonly<Record<string, string | number | undefined>>;
  * the grader. Only the total time is measured.
  */
 export function junit({ withheld, tasks, tests }: ReportCard, seconds: number | undefined): string {
-  // A grader error that belongs to no test gets a synthetic suite.
-  const fault =
+  // `withheld` is the reason that no grade can be given. If no test reports it by being `unjudged` (left without a
+  // verdict), it gets a synthetic suite.
+  const errorSuites =
     withheld !== null && tests.every(({ outcome }) => outcome !== 'unjudged') ? [graderErrorSuite(withheld)] : [];
   const { errors, ...counts } = countsOf(tests);
-  const totals = { ...counts, tests: counts.tests + fault.length, errors: errors + fault.length, time: seconds };
-  return `<?xml version="1.0" encoding="UTF-8"?>\n${element('testsuites', totals, onLines([...tasks.map(suiteOf), ...fault]))}\n`;
+  const totals = {
+    ...counts,
+    tests: counts.tests + errorSuites.length,
+    errors: errors + errorSuites.length,
+    time: seconds,
+  };
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${element('testsuites', totals, onSeparateLines([...tasks.map(suiteOf), ...errorSuites]))}\n`;
 }
 
 function suiteOf({ id, title, tests }: CardTask): string {
@@ -21,7 +27,11 @@ function suiteOf({ id, title, tests }: CardTask): string {
     element('property', { name: 'points', value: sum('points') }),
     element('property', { name: 'max-points', value: sum('maxPoints') }),
   ]);
-  return element('testsuite', { name: `${id} ${title}`, ...countsOf(tests) }, onLines([points, ...tests.map(caseOf)]));
+  return element(
+    'testsuite',
+    { name: `${id} ${title}`, ...countsOf(tests) },
+    onSeparateLines([points, ...tests.map(caseOf)]),
+  );
 }
 
 function countsOf(tests: readonly CardTest[]) {
@@ -41,11 +51,11 @@ function caseOf({ task, suite, name, outcome, headline, message, output }: CardT
 function graderErrorSuite(message: string): string {
   const error = element('error', { message }, [escapeXml(message)]);
   return element('testsuite', { name: 'The grading', tests: 1, failures: 0, errors: 1 }, [
-    element('testcase', { classname: 'grading', name: 'comes to its end' }, [error]),
+    element('testcase', { classname: 'grading', name: 'completes' }, [error]),
   ]);
 }
 
-function onLines(elements: readonly string[]): readonly string[] {
+function onSeparateLines(elements: readonly string[]): readonly string[] {
   return elements.map((one) => `\n${one}`);
 }
 

@@ -7,8 +7,8 @@ const BYTES_MAX = 1_000_000;
 const LENGTHS = [Infinity, 20_000, 2_000, 200, 0];
 
 /**
- * Builds PrairieLearn's `results.json`. An unloadable file or a grader error is marked ungradable, which doesn't use up
- * an attempt.
+ * Builds PrairieLearn's `results.json`. An unloadable file or a grader error (`withheld`) is marked ungradable, which
+ * doesn't use up an attempt.
  */
 export function prairielearn(card: ReportCard) {
   const documents = LENGTHS.map((maxLength) => () => resultOf(card, maxLength));

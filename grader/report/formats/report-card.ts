@@ -33,7 +33,7 @@ export interface CardTask {
   readonly file: string;
   /** The reason that no test could run, or null. */
   readonly problem: { readonly message: string; readonly line: number | null } | null;
-  /** The most likely mistake, or null. */
+  /** The most likely mistake, or null. `signs` describes the evidence for it. */
   readonly mistake: { readonly title: string; readonly signs: string; readonly line: number | null } | null;
   readonly tests: readonly CardTest[];
 }
@@ -44,19 +44,20 @@ export interface CardTest extends Points {
   readonly name: string;
   /** The test's name, prefixed with the task id if several tasks were graded. */
   readonly label: string;
+  /** The paper and section that the test is based on. */
   readonly source: string;
   /** `unjudged` means that the test has no result through no fault of the learner. */
   readonly outcome: 'passed' | 'failed' | 'unjudged';
   /** Whether the test failed only because a function is still a starter stub. */
   readonly isUnwritten: boolean;
   /**
-   * The failure in one sentence. `reason` adds details and `message` adds the schedule. All are empty for a passing
-   * test.
+   * The failure in one sentence. `reason` adds details, and `message` also lists the failing run's events. All are
+   * empty for a passing test.
    */
   readonly headline: string;
   readonly reason: string;
   readonly message: string;
-  /** The finding, rule id or summary. Used with the location to merge equal failures. */
+  /** The defect code (such as `NOT-WRITTEN`), rule id or summary. Used with the location to merge equal failures. */
   readonly finding: string;
   /** The submission's console output. */
   readonly output: string;
@@ -86,9 +87,9 @@ export function reportCard(result: Results, root: string): ReportCard {
 
 function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {
   const unjudged = tests.find(({ outcome }) => outcome === 'unjudged');
-  if (interrupted) return 'The grading was interrupted before it was over.';
+  if (interrupted) return 'Grading was interrupted.';
   if (graderError === undefined && !unjudged) return null;
-  return `The grader itself is at fault, not your code. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
+  return `Internal grader error. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
 }
 
 /** Returns the terminal report without the individual tests. */
@@ -115,7 +116,7 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
         }
       : cause
         ? {
-            title: escapeText(`it goes wrong in ${cause.function}`),
+            title: escapeText(`the bug is in ${cause.function}`),
             signs: escapeText(cause.did ?? ''),
             line: cause.line ?? null,
           }
@@ -160,7 +161,7 @@ const emptyTexts: FailureTexts = { headline: '', reason: '', message: '', output
 
 function describeFailure({ failure }: TestResult, { file, problem }: TaskResult, root: string): FailureTexts {
   if (problem) {
-    const text = escapeText(`Not run: ${file} can't be loaded as it is.`);
+    const text = escapeText(`Not run: ${file} can't be loaded.`);
     return { headline: text, reason: text, message: text, output: '' };
   }
   if (!failure) return { ...emptyTexts, headline: 'Not run.', reason: 'Not run.', message: 'Not run.' };

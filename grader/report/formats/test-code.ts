@@ -5,7 +5,10 @@ import type { Results } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
 
-/** Test source code, keyed by `testKey`. Covers only public suites that are present as files rather than archived. */
+/**
+ * Test source code, keyed by `testKey`. Covers only the suites that `task.json` declares public, and only if they are
+ * plain files rather than packed in the learner edition's archive.
+ */
 export type TestCode = ReadonlyMap<string, string>;
 
 export function testKey(task: string, name: string): string {

@@ -19,8 +19,9 @@ export interface PageView {
   /** The graded task if there is exactly one, otherwise null. */
   readonly only: OutcomeView | null;
   readonly outcomes: readonly OutcomeView[];
-  /** The task map; null if the page shows only results. */
+  /** The overview of all tasks and their prerequisites; null if the page shows only results. */
   readonly map: MapView | null;
+  /** The opening paragraph of the next task's statement. */
   readonly goal: Prose;
   /** Error messages for workbook files that failed to load. */
   readonly broken: readonly string[];
@@ -67,6 +68,7 @@ export interface MistakeView {
   readonly source: string;
 }
 
+/** A table that compares easily confused concepts, with the text before and after it. */
 export interface ComparisonView {
   readonly name: string;
   readonly title: string;
@@ -79,6 +81,7 @@ export interface ComparisonView {
   readonly after: Prose;
 }
 
+/** A glossary entry. `also` lists its synonyms. */
 export interface ConceptView {
   readonly term: string;
   readonly also: string;

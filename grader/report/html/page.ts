@@ -28,11 +28,12 @@ interface Page {
 }
 
 /**
- * Results as a document of its own, from the templates in the workbook's folder `templates`. An HTML page given a `file` and `discovery`
- * has the whole workbook with them. Without a place there is nothing to link to, and whoever gets the page has another workbook.
+ * Renders results as a standalone document from the workbook's `templates` folder. Given `discovery`, an HTML page also
+ * includes the task list and study material. Links are relative to the output path `file`. `players` maps test anchors
+ * to the interactive pages of their failing runs.
  *
- * Templates only pick and repeat: what is told is decided in the views. A page fetches nothing, and its content policy lets no scripts run but the
- * search and the trace viewer, without which everything else works.
+ * The view models determine the content; templates only lay it out. A page fetches nothing, and its Content Security
+ * Policy allows only the search and trace viewer scripts. Everything else works without them.
  */
 export async function renderPage(
   format: PageFormat,
@@ -86,6 +87,7 @@ async function htmlPage(
       style: 'report.css',
       map: 'report-map.html.hbs',
       outcome: 'report-outcome.html.hbs',
+      // The increasingly specific hints for a mistake.
       ladder: 'report-ladder.html.hbs',
     },
     helpers: { ...createProseHelpers(), run: createDiagramHelper(result) },
@@ -112,7 +114,7 @@ function markdownPage(result: Results, root: string): Page {
   };
 }
 
-/** Caches compiled templates by source text, because class grading renders them for every student. */
+/** Caches compiled templates by source text, because `grade class` renders them for every student. */
 const compiled = new Map<string, TemplateDelegate>();
 
 export async function renderTemplate({ template, partials, helpers, view }: Page, root: string): Promise<string> {

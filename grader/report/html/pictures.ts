@@ -15,16 +15,16 @@ export interface Viewer {
 
 /** Returns the viewer, or null if no test has a run to draw. */
 export async function viewerFor({ tasks }: Pick<RunResult, 'tasks'>, root: string): Promise<Viewer | null> {
-  return tasks.some(({ tests }) => tests.some(hasPicture)) ? loadViewer(root) : null;
+  return tasks.some(({ tests }) => tests.some(hasDiagram)) ? loadViewer(root) : null;
 }
 
-function hasPicture({ diagram, failure }: TestResult): boolean {
+function hasDiagram({ diagram, failure }: TestResult): boolean {
   return diagram !== undefined || failure?.trace !== undefined;
 }
 
 const compiled = new Map<string, Promise<Viewer>>();
 
-/** Compiles the viewer from source once per workbook, because class grading renders a page per submission. */
+/** Compiles the viewer from source once per workbook, because `grade class` renders a page per submission. */
 export function loadViewer(root: string): Promise<Viewer> {
   const viewer = compiled.get(root) ?? compileViewer(root);
   compiled.set(root, viewer);
@@ -68,7 +68,7 @@ export function createDiagramHelper({ tasks }: Pick<RunResult, 'tasks'>): (ancho
     const { diagram, failure, cause } = tests.get(anchor) ?? {};
     const drawn = diagram ?? (failure && diagramOf(failure, cause));
     return drawn
-      ? pictureElement([
+      ? diagramDataElement([
           { name: '', diagram: drawn, ...(failure?.history && { history: historyView(failure.history) }) },
         ])
       : '';
@@ -76,8 +76,8 @@ export function createDiagramHelper({ tasks }: Pick<RunResult, 'tasks'>): (ancho
 }
 
 /** Returns the JSON script element from which the viewer reads diagrams. */
-export function pictureElement(pictures: readonly NamedDiagram[]): string {
-  return `<script type="application/json" class="run">${scriptData(pictures)}</script>`;
+export function diagramDataElement(diagrams: readonly NamedDiagram[]): string {
+  return `<script type="application/json" class="run">${scriptData(diagrams)}</script>`;
 }
 
 /** Serializes a value as JSON that is safe inside a script element. */

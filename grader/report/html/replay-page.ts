@@ -3,13 +3,14 @@ import type { RunResult, TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { renderTemplate } from './page.ts';
-import { pictureElement, loadViewer } from './pictures.ts';
+import { diagramDataElement, loadViewer } from './pictures.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReplayedRun } from '../views/replayed-runs.ts';
 import { countRunEvents, replayedRuns } from '../views/replayed-runs.ts';
 
 /**
- * Renders a page with a diagram of each replayed run, next to the reference's run with the same seed if there is one.
+ * Renders a page with a diagram of each replayed run, next to the reference solution's run with the same seed if there
+ * is one.
  */
 export async function renderReplay(result: RunResult, reference: RunResult | null, root: string): Promise<string> {
   const [task] = result.tasks;
@@ -29,12 +30,13 @@ function titleOf({ firstSeed }: RunResult, task: TaskResult | undefined): string
   return task ? `${shortId(task.task)} ${escapeText(task.title)}, seed ${firstSeed}` : `Seed ${firstSeed}`;
 }
 
+/** Builds the template data for one run. `told` is the run's transcript, and `during` names its scenario. */
 function runView({ test, told, reference }: ReplayedRun): object {
   const sides = [{ name: 'Your code', run: told }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
-  // Mark the cause only in the run in which it was found. In the unshrunk run, an identical earlier call may have been
-  // harmless.
+  // Mark the faulty call only in the minimized run in which it was found. In the full run, an identical earlier call
+  // may have been harmless.
   const isDiagnosedRun = countRunEvents(told) === test.failure?.events;
-  const pictures = sides.flatMap(({ name, run }) => {
+  const diagrams = sides.flatMap(({ name, run }) => {
     const diagram = diagramOfTranscript(run, run === told && isDiagnosedRun ? test.failure.cause : undefined);
     return diagram ? [{ name, diagram }] : [];
   });
@@ -44,7 +46,7 @@ function runView({ test, told, reference }: ReplayedRun): object {
     during: escapeText(
       `${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}, ${plural(countRunEvents(told), 'event')}`,
     ),
-    picture: pictures.length > 0 ? pictureElement(pictures) : '',
+    picture: diagrams.length > 0 ? diagramDataElement(diagrams) : '',
     told: sides.map(({ name, run }) => ({
       name: reference ? `${name}, every event` : 'Every event',
       lines: run.lines.map(escapeText),

@@ -23,10 +23,10 @@ export function attachDebuggerLines(
 ): readonly string[] {
   const address = new URL(url).host;
   const isDefaultPort = address.endsWith(`:${DEBUG_PORT}`);
-  const chrome = `open chrome://inspect${isDefaultPort ? '' : `, add ${address} by “Configure”`}, and choose “inspect” under Remote Target`;
+  const chrome = `open chrome://inspect${isDefaultPort ? '' : `, add ${address} under “Configure”`}, and choose “inspect” under Remote Target`;
   const debuggers = [
     ['Chrome', chrome],
-    ['VS Code', `attach to ${address}; “Debug the last failure of this task” in Run and Debug does all of it`],
+    ['VS Code', `attach to ${address}; “Debug the last failure of this task” in Run and Debug does this for you`],
     ['Terminal', `node inspect ${address}, which shows your code without its types`],
     ['Others', url],
   ] as const;
@@ -38,19 +38,22 @@ export function attachDebuggerLines(
       return [`  ${label.padEnd(LABEL_WIDTH)}${first}`, ...rest.map((line) => ' '.repeat(LABEL_WIDTH + 2) + line)];
     }),
     ...wrap(
-      `It stops at a line that says “debugger”. Step into (F11, or step in a terminal) twice, to the call below and into it: you are in ${escapeText(file)}, just before it happens. Ctrl-C ends this.`,
+      `Execution pauses at a “debugger” statement. Step into (F11, or step in a terminal) twice to enter ${escapeText(file)}. Press Ctrl-C to quit.`,
       width,
     ),
   ];
 }
 
+/**
+ * Explains where the run is paused. `failure.rows` is set for a table test, and `stopBefore.isExact` if the failing
+ * step itself calls the learner's code.
+ */
 function describePause({ verdict, failure }: TestResult): string {
   if (verdict === 'timeout' || verdict === 'memory' || verdict === 'crashed')
-    return 'The run has stopped before the call of your code that did not return.';
+    return 'Paused before the call to your code that did not return.';
   if (verdict === 'pass')
-    return 'No rule breaks in this run. It has stopped before the first call of your code in the last step that calls it.';
-  if (failure?.rows) return 'The run has stopped before the call of your code that gives the wrong answer.';
-  if (failure?.stopBefore?.isExact)
-    return 'The run has stopped before the call of your code during which this happens.';
-  return 'Your code is not called in the step at which this shows. The run has stopped before its last call before that step.';
+    return 'This run violates no rule. Paused before the first call in the last step that runs your code.';
+  if (failure?.rows) return 'Paused before the call to your code that gives the wrong result.';
+  if (failure?.stopBefore?.isExact) return 'Paused before the call to your code in which the failure occurs.';
+  return 'The failing step does not call your code. Paused before the most recent call to it.';
 }

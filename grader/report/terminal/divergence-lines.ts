@@ -9,7 +9,10 @@ import { wrap } from './wrap.ts';
 const LINES_SHOWN = 12;
 const INDENT = '  ';
 
-/** Shows where each of the submission's runs diverges from the reference's run with the same seed. */
+/**
+ * Shows where each of the submission's runs diverges from the reference solution's run with the same seed. `told` is
+ * the submission's transcript, and `told.during` names its scenario.
+ */
 export function divergenceLines(
   task: TaskResult,
   reference: TaskResult,
@@ -44,7 +47,7 @@ export function divergenceLines(
     };
     return [
       ...head,
-      `${INDENT}Both do the same until here. Then ${paint.bad('your code')}:`,
+      `${INDENT}The runs are identical up to this point. Then ${paint.bad('your code')}:`,
       ...excerpt(told.lines),
       `${INDENT}and ${paint.good('the reference')}:`,
       ...excerpt(referenceRun.lines),

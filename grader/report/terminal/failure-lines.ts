@@ -3,7 +3,7 @@ import { historyLines } from './history-lines.ts';
 import { plain } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-/** Formats a test failure. If `replayCommand` is given, it is printed instead of the schedule. */
+/** Formats a test failure. If `replayCommand` is given, it is printed instead of the run's events (`schedule`). */
 export function failureLines(failure: FailureView, width: number, replayCommand?: string): readonly string[] {
   const { summary, facts, history, circumstances, schedule, output } = failure;
   const lines: string[] = [];

@@ -41,5 +41,5 @@ export function glossaryListLines(
     const cells = Array.from({ length: columns }, (__, i) => terms[i * rows + row] ?? '');
     return `  ${cells.map((term) => padTo(term, column)).join('')}`.trimEnd();
   });
-  return [`${paint.strong(plural(terms.length, 'concept'))}. One of them: npx grade concepts quorum`, '', ...lines];
+  return [`${paint.strong(plural(terms.length, 'concept'))}. To look one up: npx grade concepts quorum`, '', ...lines];
 }

@@ -17,8 +17,8 @@ const FRAME_WIDTH = '├────┤'.length;
 const TAIL = 4;
 
 /**
- * Draws a non-linearizable client history, followed by its explanation. Uses the first layout that fits: one lane per
- * client, one bar per line, or plain text.
+ * Draws a non-linearizable client history as one bar per operation, followed by its explanation. Uses the first layout
+ * that fits: one lane per client, one bar per line, or plain text.
  */
 export function historyLines(view: HistoryView, { width, paint }: HistoryOptions): readonly string[] {
   const limit = Math.min(width, WIDTH_MAX);
@@ -127,7 +127,7 @@ function rowLines({ bars, times }: HistoryView, paint: Paint, limit: number): re
 
 /** Lists the operations as plain text. */
 function listLines({ bars, times }: HistoryView, limit: number): readonly string[] {
-  const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `moment ${rank + 1}`);
+  const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `time ${rank + 1}`);
   return bars.flatMap(({ client, label, from, to }) => {
     const [first = '', ...rest] = wrap(
       `${client} ${label}, from ${when(from)} ${to === null ? 'on' : `to ${when(to)}`}`,

@@ -5,15 +5,18 @@ import type { ReportOptions } from './paint.ts';
 import { plural } from '../../support/plural.ts';
 import { readingWidth, wrap } from './wrap.ts';
 
-/** Lists each puzzle with its goal, par and the learner's best score. */
+/**
+ * Lists each puzzle (a buggy cluster to break by scheduling events by hand) with its bug (`wrong`), its goal, the
+ * length of the shortest known solution (par) and the learner's best step count.
+ */
 export function puzzleListLines(
   puzzles: readonly Puzzle[],
-  solvedIn: BestStepsLookup,
+  bestStepsOf: BestStepsLookup,
   { paint, width }: ReportOptions,
 ): readonly string[] {
-  const solved = puzzles.filter((puzzle) => solvedIn(puzzle) !== undefined).length;
+  const solved = puzzles.filter((puzzle) => bestStepsOf(puzzle) !== undefined).length;
   const lines = puzzles.flatMap((puzzle) => {
-    const best = solvedIn(puzzle);
+    const best = bestStepsOf(puzzle);
     const score = `par ${parOf(puzzle)}${best === undefined ? '' : `, solved in ${best}`}`;
     return [
       `${shortId(puzzle.task)} ${paint.strong(puzzle.name)}  ${paint.dim(score)}`,
@@ -21,7 +24,7 @@ export function puzzleListLines(
     ];
   });
   return [
-    `${plural(puzzles.length, 'puzzle')}, ${solved} solved. Par is the shortest way that we know.`,
+    `${plural(puzzles.length, 'puzzle')}, ${solved} solved. Par is the length of the shortest known solution.`,
     '',
     ...lines,
     '',

@@ -12,7 +12,7 @@ import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
 const STATE_WIDTH = 15;
 
-/** Counts the questions that are due, new, and scheduled for later. */
+/** Counts the interview questions that are due for review, new, and scheduled for later. */
 export function countsOf(
   questions: readonly Question[],
   reviewOf: ReviewLookup,
@@ -48,7 +48,7 @@ export function welcomeLines(
   newLimit: number | null,
 ): readonly string[] {
   const instructions =
-    'Answer aloud, or type your answer for yourself: nobody judges it. Enter shows the model answer; then you say how it went.';
+    'Answer aloud or type your answer; it is not graded. Press Enter to see the model answer, then rate your own.';
   const counts = countsText(questions, reviewOf, now, options);
   return [
     newLimit === null ? counts : `${counts} New ones come ${newLimit} at a time.`,
@@ -80,12 +80,12 @@ export function questionLines(
 
 /** Formats the model answer and the task that demonstrates it. */
 export function answerLines({ task, answer }: Question, options: ReportOptions): readonly string[] {
-  const proof = `${shortId(task.id)} proves it: npx grade ${shortId(task.id)} (statement: tasks/${task.id}/README.md)`;
+  const taskPointer = `${shortId(task.id)} demonstrates this: npx grade ${shortId(task.id)} (statement: tasks/${task.id}/README.md)`;
   return [
     '',
     ...proseLines(answer, options),
     '',
-    ...wrap(proof, readingWidth(options.width) - 2).map((line) => `  ${options.paint.dim(line)}`),
+    ...wrap(taskPointer, readingWidth(options.width) - 2).map((line) => `  ${options.paint.dim(line)}`),
     '',
   ];
 }
@@ -122,15 +122,15 @@ export function drillSummaryLines(
     .filter(([, count]) => count > 0);
   const answered =
     answers.length === 0
-      ? 'Nothing was answered.'
+      ? 'No questions answered.'
       : `${plural(answers.length, 'answer')}: ${counts.map(([grade, count]) => `${count} ${grade}`).join(', ')}.`;
-  const open = left > 0 ? `${left} more to go: the same command goes on.` : 'That is all for now.';
+  const remaining = left > 0 ? `${left} more to go: run the same command to continue.` : 'That is all for now.';
   const later = left === 0 && next !== null ? ` The next is due in ${formatTimeUntil(next, now)}.` : '';
   const more =
     left === 0 && deferred > 0
       ? ` ${deferred} new ones are left for another day; run the same command to continue now.`
       : '';
-  return ['', ...wrap(`${answered} ${open}${later}${more}`, readingWidth(width))];
+  return ['', ...wrap(`${answered} ${remaining}${later}${more}`, readingWidth(width))];
 }
 
 /** Formats the message shown when no question is due or new. */
@@ -142,7 +142,7 @@ export function nothingDueLines(
 ): readonly string[] {
   const pages = [...new Set(questions.map(({ task }) => `tasks/${task.id}/interview.md`))];
   const where = pages.length === 1 ? (pages[0] ?? '') : 'the interview.md of each task';
-  const text = `Nothing is due: ${questions.length === 1 ? 'the question is' : `all ${questions.length} questions are`} for later, the next in ${formatTimeUntil(next, now)}. To read on all the same, open ${where}.`;
+  const text = `Nothing is due: ${questions.length === 1 ? 'the question is' : `all ${questions.length} questions are`} scheduled for later, the next in ${formatTimeUntil(next, now)}. To study anyway, open ${where}.`;
   return wrap(text, readingWidth(width));
 }
 

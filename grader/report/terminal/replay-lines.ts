@@ -21,11 +21,14 @@ const INDENT = '  ';
 export interface ReplayOptions extends ReportOptions {
   /** Show every failing test, with every effect, write and field of its run. */
   readonly isFull: boolean;
-  /** Show all runs unshrunk, including passing ones. */
+  /** Show all runs, including passing ones, without minimizing them. */
   readonly isWhole: boolean;
 }
 
-/** Formats a replay: the featured run event by event, its outcome, and the number of other failing tests. */
+/**
+ * Formats a replay: one failing run event by event, its outcome, and the number of other failing tests. A test's `told`
+ * field holds the transcripts of its runs.
+ */
 export function replayLines(result: RunResult, options: ReplayOptions): readonly string[] {
   return result.tasks.flatMap((task) => {
     if (task.problem) return taskLines(task, options);
@@ -55,7 +58,7 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
   });
 }
 
-/** Returns the name of the test that the task's report would feature. */
+/** Returns the name of the failing test that the task's report shows in detail. */
 function featuredTestName(task: TaskResult, root: string): string | undefined {
   const failing = taskView(task, root).results.filter(({ tone }) => tone === 'bad');
   const name = pickFeaturedFailure(failing)?.test.name;
@@ -69,9 +72,9 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   if (told.length === 0) return testLines(test, options);
   const cause = failure?.cause;
   const failed = told.find(({ ending }) => ending);
-  // The cause was found in the shrunk run. In the unshrunk run, an identical earlier call may have been harmless.
+  // The faulty call was found in the minimized run. In the full run, an identical earlier call may have been harmless.
   const isDiagnosedRun = !options.isWhole || failure?.shrunkFrom === undefined;
-  const wrong = cause && isDiagnosedRun ? findFaultyEvent(failed?.story ?? [], cause) : undefined;
+  const faultyEvent = cause && isDiagnosedRun ? findFaultyEvent(failed?.story ?? [], cause) : undefined;
   const runs = told.flatMap((run) => [
     '',
     ...indented(describeRun(run, isFull), options),
@@ -82,7 +85,7 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
       isFull,
       isCut: failure !== undefined,
       file,
-      ...(run === failed && { cause, wrong }),
+      ...(run === failed && { cause, wrong: faultyEvent }),
     }),
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
@@ -90,18 +93,19 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   const { schedule: _schedule, during: _during, ...rest } = failure;
   const ending = failureLines(failureView(rest, root), width - INDENT.length);
   const view = cause && causeView(cause, file);
-  const fault = view ? causeLines(wrong ? withoutTriggerEvent(view) : view, { width, paint }) : [];
+  const fault = view ? causeLines(faultyEvent ? withoutTriggerEvent(view) : view, { width, paint }) : [];
   return [
     ...titleLines(test, options),
     ...runs,
     '',
     ...[...ending, ...fault].map((line) => INDENT + line),
-    ...(wrong
-      ? indented(`It goes wrong at event ${wrong.number}, marked ▶ above.`, options).map(paint.strong)
+    ...(faultyEvent
+      ? indented(`It goes wrong at event ${faultyEvent.number}, marked ▶ above.`, options).map(paint.strong)
       : stuckLines(told, options)),
   ];
 }
 
+/** Formats a run's heading. `during` is the name of its scenario. */
 function describeRun(run: RunTranscript, isFull: boolean): string {
   const { during, seed, hash } = run;
   return [
@@ -112,7 +116,10 @@ function describeRun(run: RunTranscript, isFull: boolean): string {
   ].join(', ');
 }
 
-/** For a liveness failure, names the last event that changed each stuck server. */
+/**
+ * For a liveness failure, names the last event that changed each stuck server. `story` lists a run's events, and
+ * `isQuiet` marks those that changed nothing.
+ */
 function stuckLines(transcribed: readonly RunTranscript[], options: ReplayOptions): readonly string[] {
   return transcribed.flatMap(({ story = [], ending }) => {
     if (!ending?.rule || ending.isEvent) return [];

@@ -41,6 +41,7 @@ export function screenLines(
   const fit = (text: string, indent = INDENT): string => indent + cut(text, width - indent.length);
   const head = [
     titleLine(task, options),
+    // The first TypeScript error, if any.
     ...task.typeSlips.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
     `  ${paint.bad(shown.test.mark)} ${cut(labelOf(shown.test), width - 4)}`,
     ...firstLines(shown.failure.summary, width - INDENT.length, SUMMARY_MAX).map((line) => INDENT + line),
@@ -98,18 +99,18 @@ function eventLines(
   const shown = schedule.slice(1 - maxLines);
   const heading = circumstances === '' ? 'Events' : circumstances;
   const head = shown.length < schedule.length ? `${heading}, the last ${shown.length}:` : `${heading}:`;
-  return [...(isTimed ? [head] : []), ...momentLines(shown, isTimed ? 10 : 2, width, maxLines - 1)];
+  return [...(isTimed ? [head] : []), ...compactEventLines(shown, isTimed ? 10 : 2, width, maxLines - 1)];
 }
 
 /** Formats each event and its changes on one line. Long ones get a second line while space remains, latest first. */
-function momentLines(
-  moments: readonly ScheduleEventView[],
+function compactEventLines(
+  events: readonly ScheduleEventView[],
   column: number,
   width: number,
   maxLines: number,
 ): readonly string[] {
-  let spareLines = maxLines - moments.length;
-  const items = moments.toReversed().map(({ at, text, changes }) => {
+  let spareLines = maxLines - events.length;
+  const items = events.toReversed().map(({ at, text, changes }) => {
     const event = `${at.padStart(column - 2)}  ${text.trimStart()}`;
     const whole = [event, ...changes].join(' · ');
     if (changes.length === 0 || widthOf(whole) <= width || spareLines-- <= 0) return [whole];

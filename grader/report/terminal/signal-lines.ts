@@ -1,7 +1,10 @@
 import type { Diagnosis } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 
-/** Lists a mutant's diagnoses, best first, each with the signals that support it. */
+/**
+ * Lists the diagnoses of a solution with an injected bug, best first. Under each are the signals that support it
+ * (`signs`), with their descriptions (`says`).
+ */
 export function signalLines(heading: string, diagnoses: readonly Diagnosis[]): readonly string[] {
   const lines = diagnoses.flatMap(({ mistake, signs }) => [
     `  ${mistake}`,

@@ -12,28 +12,34 @@ export interface Solution {
   /** The task's short id, such as `task-03`. */
   readonly task: string;
   readonly title: string;
-  /** The solution's display name, such as `the reference`. `file` is null if it comes from the archive. */
+  /**
+   * The solution's display name, such as `the reference`. `file` is null if the solution is packed in the learner
+   * edition's archive.
+   */
   readonly name: string;
   readonly file: string | null;
   readonly text: string;
   /** The learner's file and the diff from it to this solution; null if there is no such file. */
   readonly own: { readonly file: string; readonly diff: readonly DiffLine[] } | null;
-  /** The other designs (alternative correct solutions) and the commands that show them. */
+  /** The alternative correct solutions and the commands that show them. */
   readonly others: readonly { readonly name: string; readonly file: string | null; readonly command: string }[];
 }
 
-/** Formats a solution's source, its diff against the learner's file, and the list of other designs. */
+/** Formats a solution's source, its diff against the learner's file, and the list of alternative solutions. */
 export function solutionLines(solution: Solution, options: ReportOptions): readonly string[] {
   return [
-    ...designLines(solution, options),
+    ...solutionSourceLines(solution, options),
     '',
     ...comparisonLines(solution, options),
-    ...othersLines(solution, options.width),
+    ...alternativesLines(solution, options.width),
   ];
 }
 
 /** Formats only the solution's heading and source. */
-export function designLines({ task, title, name, file, text }: Solution, { paint }: ReportOptions): readonly string[] {
+export function solutionSourceLines(
+  { task, title, name, file, text }: Solution,
+  { paint }: ReportOptions,
+): readonly string[] {
   return [
     paint.strong(`${task} ${title}: ${name}`),
     ...(file === null ? [] : [paint.dim(file)]),
@@ -47,19 +53,19 @@ function codeLines(text: string): readonly string[] {
 }
 
 function comparisonLines({ own, name }: Solution, { paint, width }: ReportOptions): readonly string[] {
-  if (own === null) return wrap(`There is no file of yours to compare it with.`, width);
-  const parts = hunksOf(own.diff);
-  if (parts.length === 0) return [`Yours, ${own.file}, is the same, line by line.`];
+  if (own === null) return wrap(`You have no file to compare it with.`, width);
+  const hunks = hunksOf(own.diff);
+  if (hunks.length === 0) return [`Your file, ${own.file}, is identical.`];
   const count = (side: DiffLine['of']): number => own.diff.filter(({ of }) => of === side).length;
   const summary = `${plural(count('first'), 'line')} of yours (-) against ${count('second')} of ${name} (+):`;
   return [
-    paint.strong('What differs from yours'),
+    paint.strong('Differences from your file'),
     paint.dim(own.file),
     ...wrap(summary, width),
-    ...parts.flatMap((part) => [
+    ...hunks.flatMap((hunk) => [
       '',
-      paint.dim(`${INDENT}line ${part.first} of yours, line ${part.second} of ${name}`),
-      ...part.lines.map(({ of, text }) => {
+      paint.dim(`${INDENT}line ${hunk.first} of yours, line ${hunk.second} of ${name}`),
+      ...hunk.lines.map(({ of, text }) => {
         const line = escapeText(text);
         if (of === 'both') return `${INDENT}  ${line}`.trimEnd();
         return of === 'first' ? paint.bad(`${INDENT}- ${line}`.trimEnd()) : paint.good(`${INDENT}+ ${line}`.trimEnd());
@@ -68,14 +74,14 @@ function comparisonLines({ own, name }: Solution, { paint, width }: ReportOption
   ];
 }
 
-function othersLines({ others }: Solution, width: number): readonly string[] {
+function alternativesLines({ others }: Solution, width: number): readonly string[] {
   if (others.length === 0) return [];
   const column = Math.max(...others.map(({ command }) => command.length)) + 2;
   const lines = others.map(
     ({ command, file }) =>
       `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`,
   );
-  return ['', 'Other designs are right, too:', ...lines];
+  return ['', 'Other correct designs:', ...lines];
 }
 
 interface Hunk {

@@ -10,6 +10,7 @@ import { firstLines, readingWidth, widthOf, wrap } from './wrap.ts';
 const GOAL_LINES = 3;
 
 export interface ProgressAfterSolving {
+  /** The learner's progress on every task. */
   readonly standings: readonly TaskStatus[];
   /** Null when all tasks are solved. */
   readonly next: TaskStatus | null;
@@ -18,8 +19,8 @@ export interface ProgressAfterSolving {
 }
 
 /**
- * Formats the footer of a solved task: other designs, interview questions and the next task. With `hasKeys`, shows
- * watch-mode keys instead of commands.
+ * Formats the footer of a solved task: alternative correct solutions (`designs`), interview questions and the next
+ * task. With `hasKeys`, shows watch-mode keys instead of commands.
  */
 export function solvedLines(
   { designs, solution, questions, interview }: SolvedView,
@@ -37,7 +38,7 @@ export function solvedLines(
   const done = standings.filter(({ isDone }) => isDone).length;
   return [
     `  ${paint.good(`✓ Solved. That makes ${done} of ${plural(standings.length, 'task')}.`)}`,
-    ...(designs === '' ? [] : section('Other designs are right, too', 's', solution, wrap(designs, availableWidth))),
+    ...(designs === '' ? [] : section('Other correct designs', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0
       ? []
       : section(

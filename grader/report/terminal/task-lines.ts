@@ -13,7 +13,9 @@ const COLUMN_GAP = 2;
 const NAME_WIDTH_MIN = 24;
 const SOURCE_WIDTH_MIN = 30;
 const DETAIL_INDENT = '      ';
-/** Maximum number of schedule lines per task. Runs that don't fit get a replay command instead. */
+/**
+ * Maximum number of lines per task for the events of failing runs. Runs that don't fit get a replay command instead.
+ */
 const SCHEDULE_LINES_MAX = 50;
 
 /** Formats the detailed report of one task. */
@@ -22,6 +24,7 @@ export function taskLines(result: TaskResult, options: ReportOptions): readonly 
 }
 
 export function taskViewLines(task: TaskView, options: ReportOptions): readonly string[] {
+  // `standIns` are notices about how the task was graded, and `typeSlips` are TypeScript errors.
   const { problem, notRun, standIns, typeSlips, results, cause, diagnoses, next } = task;
   return [
     titleLine(task, options),
@@ -123,6 +126,7 @@ function detailLines({ failure, sameAs }: TestView, width: number, replayCommand
   return sameAs ? wrap(`The same as in “${sameAs.name}” above.`, width) : [];
 }
 
+/** Formats each likely mistake with the evidence for it (`signs`). */
 function diagnosisLines(diagnoses: readonly DiagnosisView[], { width, paint }: ReportOptions): readonly string[] {
   const lines = diagnoses.flatMap(({ lead, title, signs }) => [
     ...wrap(`${lead}: ${title}`, width - 2).map((line) => `  ${paint.strong(line)}`),

@@ -14,6 +14,7 @@ const CONTEXT_EVENTS = 4;
 /** Minimum number of consecutive events worth collapsing into one line. */
 const GAP_MIN = 4;
 
+/** One event of a transcript (a `Scene`): its number, virtual time, headline and detail lines. */
 type Row = Pick<Scene, 'number' | 'at' | 'text' | 'more'>;
 
 export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'paint'> {
@@ -32,6 +33,7 @@ export function runTranscriptLines(
   run: RunTranscript,
   { width, paint, isFull, isCut, cause, wrong, file }: TranscriptLineOptions,
 ): readonly string[] {
+  // `lines` is the full transcript, `story` its condensed list of events, and `ending` the run's failure, if any.
   const { story, ending, lines } = run;
   const rows: readonly Row[] = isFull || !story ? parseRows(lines) : story;
   const visible = isFull || !story ? new Set(rows) : selectEvents(story, wrong, ending, isCut ? EVENTS_MAX : Infinity);

@@ -10,8 +10,8 @@ import { runView, taskView } from '../views/view.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
 /**
- * The reason that watch mode graded a task. `around` means that its grading files changed; `gone` means that the
- * submission was deleted.
+ * The reason that watch mode graded a task: startup (`first`), a request to rerun (`again`), a change to the files that
+ * grade it (`around`), or the learner's file being reset, deleted (`gone`) or saved.
  */
 export type GradingTrigger =
   | { readonly kind: 'first' | 'again' | 'around' | 'reset' | 'gone' }
@@ -30,15 +30,15 @@ function describeTrigger({ submission }: Task, trigger: GradingTrigger): string 
     case 'first':
       return file;
     case 'again':
-      return `${file} once more`;
+      return `${file} rerun`;
     case 'around':
-      return `${file} once more, because the files that grade it have changed`;
+      return `${file} rerun, because its grading files changed`;
     case 'reset':
-      return `${file} put back`;
+      return `${file} reset`;
     case 'gone':
-      return `${file} is gone`;
+      return `${file} was deleted`;
     case 'saved':
-      return `${file} saved${changeOf(trigger.lines)}`;
+      return `${file} saved${describeChangedLines(trigger.lines)}`;
   }
 }
 
@@ -52,10 +52,10 @@ export function isConclusive({ verdict }: Pick<TestResult, 'verdict'>): boolean 
 
 /** A change in a test's verdict. `passes` and `fails` apply to tests of previously unwritten code. */
 type VerdictChange = 'fixed' | 'passes' | 'broken' | 'fails' | 'still fails';
-type Judged = Pick<TestResult, 'verdict' | 'failure'>;
+type TestOutcome = Pick<TestResult, 'verdict' | 'failure'>;
 
 /** Classifies a verdict against the previous one. Returns null if there is nothing to report. */
-function classifyChange(before: Verdict | 'not-written' | undefined, test: Judged): VerdictChange | null {
+function classifyChange(before: Verdict | 'not-written' | undefined, test: TestOutcome): VerdictChange | null {
   if (before === undefined || !isConclusive(test) || isNotWritten(test)) return null;
   if (before === 'not-written') return test.verdict === 'pass' ? 'passes' : 'fails';
   if (test.verdict === 'pass') return before === 'pass' ? null : 'fixed';
@@ -66,16 +66,16 @@ function classifyChange(before: Verdict | 'not-written' | undefined, test: Judge
 export function verdictChangeLines(
   before: KnownVerdicts,
   test: string,
-  judged: Judged,
+  outcome: TestOutcome,
   { width, paint }: ReportOptions,
 ): readonly string[] {
-  const change = classifyChange(before.get(test), judged);
+  const change = classifyChange(before.get(test), outcome);
   if (change === null) return [];
   const mark = change === 'fixed' || change === 'passes' ? paint.good('✓') : paint.bad('✗');
   return wrap(`${change}: ${escapeText(test)}`, width - 4).map((line, i) => `  ${i === 0 ? mark : ' '} ${line}`);
 }
 
-function changeOf(lines: number | null): string {
+function describeChangedLines(lines: number | null): string {
   if (lines === null) return '';
   return lines === 0 ? ', nothing changed' : `, ${plural(lines, 'line')} changed`;
 }
@@ -113,7 +113,7 @@ export function watchFooterLines(
     ...(changes.length > 0 ? [sentenceOf(changes.join(', '))] : []),
     ...(stopped.length > 0
       ? [
-          `${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not come to an end, so the process was killed. A new one is there for your next save.`,
+          `${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not finish, so the process was killed. Your next save uses a new process.`,
         ]
       : []),
     ...(whyPolled === null ? [] : [`Your file is checked five times a second, ${whyPolled}.`]),
@@ -127,6 +127,7 @@ function sentenceOf(words: string): string {
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
 }
 
+/** `open` means that the task is unsolved, but only because some functions are not written yet. */
 type TaskState = 'failing' | 'open' | 'solved';
 
 /** Key bindings, with the task states in which each is shown. */
@@ -184,6 +185,6 @@ export function debugLines(result: TaskResult, root: string): readonly string[] 
     .map((word) => commands.find(({ command }) => command.startsWith(`npx grade ${word} `)))
     .find((one) => one !== undefined);
   if (found) return [`${found.does}:`, `  ${found.command}`];
-  if (hasNoFailure(result)) return ['Nothing fails: there is nothing to look into.'];
-  return [`No failure here comes from a seed. A hint at what is wrong: npx grade hint ${shortId(result.task)}`];
+  if (hasNoFailure(result)) return ['No test fails, so there is nothing to debug.'];
+  return [`No failure has a seed to replay. For a hint: npx grade hint ${shortId(result.task)}`];
 }

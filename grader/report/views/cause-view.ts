@@ -15,7 +15,10 @@ export interface CauseView {
   readonly facts: readonly Fact[];
 }
 
-/** Also runs in the browser, so it must not use Node.js APIs. */
+/**
+ * Builds the view model of a faulty call: `did` and `should` are its actual and correct behaviour, and `order` lists
+ * its actions. Also runs in the browser, so it must not use Node.js APIs.
+ */
 export function causeView({ function: name, line, node, event, did, should, order }: Cause, file = ''): CauseView {
   const at = node === undefined ? '' : `, at ${node}`;
   const place = `${withLine(name, line)}${at}`;

@@ -12,13 +12,13 @@ import { plural } from '../../support/plural.ts';
 export interface FailureView {
   readonly summary: string;
   readonly facts: readonly Fact[];
-  /** The table's other rows that failed. */
+  /** For a table test, the failed rows after the first. */
   readonly others: readonly OtherRow[];
   /** The client history of a linearizability violation, otherwise null. */
   readonly history: HistoryView | null;
   /** `history` drawn as text for HTML and Markdown reports; empty without one. */
   readonly picture: readonly string[];
-  /** Servers, seed and length of the run; empty for tables. */
+  /** Servers, seed and length of the run; empty for a table test. */
   readonly circumstances: string;
   readonly schedule: readonly ScheduleEventView[];
   /** Whether the schedule's events have times. A table row's calls don't. */
@@ -46,7 +46,7 @@ export interface ScheduleEventView {
   readonly at: string;
   readonly text: string;
   readonly changes: readonly string[];
-  /** Whether this is a note from the scenario's script rather than an event. */
+  /** Whether this is a narrative note from the test scenario rather than an event. */
   readonly isRemark: boolean;
 }
 
@@ -73,6 +73,7 @@ export function formatSourceLocation({ file, line, column }: NonNullable<Failure
   return escapeText(`${pathIn(root, file)}:${line}:${column}`);
 }
 
+/** `during` names the failing row or scenario, and `finding` is a defect code such as `NOT-WRITTEN`. */
 function factsOf(failure: Failure, root: string): readonly Fact[] {
   const { during, rows = [], rule, finding, location, culprits } = failure;
   const { got, expected } = withShortLogs(failure);
@@ -84,11 +85,12 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
     ...fact('Got', got, true),
     ...fact('Expected', expected, true),
     ...fact('At', location && formatSourceLocation(location, root), true),
-    ...fact('Culprit', culprits && culpritOf(culprits), false),
+    ...fact('Culprit', culprits && describeTasksAtFault(culprits), false),
   ];
 }
 
-function culpritOf(tasks: readonly string[]): string {
+/** Names the tasks at fault in a test that combines the learner's solutions to several tasks. */
+function describeTasksAtFault(tasks: readonly string[]): string {
   const parts = tasks.map((task) => `${shortId(task)} (${slugOf(task)})`).join(' or of ');
   return `your part of ${parts}: with the reference in its place, all these runs go right`;
 }

@@ -2,8 +2,11 @@ import type { Scene } from '../../harness/transcript/scenes.ts';
 import type { Cause } from '../../results/model.ts';
 
 /**
- * Finds the transcript event during which the faulty call was made. The cause comes from a run in which the reference
- * handled some calls, so numbers in messages may differ. Returns undefined if the match is ambiguous.
+ * Finds the transcript event (`Scene`) during which the faulty call was made, or undefined if the match is ambiguous.
+ *
+ * The cause comes from a rerun in which the reference solution handled some calls, so numbers in messages may differ.
+ * If no text matches exactly, the coarser `eventKey` is used. Ties are broken by which state fields the call changed
+ * (`deviations`).
  */
 export function findFaultyEvent(
   events: readonly Scene[],

@@ -2,6 +2,10 @@ import type { Explanation, ShownOperation } from '../../harness/checkers/lineari
 import type { HistoryView } from '../../results/history.ts';
 import { escapeText } from '../../support/escape.ts';
 
+/**
+ * Lays out the operations (`shown`) of a non-linearizable history as bars on a time axis. `sentence` explains the
+ * violation, and `claim` is the caption.
+ */
 export function historyView({
   sentence,
   claim,
@@ -21,6 +25,7 @@ export function historyView({
     times: endpoints.map(({ ms }) => (ms === undefined ? '' : String(ms))),
     bars: shown.map((operation, i) => ({
       client: escapeText(operation.client),
+      // `isTelling` means that the result is informative: neither unknown nor just `ok`.
       label: escapeText(operation.isTelling ? `${operation.call} → ${operation.result}` : operation.call),
       from: rankOf(i, false),
       to: operation.returnedAt === undefined ? null : rankOf(i, true),

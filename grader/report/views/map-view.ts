@@ -44,17 +44,17 @@ export interface ArcView {
   readonly isDone: boolean;
 }
 
-export function mapView(standings: readonly TaskStatus[]): MapView {
-  const subtracks = [...new Set(standings.map(({ task }) => task.manifest.subtrack))];
-  const groups = subtracks.map((subtrack) => standings.filter(({ task }) => task.manifest.subtrack === subtrack));
-  // Each subtrack has a row for its name.
+export function mapView(statuses: readonly TaskStatus[]): MapView {
+  const subtracks = [...new Set(statuses.map(({ task }) => task.manifest.subtrack))];
+  const groups = subtracks.map((subtrack) => statuses.filter(({ task }) => task.manifest.subtrack === subtrack));
+  // Each subtrack (a group of related tasks) has a row for its name.
   const rows = new Map(
     groups.flatMap((group, i) => {
       const above = groups.slice(0, i).reduce((sum, { length }) => sum + length + 1, 0);
       return group.map(({ task }, index) => [task.id, above + index + 2] as const);
     }),
   );
-  const tasks = standings.map(({ task }) => task);
+  const tasks = statuses.map(({ task }) => task);
   const rowOf = (id: string): number => rows.get(id) ?? 0;
   const arcBetween = (from: string, to: string): ArcView => {
     const [top, bottom] = [Math.min(rowOf(from), rowOf(to)), Math.max(rowOf(from), rowOf(to))];
@@ -62,20 +62,20 @@ export function mapView(standings: readonly TaskStatus[]): MapView {
       top,
       bottom,
       height: bottom - top,
-      isDone: standings.some(({ task, isDone }) => task.id === from && isDone),
+      isDone: statuses.some(({ task, isDone }) => task.id === from && isDone),
     };
   };
-  const next = nextTask(standings);
-  const positionTask = (standing: TaskStatus): MapTaskView => ({
-    ...mapTaskView(standing, standings),
-    row: rowOf(standing.task.id),
-    isNext: standing === next,
-    arcs: directNeeds(standing.task, tasks).map((need) => arcBetween(need, standing.task.id)),
+  const next = nextTask(statuses);
+  const positionTask = (status: TaskStatus): MapTaskView => ({
+    ...mapTaskView(status, statuses),
+    row: rowOf(status.task.id),
+    isNext: status === next,
+    arcs: directPrerequisites(status.task, tasks).map((need) => arcBetween(need, status.task.id)),
   });
-  const best = standings.reduce((sum, standing) => sum + standing.best, 0);
-  const max = standings.reduce((sum, standing) => sum + standing.max, 0);
+  const best = statuses.reduce((sum, status) => sum + status.best, 0);
+  const max = statuses.reduce((sum, status) => sum + status.max, 0);
   return {
-    tasksDone: `${standings.filter(({ isDone }) => isDone).length} of ${plural(standings.length, 'task')} done`,
+    tasksDone: `${statuses.filter(({ isDone }) => isDone).length} of ${plural(statuses.length, 'task')} done`,
     points: `${best} of ${plural(max, 'point')}`,
     percent: percentOf(best, max),
     subtracks: groups.map((group, i) => ({
@@ -88,13 +88,13 @@ export function mapView(standings: readonly TaskStatus[]): MapView {
 }
 
 function mapTaskView(
-  standing: TaskStatus,
-  standings: readonly TaskStatus[],
+  status: TaskStatus,
+  statuses: readonly TaskStatus[],
 ): Omit<MapTaskView, 'row' | 'isNext' | 'arcs'> {
-  const { task, best, max, started, isDone } = standing;
-  const tasks = standings.map((other) => other.task);
-  const missing = unmetPrerequisites(standing, standings);
-  const waitsFor = missing.filter((id) => !missing.some((other) => transitiveNeeds(other, tasks).has(id)));
+  const { task, best, max, started, isDone } = status;
+  const tasks = statuses.map((other) => other.task);
+  const missing = unmetPrerequisites(status, statuses);
+  const waitsFor = missing.filter((id) => !missing.some((other) => transitivePrerequisites(other, tasks).has(id)));
   const state = isDone ? 'done' : started ? 'begun' : missing.length > 0 ? 'waiting' : 'ready';
   return {
     id: shortId(task.id),
@@ -126,16 +126,16 @@ function formatList(words: readonly string[]): string {
 }
 
 /** Returns a task's prerequisites, excluding those implied by the others. */
-function directNeeds({ manifest: { needs } }: Task, tasks: readonly Task[]): readonly string[] {
-  return needs.filter((need) => !needs.some((other) => transitiveNeeds(other, tasks).has(need)));
+function directPrerequisites({ manifest: { needs } }: Task, tasks: readonly Task[]): readonly string[] {
+  return needs.filter((need) => !needs.some((other) => transitivePrerequisites(other, tasks).has(need)));
 }
 
 /** Returns a task's transitive prerequisites. */
-function transitiveNeeds(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {
+function transitivePrerequisites(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {
   for (const need of tasks.find((task) => task.id === id)?.manifest.needs ?? []) {
     if (found.has(need)) continue;
     found.add(need);
-    transitiveNeeds(need, tasks, found);
+    transitivePrerequisites(need, tasks, found);
   }
   return found;
 }

@@ -1,7 +1,9 @@
 import type { RunTranscript } from '../../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 
-/** A run's transcript (`told`), paired with the reference's for the same test, scenario and seed. */
+/**
+ * A run's transcript (`told`), paired with the reference solution's for the same test, scenario (`during`) and seed.
+ */
 export interface ReplayedRun {
   readonly test: TestResult;
   readonly told: RunTranscript;
@@ -19,7 +21,10 @@ export function replayedRuns({ tests }: TaskResult, reference: TaskResult | unde
   });
 }
 
-/** Returns the number of events in a run, as reports count them. */
+/**
+ * Returns the number of events in a run as reports number them: those of the condensed transcript (`story`) if there is
+ * one, otherwise all trace events.
+ */
 export function countRunEvents({ story, events }: RunTranscript): number {
   return story ? Math.max(0, ...story.map(({ number = 0 }) => number)) : events;
 }

@@ -32,12 +32,15 @@ export function solvedView(root: string, task: string, questions: readonly Quest
   };
 }
 
-/** Converts the follow-ups for the HTML report, which shows the next task on its map instead. */
+/**
+ * Converts the follow-up material to commands for the HTML report. The next task is omitted, because the report's task
+ * overview shows it.
+ */
 export function solvedNextView({ designs, solution, questions, interview }: SolvedView): NextView {
   return {
     sentence: 'Solved. Before you go on:',
     commands: [
-      ...(designs === '' ? [] : [{ command: solution, does: `Other designs are right, too: ${designs}.` }]),
+      ...(designs === '' ? [] : [{ command: solution, does: `Other correct designs: ${designs}.` }]),
       ...(questions.length === 0
         ? []
         : [{ command: interview, does: `Interviewers ask: ${questions.map(inlineText).join(' ')}` }]),

@@ -39,7 +39,10 @@ export interface TaskView {
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
-  /** Notices about capstone parts replaced by the reference, limits of isolated grading, and ignored files. */
+  /**
+   * Notices about the grading: earlier solutions that were replaced by reference solutions, features that are
+   * unavailable in the sandbox, and ignored files.
+   */
   readonly standIns: readonly string[];
   /** TypeScript errors with their locations; empty unless a test fails. */
   readonly typeSlips: readonly string[];
@@ -52,6 +55,7 @@ export interface TaskView {
 
 export interface ProblemView {
   readonly message: string;
+  /** The source lines around the error. */
   readonly frame: readonly string[];
   readonly conclusion: string;
 }
@@ -60,9 +64,11 @@ export interface TestView {
   /** The test's element id in a page. */
   readonly anchor: string;
   readonly name: string;
+  /** The paper and section that the test is based on. */
   readonly source: string;
   readonly points: string;
   readonly mark: '✓' | '✗' | '·' | '!';
+  /** `open` means neither passed nor failed: the code is not written yet, or the test has no verdict. */
   readonly tone: 'good' | 'bad' | 'open';
   /** The text equivalent of `mark`. */
   readonly status: string;
@@ -79,6 +85,7 @@ export interface TestView {
 export interface DiagnosisView {
   readonly lead: 'Most likely' | 'Or';
   readonly title: string;
+  /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
 }
 
@@ -105,9 +112,8 @@ export function runView(result: Results, root: string): RunView {
     tally: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')} passed`,
     hasManyTasks: tasks.length > 1,
     tasks: tasks.map((task) => taskView(task, root)),
-    interrupted: interrupted ? 'Interrupted: this is what was known until then.' : '',
-    graderError:
-      graderError === undefined ? '' : `The grader itself is at fault, not your code. ${escapeText(graderError)}`,
+    interrupted: interrupted ? 'Interrupted: these results are incomplete.' : '',
+    graderError: graderError === undefined ? '' : `Internal grader error. ${escapeText(graderError)}`,
   };
 }
 
@@ -127,7 +133,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     problem,
     notRun,
     standIns: [
-      ...(hasResults ? standInsOf(task) : []),
+      ...(hasResults ? describeReplacedSolutions(task) : []),
       ...(hasResults && task.remark !== undefined ? [escapeText(task.remark)] : []),
       ...describeIgnoredFiles(task),
     ],
@@ -151,7 +157,7 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
       .split('\n')
       .filter((line) => line !== '')
       .map(escapeText),
-    conclusion: `No test was run: ${escapeText(file)} can't be loaded as it is.`,
+    conclusion: `No test was run: ${escapeText(file)} can't be loaded.`,
   };
 }
 
@@ -168,20 +174,23 @@ function formatTypeErrors({ typeSlips = [], file }: TaskResult): readonly string
     .map(({ line, message }) => escapeText(`TypeScript says at ${basename(file)}:${line}: ${message}`));
 }
 
-/** Returns sentences that explain which of the learner's parts were replaced by the reference, and why. */
-export function standInsOf({ standIns = [] }: Pick<TaskResult, 'standIns'>): readonly string[] {
+/**
+ * For a task whose tests also use the learner's earlier solutions, explains which of them were replaced by reference
+ * solutions (`standIns`), and why.
+ */
+export function describeReplacedSolutions({ standIns = [] }: Pick<TaskResult, 'standIns'>): readonly string[] {
   const unwritten = standIns.filter(({ problem, fails }) => !problem && !fails).map(({ task }) => shortId(task));
   return [
-    ...(unwritten.length > 0 ? [`The reference stands in for what is not written yet: ${unwritten.join(', ')}.`] : []),
+    ...(unwritten.length > 0 ? [`Using the reference solution for unfinished tasks: ${unwritten.join(', ')}.`] : []),
     ...standIns.flatMap(({ task, problem }) =>
-      problem ? [escapeText(`The reference stands in for ${shortId(task)}. ${problem.message}`)] : [],
+      problem ? [escapeText(`Using the reference solution for ${shortId(task)}. ${problem.message}`)] : [],
     ),
-    ...describeFailingParts(standIns),
+    ...describeFailingSolutions(standIns),
   ];
 }
 
-/** Describes parts replaced because they fail, grouping those that share a failure. */
-function describeFailingParts(standIns: readonly ReplacedPart[]): readonly string[] {
+/** Describes the earlier solutions that were replaced because they fail, grouping those that share a failure. */
+function describeFailingSolutions(standIns: readonly ReplacedPart[]): readonly string[] {
   const byFailure = new Map<string, string[]>();
   for (const { task, fails } of standIns) {
     if (!fails) continue;
@@ -190,7 +199,7 @@ function describeFailingParts(standIns: readonly ReplacedPart[]): readonly strin
   }
   return [...byFailure].map(([why, tasks]) =>
     escapeText(
-      `The reference stands in for your ${tasks.join(', ')}: with ${tasks.length > 1 ? 'these together' : 'that part'}, ${why}`,
+      `Using the reference solution instead of your ${tasks.join(', ')}: with ${tasks.length > 1 ? 'your solutions combined' : 'your solution'}, ${why}`,
     ),
   );
 }
@@ -213,10 +222,11 @@ function resultsOf({ task, tests }: TaskResult, root: string): readonly TestView
 function replayCommandFor(task: string, { name, failure }: TestResult, tests: readonly TestResult[]): string {
   const names = tests.map((test) => test.name.toLowerCase());
   // Use the shortest prefix of whole words that matches only this test.
-  const parts = name.split(' ').map((_, i, words) => words.slice(0, i + 1).join(' '));
-  const part = parts.find((one) => names.filter((other) => other.includes(one.toLowerCase())).length === 1) ?? name;
+  const prefixes = name.split(' ').map((_, i, words) => words.slice(0, i + 1).join(' '));
+  const prefix =
+    prefixes.find((one) => names.filter((other) => other.includes(one.toLowerCase())).length === 1) ?? name;
   const seed = failure?.seed === undefined ? '' : ` --seed ${failure.seed}`;
-  return escapeText(`npx grade replay ${shortId(task)}${seed} --test "${part}"`);
+  return escapeText(`npx grade replay ${shortId(task)}${seed} --test "${prefix}"`);
 }
 
 /** Returns a test's element id, given its index in the task. */
@@ -232,6 +242,7 @@ function testView(test: TestResult, anchor: string): TestView {
     source: escapeText(test.source),
     points: `${isPassed(test) ? points : 0} of ${points}`,
     ...markOf(test),
+    // `reach` holds the test's coverage counters, which include incomplete model-checking searches.
     note: isPassed(test) && test.reach?.[INCOMPLETE_EXPLORATIONS] ? 'search cut short' : notes[verdict],
     failure: null,
     replay: '',

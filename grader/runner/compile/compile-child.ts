@@ -4,7 +4,8 @@ import { compileSubmission, type CompileResult, type SubmissionTarget } from './
 /** The compiler process's reply for one submission. */
 export type CompilerReply = CompileResult | { readonly error: string };
 
-// The parent sends one file at a time, so it knows which one caused a crash.
+// Entry point of the process that compiles untrusted submissions. The parent sends one file at a time, so it knows
+// which one caused a crash.
 process.on('message', (target: SubmissionTarget) => void handleRequest(target));
 process.on('disconnect', () => process.exit());
 

@@ -8,13 +8,16 @@ import { hasStubs } from '../read-source.ts';
 import { sourceOf } from '../source-of.ts';
 
 interface CompiledEarlierParts {
+  /** The learner's usable solutions, by task id. */
   readonly own: JobUnit['own'];
+  /** The tasks for which the reference solution is used instead, and why. */
   readonly standIns: readonly ReplacedPart[];
 }
 
 /**
- * Compiles the learner's earlier parts for a capstone. The reference replaces any that has stubs or doesn't compile, so
- * a capstone can be solved on its own.
+ * Compiles the learner's solutions to the earlier tasks (`own`) that this task's tests also run. Each is one part of a
+ * node. The reference solution replaces any that has stubs or doesn't compile, so this task can be solved
+ * independently.
  */
 export async function compileEarlierParts(
   { own: tasks = [] }: Task,

@@ -31,6 +31,7 @@ export async function compileReferences(
   );
 }
 
+/** For ES modules: resolves `#harness` to the URL of the compiled harness. */
 function harnessByUrl(harness: string): Plugin {
   return {
     name: 'harness-by-url',
@@ -40,6 +41,9 @@ function harnessByUrl(harness: string): Plugin {
   };
 }
 
+/**
+ * For sandboxed scripts, which can't import: replaces `#harness` with a shim that reads these names from a variable.
+ */
 function harnessByName(names: readonly string[]): Plugin {
   return {
     name: 'harness-by-name',

@@ -30,7 +30,7 @@ export interface SubmissionTarget {
 export interface CompileResult {
   /** Why the file can't be graded. */
   readonly problem: LoadProblem | null;
-  /** A warning that the code uses a feature that is unavailable in isolated grading. */
+  /** A warning that the code uses a feature that is unavailable in isolated (sandboxed) grading. */
   readonly remark?: string;
 }
 
@@ -62,7 +62,7 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
   }
 }
 
-/** Also builds the file as a script, to warn a learner about code that would fail in isolated grading. */
+/** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */
 async function checkForIsolation(
   target: SubmissionTarget,
   source: string,
@@ -209,8 +209,8 @@ function missingExports(
 }
 
 /**
- * Appends an export that replaces the module's exported functions, even for calls within the module. This works because
- * esbuild makes all top-level bindings assignable.
+ * Appends an export, named by `EXCHANGE`, through which the harness can replace the module's exported functions, even
+ * for calls within the module. This works because esbuild makes all top-level bindings assignable.
  */
 function addExportReplacer(module: string): string {
   const [, list = ''] = /export \{([^{}]*)\};\s*$/.exec(module) ?? [];

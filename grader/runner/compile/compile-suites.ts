@@ -12,8 +12,8 @@ import type { Toolkit } from '../toolkit.ts';
 const SUITE_API_PLACEHOLDER = './verbs-of-the-suite.mjs';
 
 /**
- * Writes two files for each suite of each task: the compiled suite, and a `#harness/suite` module bound to that task's
- * submission.
+ * Writes two files for each suite of each task: the compiled suite (`.suite.mjs`), and the test API `#harness/suite`
+ * bound to that task's submission (`.verbs.mjs`).
  */
 export async function compileSuites(
   root: string,
@@ -23,18 +23,18 @@ export async function compileSuites(
 ): Promise<void> {
   const names = await exportedNames(toolkit.suite);
   const compiled = new Map<string, Promise<string>>();
-  const jobs = tasks.flatMap((task, unit) =>
+  const jobs = tasks.flatMap((task, submissionIndex) =>
     suitesOf(task).map(async (suite) => {
       const file = join(task.folder, 'hidden', `${suite}.test.ts`);
       const text = await (compiled.get(file) ?? addToCache(compiled, file, compileSuite(root, file)));
-      const stem = suiteStem(unit, suite);
+      const stem = suiteStem(submissionIndex, suite);
       const path = join(folder, stem);
       await Promise.all([
         writeFile(
           `${path}.suite.mjs`,
           text.replaceAll(JSON.stringify(SUITE_API_PLACEHOLDER), JSON.stringify(`./${stem}.verbs.mjs`)),
         ),
-        writeFile(`${path}.verbs.mjs`, boundApiSource(unit, suite, names, toolkit)),
+        writeFile(`${path}.verbs.mjs`, boundApiSource(submissionIndex, suite, names, toolkit)),
       ]);
     }),
   );
@@ -73,13 +73,13 @@ const externalSuiteApi: Plugin = {
   },
 };
 
-/** Generates the `#harness/suite` module for one unit. ES exports are static, so every name is listed. */
-function boundApiSource(unit: number, suite: string, names: readonly string[], toolkit: Toolkit): string {
+/** Generates the `#harness/suite` module for one submission. ES exports are static, so every name is listed. */
+function boundApiSource(submissionIndex: number, suite: string, names: readonly string[], toolkit: Toolkit): string {
   const url = (file: string): string => JSON.stringify(pathToFileURL(file).href);
   return [
     `import * as harness from ${url(toolkit.suite)};`,
     `import { bindWorker } from ${url(toolkit.worker)};`,
-    `const bound = harness.bindSuite(bindWorker(${unit}, ${JSON.stringify(suite)}));`,
+    `const bound = harness.bindSuite(bindWorker(${submissionIndex}, ${JSON.stringify(suite)}));`,
     `export const { ${names.join(', ')} } = { ...harness, ...bound };`,
     '',
   ].join('\n');

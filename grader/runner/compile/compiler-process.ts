@@ -61,7 +61,10 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
     return result;
   };
 
-  const compile = async ({ task: { own: _own, ...task }, ...settings }: SubmissionTarget): Promise<CompileResult> => {
+  const compile = async ({
+    task: { own: _earlierTasks, ...task },
+    ...settings
+  }: SubmissionTarget): Promise<CompileResult> => {
     let result: CompilerReply | CompilerFailure = 'died';
     for (let i = 0; i < ATTEMPTS_MAX && isOpen && (result === 'died' || result === 'too slow'); i++)
       result = await attempt({ ...settings, task });

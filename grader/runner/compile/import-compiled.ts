@@ -1,10 +1,10 @@
 import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 
-/** URLs of compiled modules by task id. */
+/** URLs of compiled solutions by task id. Each implements one part of a node. */
 export interface CompiledParts {
   readonly references: Readonly<Record<string, string>>;
-  /** In a capstone, the learner's own earlier solutions. */
+  /** The learner's solutions to earlier tasks, for tests that combine several. */
   readonly own?: Readonly<Record<string, { readonly file: string; readonly url: string }>>;
 }
 
@@ -12,7 +12,10 @@ export function importCompiled(url: string): Promise<LoadedModule> {
   return import(url) as Promise<LoadedModule>;
 }
 
-/** Creates lazy loaders that import these modules into the current realm. */
+/**
+ * Creates lazy loaders that import these modules into the current process. Each `instance` of a learner's module is
+ * evaluated separately.
+ */
 export function loadersOf({ references, own = {} }: CompiledParts): Required<Pick<SuiteBinding, 'references' | 'own'>> {
   return {
     references: Object.fromEntries(

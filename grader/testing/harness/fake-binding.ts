@@ -15,12 +15,13 @@ export interface HiddenTestResult {
 interface BoundTestApi extends ReturnType<typeof bindSuite> {
   /** Runs a body as one hidden test. */
   readonly runTest: (body: () => Promise<void>) => Promise<HiddenTestResult>;
+  /** The progress and result records that the tests have emitted. */
   readonly lines: readonly TestLine[];
 }
 
 /**
- * Binds the suite API to an in-memory submission. `makeModule` is called once per module instance, so its closure acts
- * as module-level state. `file` is the calling test's path, for stack traces.
+ * Binds the API that hidden tests use to an in-memory solution, by default of task 3. `makeModule` is called once per
+ * module instance, so its closure acts as module-level state. `file` is the calling test's path, for stack traces.
  */
 export function bindTo(
   makeModule: () => LoadedModule,
@@ -29,7 +30,7 @@ export function bindTo(
 ): BoundTestApi {
   const lines: TestLine[] = [];
   const bodies: (() => Promise<void>)[] = [];
-  const reference = (part: unknown) => (): Promise<LoadedModule> => Promise.resolve(part as LoadedModule);
+  const loaderFor = (part: unknown) => (): Promise<LoadedModule> => Promise.resolve(part as LoadedModule);
   const api = bindSuite({
     task: 'task-03-commitment',
     part: 'commitment',
@@ -40,16 +41,16 @@ export function bindTo(
     // Asynchronous, like a real import.
     submission: () => Promise.resolve().then(makeModule),
     references: {
-      'task-01-log-replication': reference(allReferenceParts.leader),
-      'task-02-log-matching': reference(allReferenceParts.follower),
-      'task-03-commitment': reference(allReferenceParts.commitment),
-      'task-04-state-machine': reference(allReferenceParts.machine),
-      'task-05-election-restriction': reference(allReferenceParts.election),
-      'task-06-live-commitment': reference(allReferenceParts.live),
-      'task-07-apply-channel': reference(allReferenceParts.channel),
-      'task-08-no-op': reference(allReferenceParts.noop),
-      'task-09-snapshots': reference(allReferenceParts.snapshots),
-      'task-10-linearizable-kv': reference(referenceStore),
+      'task-01-log-replication': loaderFor(allReferenceParts.leader),
+      'task-02-log-matching': loaderFor(allReferenceParts.follower),
+      'task-03-commitment': loaderFor(allReferenceParts.commitment),
+      'task-04-state-machine': loaderFor(allReferenceParts.machine),
+      'task-05-election-restriction': loaderFor(allReferenceParts.election),
+      'task-06-live-commitment': loaderFor(allReferenceParts.live),
+      'task-07-apply-channel': loaderFor(allReferenceParts.channel),
+      'task-08-no-op': loaderFor(allReferenceParts.noop),
+      'task-09-snapshots': loaderFor(allReferenceParts.snapshots),
+      'task-10-linearizable-kv': loaderFor(referenceStore),
     },
     options: { seeds: null, firstSeed: 1 },
     ...binding,

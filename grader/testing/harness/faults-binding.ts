@@ -4,7 +4,10 @@ import { paxosParts, pbftParts, referenceParts } from './reference-parts.ts';
 
 const loaderFor = (part: object) => (): Promise<LoadedModule> => Promise.resolve(part as LoadedModule);
 
-/** The suite binding for task 16, with the references that its attacks run against. */
+/**
+ * Configures the hidden-test API for task 16, with the reference solutions that its attacks run against. `part` names
+ * the module that the task implements.
+ */
 export const faultsBinding = {
   task: 'task-16-byzantine-faults',
   part: 'faults',

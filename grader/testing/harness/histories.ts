@@ -6,6 +6,7 @@ export interface HistoryOptions {
   readonly specification: Specification;
   readonly clients: number;
   readonly operations: number;
+  /** Generates an operation's request. `count` is the number of operations started before it. */
   readonly call: (random: Random, count: number) => Plain;
   /** How many operations in ten never return. */
   readonly indefinitePerTen?: number;
@@ -129,6 +130,7 @@ export function corruptRegisterResults({
   return (random: Random, call: Plain, result: Plain): Plain => {
     if (random.between(1, 100) > perHundred) return result;
     const { type } = call as { readonly type: string };
+    // Error 20 means that the key doesn't exist, and 22 that the comparison failed.
     const alternatives: Plain[] = [{ type: 'error', code: 20 }];
     if (type === 'read') for (let value = 1; value <= values; value++) alternatives.push({ type: 'read_ok', value });
     if (type === 'cas') alternatives.push({ type: 'cas_ok' }, { type: 'error', code: 22 });

@@ -22,7 +22,10 @@ export class ClientTrace {
     });
   }
 
-  /** Completes the client's current call with an arbitrary reply. */
+  /**
+   * Completes the client's current call with an arbitrary reply. A 'leave' event records an emitted effect
+   * (`departure`).
+   */
   answer(client: string, reply: unknown, at = 0): this {
     return this.#add({
       kind: 'leave',
@@ -48,8 +51,8 @@ export class ClientTrace {
 }
 
 /**
- * Converts a history to a trace. An operation without a result either stays open or gets an `info` reply, immediately
- * or later. Such operations get a client of their own, as do those whose client is still busy.
+ * Converts a history to a trace. An operation without a result either stays open or gets an `info` (outcome unknown)
+ * reply, immediately or later. Such operations get a client of their own, as do those whose client is still busy.
  */
 export function traceOf(operations: readonly Operation[]): readonly TraceEvent[] {
   const trace = new ClientTrace();

@@ -31,6 +31,10 @@ interface Server {
   readonly state: StateCopy;
   readonly disk: StateCopy;
   readonly timers: readonly string[];
+  /**
+   * Set while a handler is suspended at an `await`. Promises can't be copied, so the node is rebuilt from an earlier
+   * state (`contents`) by replaying its inputs (`told`). `heard` holds the actions since that state, as text.
+   */
   readonly waiting: null | {
     readonly contents: StateCopy;
     readonly told: readonly StepInput[];
@@ -39,7 +43,8 @@ interface Server {
   };
 }
 
-interface World {
+/** A global state of the model. `counts` tracks how often each limited action, such as a crash, has happened. */
+interface GlobalState {
   readonly servers: readonly Server[];
   /** In a reordering network, every message that may arrive. Otherwise the messages in flight, oldest first. */
   readonly envelopes: readonly Envelope[];
@@ -47,6 +52,7 @@ interface World {
   readonly counts: Readonly<Record<string, number>>;
 }
 
+/** An event at one server. 'hear' delivers the message in `letter`. */
 type Action =
   | { readonly do: 'start' | 'crash' | 'restart' }
   | { readonly do: 'fire'; readonly timer: string }
@@ -66,6 +72,7 @@ export interface NaiveResult extends Pick<Exploration, 'verdict' | 'states' | 'd
   readonly broken?: string;
 }
 
+/** Searches the model breadth-first. `open` creates a node. The verdict is 'cut' if the state limit is reached. */
 export async function exploreNaively(model: Model, checkers: readonly Checker[], open: OpenNode): Promise<NaiveResult> {
   return new NaiveExplorer(model, checkers, open).run();
 }
@@ -90,8 +97,8 @@ class NaiveExplorer {
   async run(): Promise<NaiveResult> {
     const first = await this.#initialWorld();
     let depth = 0;
-    let level: World[] = [];
-    const add = (world: World): void => {
+    let level: GlobalState[] = [];
+    const add = (world: GlobalState): void => {
       const key = canonicalText(this.#normalize(world));
       if (this.#seen.has(key)) return;
       this.#seen.add(key);
@@ -124,7 +131,7 @@ class NaiveExplorer {
   }
 
   /** Drops the details that don't distinguish states. */
-  #normalize({ servers, envelopes, checkerStates, counts }: World): unknown {
+  #normalize({ servers, envelopes, checkerStates, counts }: GlobalState): unknown {
     const isReordering = this.#model.network === 'reordering';
     return {
       servers: servers.map(({ waiting, state, ...rest }) => ({
@@ -147,7 +154,7 @@ class NaiveExplorer {
 
   // Builds the initial state by starting all nodes and running the model's setup.
 
-  async #initialWorld(): Promise<World> {
+  async #initialWorld(): Promise<GlobalState> {
     const servers = await Promise.all(this.#ids.map((id) => this.#initialServer(id)));
     const begin: TraceEvent = {
       kind: 'begin',
@@ -155,7 +162,7 @@ class NaiveExplorer {
       states: Object.fromEntries(servers.map(({ id, state }) => [id, state])),
       disks: Object.fromEntries(servers.filter(({ id }) => !isClient(id)).map(({ id, disk }) => [id, disk])),
     };
-    let world: World = {
+    let world: GlobalState = {
       servers,
       envelopes: [],
       checkerStates: this.#runCheckers(
@@ -179,10 +186,11 @@ class NaiveExplorer {
       seed: 1,
       contents: this.#model.start?.[id] ?? {},
     });
+    // `born` is the node's initial state.
     return { id, incarnation: 0, isUp: true, state: node.born, disk: node.durable, timers: [], waiting: null };
   }
 
-  async #setUp(world: World, step: SetupStep): Promise<World> {
+  async #setUp(world: GlobalState, step: SetupStep): Promise<GlobalState> {
     switch (step.do) {
       case 'fire':
         return this.#applyAction(world, step.node, { do: 'fire', timer: step.timer });
@@ -212,7 +220,7 @@ class NaiveExplorer {
   }
 
   /** Applies an action without crashing partway through it. */
-  async #applyAction(world: World, id: NodeId, action: Action): Promise<World> {
+  async #applyAction(world: GlobalState, id: NodeId, action: Action): Promise<GlobalState> {
     if (this.#violatedRule !== undefined) return world;
     const server = world.servers.find((one) => one.id === id) as Server;
     const [transition] = await this.#transitions(server, action);
@@ -220,10 +228,10 @@ class NaiveExplorer {
     return { ...done, envelopes: [...world.envelopes, ...(transition as Transition).envelopes] };
   }
 
-  async #successors(world: World): Promise<World[]> {
+  async #successors(world: GlobalState): Promise<GlobalState[]> {
     const isReordering = this.#model.network === 'reordering';
     if (!isReordering && world.envelopes.length > 0) return this.#deliverOldest(world);
-    const next: World[] = [];
+    const next: GlobalState[] = [];
     for (const server of world.servers) {
       for (const envelope of isReordering ? world.envelopes : []) {
         if (envelope.to === server.id && canReceive(server, envelope))
@@ -240,7 +248,7 @@ class NaiveExplorer {
     return next;
   }
 
-  async #deliverOldest(world: World): Promise<World[]> {
+  async #deliverOldest(world: GlobalState): Promise<GlobalState[]> {
     const [envelope, ...envelopes] = world.envelopes as readonly [Envelope, ...Envelope[]];
     const rest = { ...world, envelopes };
     const server = world.servers.find(({ id }) => id === envelope.to) as Server;
@@ -250,7 +258,7 @@ class NaiveExplorer {
     return [...received, rest];
   }
 
-  /** Adds the counters that a possibility increments, each with its limit. */
+  /** Adds the counters that a possibility (an action allowed by `model.may`) increments, each with its limit. */
   #addCounters(counters: CounterLimits, possibility: Possibility, visibleState: StateCopy): CounterLimits {
     return {
       ...counters,
@@ -258,10 +266,10 @@ class NaiveExplorer {
     };
   }
 
-  async #expand(world: World, server: Server, action: Action, counters: CounterLimits): Promise<World[]> {
+  async #expand(world: GlobalState, server: Server, action: Action, counters: CounterLimits): Promise<GlobalState[]> {
     const visibleState = server.isUp ? server.state : server.disk;
     const crashes = this.#model.may.filter((one) => one.do === 'crash' && isPossible(one, server.id, visibleState));
-    const next: World[] = [];
+    const next: GlobalState[] = [];
     for (const transition of await this.#transitions(server, action)) {
       const costs = transition.isCrash
         ? crashes.map((crash) => this.#addCounters(counters, crash, visibleState))
@@ -277,7 +285,7 @@ class NaiveExplorer {
     return next;
   }
 
-  #applyTransition(world: World, transition: Transition, counts: World['counts']): World {
+  #applyTransition(world: GlobalState, transition: Transition, counts: GlobalState['counts']): GlobalState {
     const checkerStates = this.#runCheckers(world.checkerStates, transition.events);
     if (transition.fails) this.#violatedRule ??= 'fault';
     const isReordering = this.#model.network === 'reordering';
@@ -344,7 +352,7 @@ class NaiveExplorer {
       fails: false,
       isCrash: false,
     };
-    return [completed, ...run.crashPoints.map((moment) => this.#crashAt(server, moment, run))];
+    return [completed, ...run.crashPoints.map((crashPoint) => this.#crashAt(server, crashPoint, run))];
   }
 
   #crashAt(server: Server, { disk, unsent, events, sent }: CrashPoint, run: NodeRun): Transition {

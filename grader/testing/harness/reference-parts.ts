@@ -19,7 +19,10 @@ import type { PbftParts } from '../../protocols/pbft/parts.ts';
 import { assembleRaftCluster } from '../../protocols/raft/assemble.ts';
 import type { RaftParts } from '../../protocols/raft/parts.ts';
 
-/** The reference solutions of tasks 1 to 5: a whole Raft core. */
+/**
+ * The reference solutions of tasks 1 to 5, which form the core of Raft. Each task implements one module ("part") of a
+ * node; `machine` is the state machine.
+ */
 export const referenceParts: RaftParts = { leader, follower, commitment, machine, election };
 
 /** The references of tasks 1 to 9: a complete Raft node. */

@@ -13,12 +13,12 @@ export type TestNodeState = Record<string, unknown>;
 
 export type Step = (state: TestNodeState, event: NodeEvent, ctx: Context) => unknown;
 
-/** A node whose only durable field is `kept`. */
+/** Creates a node program with two fields: `kept` is durable, and `lost` is reset by a crash. */
 export function nodeOf(step: Step): NodeProgram<object> {
   return { fresh: () => ({ kept: 0, lost: 0 }), durable: ['kept'], step: step as NodeProgram<object>['step'] };
 }
 
-/** Runs every node in the current realm with the same program. */
+/** Returns a function that creates nodes running this program directly, without a sandbox. */
 export function openWith(program: NodeProgram<object>): OpenNode {
   return (init) => openLive(program, init, []);
 }
@@ -28,7 +28,7 @@ export interface SmallCluster {
   readonly cluster: Cluster;
   readonly events: readonly TraceEvent[];
   readonly trace: Trace;
-  /** The effects that a server has emitted so far, each as `<time> <kind>`. */
+  /** The effects that a server has emitted so far (the trace's 'leave' events), each as `<time> <kind>`. */
   readonly emittedEffects: (node: string) => string[];
   readonly state: (node: string) => StateCopy;
 }
@@ -36,7 +36,7 @@ export interface SmallCluster {
 /** Messages take 5 ms and writes 10 ms, unless the options say otherwise. */
 export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}): SmallCluster {
   const trace = new Trace();
-  const all: ClusterOptions = {
+  const clusterOptions: ClusterOptions = {
     seed: 1,
     servers: ['S1', 'S2'],
     open: openWith(nodeOf(step)),
@@ -54,8 +54,10 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
     ...options,
   };
   const cluster = new Cluster(
-    all,
-    [...all.servers, ...(all.clients ?? [])].map((node) => openFirstIncarnation(all, node) as HostedNode),
+    clusterOptions,
+    [...clusterOptions.servers, ...(clusterOptions.clients ?? [])].map(
+      (node) => openFirstIncarnation(clusterOptions, node) as HostedNode,
+    ),
   );
   return {
     cluster,

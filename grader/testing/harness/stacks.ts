@@ -10,7 +10,10 @@ import type { ReplicaPart } from '../../protocols/multi-paxos/parts.ts';
 import type { NodeProgram } from '../../harness/node/node.ts';
 import { assembleRaftCluster } from '../../protocols/raft/assemble.ts';
 
-/** Creates Raft or Multi-Paxos nodes from the references. `replica` overrides the Multi-Paxos replica. */
+/**
+ * Returns a function that creates nodes of one protocol stack, Raft or Multi-Paxos, from the reference solutions.
+ * `replica` overrides the Multi-Paxos replica.
+ */
 export function stackOf(stack: Stack, replica: ReplicaPart = multiPaxosParts.replica): OpenNode {
   return openWith(
     stack === 'raft'
@@ -19,6 +22,7 @@ export function stackOf(stack: Stack, replica: ReplicaPart = multiPaxosParts.rep
   );
 }
 
+/** Returns validated settings for a run of task 15's protocol comparison, with defaults for omitted fields. */
 export function specOf(request: Partial<RunRequest> = {}): RunSpec {
   const spec = readSpec({
     stack: 'raft',

@@ -2,10 +2,10 @@ import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 
-/** The PBFT reference (task 17), which task 19's attacks run against. */
+/** The PBFT reference solution (task 17), which task 19's attacks run against. */
 export const pbftReference: LoadedModule = { ...pbft };
 
-/** The suite binding for task 19, with `nodes` as the PBFT implementation. */
+/** Configures the hidden-test API for task 19, with `nodes` as the PBFT implementation. */
 export function thresholdBinding(nodes: LoadedModule): Partial<SuiteBinding> {
   return {
     task: 'task-19-fault-threshold',

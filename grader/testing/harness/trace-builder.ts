@@ -12,7 +12,11 @@ export interface StateShape<State extends object> {
   readonly diskOf: (state: StateCopy) => StateCopy;
 }
 
-/** Builds a trace event by event for testing checkers, and tracks each node's state. Defaults to Raft. */
+/**
+ * Builds a trace event by event for testing invariant checkers, and tracks each node's state. Defaults to Raft.
+ * A 'leave' event records that a node emitted an effect (`departure`). A `reply` goes to another node, and an `answer`
+ * to a client.
+ */
 export class TraceBuilder<State extends object = RaftState> {
   readonly events: TraceEvent[] = [];
   readonly #states: Record<string, StateCopy> = {};

@@ -42,7 +42,7 @@ export async function runVariants(
   const submissions = variants.map(({ task: id, code }, i): Task => {
     const found = tasks.find((one) => one.id === id);
     if (!found) throw new Error(`There is no task ${id}.`);
-    // Make capstones use the references instead of the learner's earlier parts.
+    // Drop `own`, the learner's solutions to earlier tasks, so that the reference solutions are used instead.
     const { own: _own, ...task } = found;
     const submission = join(folder, `${i + 1}.ts`);
     writeFileSync(submission, code);

@@ -17,9 +17,9 @@ export class Board {
   });
   readonly #onPick: (atMs: number) => void;
   #run: DiagramIndex | undefined;
-  #picture: SequenceDiagram | undefined;
+  #sequenceDiagram: SequenceDiagram | undefined;
 
-  /** `onPick` receives the time of a clicked row. */
+  /** `onPick` receives the simulated time of a clicked diagram row ("moment"). */
   constructor(onPick: (atMs: number) => void) {
     this.#onPick = onPick;
     new ResizeObserver(() => this.#draw()).observe(this.element);
@@ -37,6 +37,7 @@ export class Board {
     const run = this.#run;
     const column = run?.diagram.nodes.findIndex(({ id }) => id === node) ?? -1;
     if (!run || column < 0) return { text: '', look: '' };
+    // `standing` holds the node's role and its term, ballot, view or round (`era`).
     const { standing, condition } = run.at(column, run.last);
     if (condition !== 'up') return { text: condition, look: '' };
     return standing
@@ -50,17 +51,18 @@ export class Board {
     if (!run || availableWidth === 0) return;
     const { nodes, moments } = run.diagram;
     const layout = computeLayout(availableWidth, nodes.length, ROW_HEIGHT);
-    const picture = (this.#picture = new SequenceDiagram(run, layout));
-    picture.goTo(run.last);
-    picture.element.addEventListener('click', (event) => {
-      const moment = moments[picture.rowAt(event.clientY - picture.element.getBoundingClientRect().top)];
+    const sequenceDiagram = (this.#sequenceDiagram = new SequenceDiagram(run, layout));
+    sequenceDiagram.goTo(run.last);
+    sequenceDiagram.element.addEventListener('click', (event) => {
+      const moment =
+        moments[sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top)];
       if (moment) this.#onPick(moment.at);
     });
     const headers = nodes.map(({ id }) =>
       html('div', { style: `width: ${layout.column}px` }, [html('strong', {}, id)]),
     );
     this.#steps.style.width = `${layout.width + SCROLLBAR_WIDTH}px`;
-    this.#steps.replaceChildren(picture.element);
+    this.#steps.replaceChildren(sequenceDiagram.element);
     this.element.replaceChildren(
       html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, headers),
       this.#steps,
@@ -72,6 +74,9 @@ export class Board {
 
   #drawVisible(): void {
     const { scrollTop, clientHeight } = this.#steps;
-    this.#picture?.draw(this.#picture.rowAt(scrollTop), this.#picture.rowAt(scrollTop + clientHeight));
+    this.#sequenceDiagram?.draw(
+      this.#sequenceDiagram.rowAt(scrollTop),
+      this.#sequenceDiagram.rowAt(scrollTop + clientHeight),
+    );
   }
 }

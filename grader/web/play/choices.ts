@@ -42,7 +42,7 @@ export class ChoicesPanel {
     this.#draw();
   }
 
-  /** Adds the faulty call to the displayed failure. */
+  /** Adds the function call that caused the displayed failure. `place` is its location in the learner's code. */
   showCause({ place, facts }: CauseView): void {
     const { element } = this;
     element

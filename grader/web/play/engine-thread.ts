@@ -5,8 +5,8 @@ import type { EngineRequest, EngineMessage } from './engine.ts';
 const STEP_TIMEOUT_MS = 4000;
 
 /**
- * The engine's result. `stuck` is the schedule up to an aborted step, and is empty if the learner's file hung while
- * loading.
+ * The simulator's final response, which excludes heartbeats (`'I hear'`) and step announcements (`begins`). `stuck` is
+ * the schedule up to an aborted step, and is empty if the learner's file hung while loading.
  */
 export type EngineResult = Exclude<EngineMessage, 'I hear' | { begins: ScheduleStep }> | { readonly stuck: Schedule };
 
@@ -24,10 +24,10 @@ export class EngineThread {
 
   /** Terminates the worker if a step has timed out. Returns whether it did. */
   abortIfHung(): boolean {
-    const end = this.#abort;
+    const terminate = this.#abort;
     this.#abort = undefined;
-    end?.();
-    return end !== undefined;
+    terminate?.();
+    return terminate !== undefined;
   }
 
   /** Sends a request to the worker. Only one may be outstanding. */
@@ -38,7 +38,7 @@ export class EngineThread {
       // Random steps are appended as the worker reports them.
       const steps = [...request.schedule];
       let timer = 0;
-      const end = (): void => {
+      const terminate = (): void => {
         worker.terminate();
         this.#worker = undefined;
       };
@@ -51,10 +51,10 @@ export class EngineThread {
         timer = window.setTimeout(() => {
           const stuck = steps.slice(0, startedCount);
           this.#abort = () => {
-            end();
+            terminate();
             resolve({ stuck });
           };
-          // A comparison with the reference is optional, so abort it without involving the user.
+          // A comparison with the reference solution is optional, so abort it without involving the user.
           if (request.isBesideReference) this.abortIfHung();
           else this.onTimeout(stuck);
         }, STEP_TIMEOUT_MS);
@@ -73,7 +73,7 @@ export class EngineThread {
       };
       worker.onerror = ({ message }) => {
         cancelTimer();
-        end();
+        terminate();
         reject(new Error(message));
       };
       worker.postMessage(request);

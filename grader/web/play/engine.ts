@@ -26,7 +26,9 @@ export interface EngineRequest {
   readonly schedule: Schedule;
   /** Random steps to take after the schedule. */
   readonly more?: { readonly steps: number; readonly seed: number };
-  /** Compare with the reference instead of returning the position. For a failed run, find the faulty call. */
+  /**
+   * Compare with the reference solution instead of returning the run's state. For a failed run, find the faulty call.
+   */
   readonly isBesideReference?: true;
 }
 
@@ -62,9 +64,12 @@ export function start(
       Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)]),
     ),
   };
+  // A code host loads the learner's modules and creates nodes from them. It can hold several instances of a module;
+  // this worker uses only instance 0.
   const host = new RealmCodeHost(submission);
   const comparisonHost = createTrialHost(submission);
   const send = (message: EngineMessage): void => postMessage(message);
+  // The run in progress, kept between requests.
   let open: StepwiseRun | undefined;
   let currentStage: Stage | undefined;
 
@@ -95,8 +100,8 @@ export function start(
       open = undefined;
       currentStage = stage;
     }
-    const played = open?.run.schedule ?? [];
-    const divergence = played.findIndex((step, index) => !isEqual(step, schedule[index]));
+    const executedSteps = open?.run.schedule ?? [];
+    const divergence = executedSteps.findIndex((step, index) => !isEqual(step, schedule[index]));
     // Restart the cluster only if the schedule doesn't extend the current run.
     if (!open || divergence >= 0) {
       open?.close();

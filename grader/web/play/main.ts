@@ -15,9 +15,10 @@ import { StepHistory } from './step-history.ts';
 import { PuzzlePanel } from './puzzle.ts';
 import { BEFORE_FAILURE, GREETING, StatusPanel } from './status-panel.ts';
 
+/** Entry point of the `grade play` page, in which the user schedules a cluster's events by hand. */
 export function start(setup: PlaySetup): void {
   const code = JSON.parse(document.querySelector('#engine')?.textContent ?? '""') as string;
-  new Game(setup, new EngineThread(code)).begin();
+  new PlayController(setup, new EngineThread(code)).begin();
 }
 
 /** How many random steps "Let it run" takes. */
@@ -25,8 +26,11 @@ const AUTOPLAY_STEPS = 25;
 
 type Action = () => void | Promise<void>;
 
-/** The page's controller: turns user input into schedules, runs them in the engine and displays the results. */
-class Game {
+/**
+ * The page's controller. It turns user input into schedules (lists of steps), runs them in the engine (the simulator's
+ * web worker) and displays the results.
+ */
+class PlayController {
   readonly #setup: PlaySetup;
   readonly #engine: EngineThread;
   #startingPoint: StartingPoint;
@@ -53,7 +57,7 @@ class Game {
   readonly #back = this.#button('◀ Back', 'ArrowLeft');
   readonly #forward = this.#button('Forward ▶', 'ArrowRight');
   readonly #undoAutoplay = this.#button('Take that back', '-');
-  readonly #reference = this.#button('And the reference?', '=');
+  readonly #compareButton = this.#button('And the reference?', '=');
   /** Incremented for each autoplay, so that each makes different choices. */
   #seed = 0;
   /** Runs actions one at a time, in input order. */
@@ -69,7 +73,7 @@ class Game {
     [this.#startingPoint] = setup.places;
     this.#history = new StepHistory(this.#startingPoint.opening);
     this.#undoAutoplay.hidden = true;
-    this.#reference.hidden = !setup.isYours;
+    this.#compareButton.hidden = !setup.isYours;
     this.#puzzle =
       setup.puzzle &&
       new PuzzlePanel(
@@ -82,7 +86,7 @@ class Game {
       this.#forward,
       this.#button('Let it run', '+'),
       this.#undoAutoplay,
-      this.#reference,
+      this.#compareButton,
       this.#button('Begin again', 'Home'),
       this.#button('Save', 'Ctrl S'),
     ]);
@@ -177,7 +181,7 @@ class Game {
     if (cause) this.#choices.showCause(causeView(cause));
   }
 
-  /** Returns the call that differs from the reference: null if none does, undefined if unknown. */
+  /** Returns the call that differs from the reference solution: null if none does, undefined if unknown. */
   async #compareWithReference(): Promise<Cause | null | undefined> {
     if (!this.#setup.isYours) return undefined;
     const result = await this.#request({ schedule: this.#history.taken, isBesideReference: true });
@@ -185,7 +189,7 @@ class Game {
   }
 
   async #showComparison(): Promise<void> {
-    if (this.#reference.hidden || this.#reference.disabled) return;
+    if (this.#compareButton.hidden || this.#compareButton.disabled) return;
     const difference = await this.#compareWithReference();
     this.#status.showComparison(difference);
   }
@@ -198,6 +202,7 @@ class Game {
     await this.#navigate(() => this.#history.moveBy(-1));
   }
 
+  /** Loads the URL fragment, which either names a starting point in `places` or encodes a saved run. */
   async #loadFromUrl(): Promise<void> {
     const { places } = this.#setup;
     const text = location.hash.slice(1);
@@ -227,7 +232,7 @@ class Game {
     if (failed) this.#status.show([failed.summary, BEFORE_FAILURE]);
   }
 
-  /** Omits the cluster settings for a puzzle, whose name implies them. */
+  /** Omits the cluster settings (`stage`) for a puzzle, whose name implies them. */
   get #replayTarget(): ReplayTarget {
     const { task, puzzle } = this.#setup;
     const { nodes, stage } = this.#startingPoint;
@@ -253,7 +258,7 @@ class Game {
     this.#board.show(diagram);
     this.#board.element.dataset['hash'] = hash;
     this.#back.disabled = this.#history.isAtStart;
-    this.#reference.disabled = this.#history.isAtStart || position.ending !== undefined;
+    this.#compareButton.disabled = this.#history.isAtStart || position.ending !== undefined;
     this.#forward.disabled = this.#history.isAtEnd;
     this.#undoAutoplay.hidden = !this.#history.hasAutoplay;
     this.#status.show(

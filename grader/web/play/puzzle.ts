@@ -9,18 +9,21 @@ import type { EngineResult } from './engine-thread.ts';
 /** How many steps of the solution each hint reveals. */
 const STEPS_PER_HINT = 4;
 
-/** Shows a puzzle's goal, step count and hints. */
+/**
+ * Shows the goal, step count and hints of a puzzle, in which the user schedules events to make buggy code violate a
+ * rule. "Par" is the length of the shortest known solution.
+ */
 export class PuzzlePanel {
   readonly element: HTMLElement;
   /** The success message, displayed next to the violation. */
   readonly solved = html('section', { 'class': 'solved', 'role': 'status', 'aria-label': 'How you did' });
   readonly #puzzle: PuzzleView;
-  readonly #tally = html('p');
+  readonly #score = html('p');
   readonly #hints = html('ol', { 'aria-live': 'polite' });
   readonly #hintButton = html('button', { 'type': 'button', 'aria-keyshortcuts': '?' }, [html('kbd', {}, '?'), 'Hint']);
   /** Runs a prefix of the solution, to get the label of its next step. */
   readonly #runSchedule: (schedule: Schedule) => Promise<EngineResult>;
-  /** How many steps of the solution have been revealed, including the opening. */
+  /** How many steps of the solution have been revealed, including the fixed initial steps (`opening`). */
   #revealed: number;
 
   constructor(puzzle: PuzzleView, runSchedule: (schedule: Schedule) => Promise<EngineResult>, onHint: () => void) {
@@ -30,7 +33,7 @@ export class PuzzlePanel {
     this.#hintButton.addEventListener('click', onHint);
     this.element = html('section', { 'class': 'puzzle', 'aria-label': 'The puzzle' }, [
       html('p', {}, [puzzle.wrong, ' ', html('strong', {}, puzzle.goal)]),
-      html('div', { class: 'tools' }, [this.#tally, this.#hintButton]),
+      html('div', { class: 'tools' }, [this.#score, this.#hintButton]),
       this.#hints,
     ]);
   }
@@ -40,8 +43,8 @@ export class PuzzlePanel {
     const { name, task, opening } = this.#puzzle;
     const par = parOf(this.#puzzle);
     const steps = schedule.length - opening;
-    const best = bestOf(name);
-    this.#tally.textContent = `Par ${par} · ${stepsText(steps)}${best === undefined ? '' : ` · solved in ${best}`}`;
+    const best = bestStepCount(name);
+    this.#score.textContent = `Par ${par} · ${stepsText(steps)}${best === undefined ? '' : ` · solved in ${best}`}`;
     const isSolved = ending?.rule !== undefined;
     this.solved.hidden = !isSolved;
     this.#hints.hidden = this.#hintButton.hidden = isSolved;
@@ -60,7 +63,7 @@ export class PuzzlePanel {
         {},
         'Paste this into your terminal: it tells where the code goes wrong, and remembers that you have solved it.',
       ),
-      lineToCopy(`npx grade replay ${shortId(task)} --schedule=${encodedRun}`),
+      renderCopyableCommand(`npx grade replay ${shortId(task)} --schedule=${encodedRun}`),
     );
   }
 
@@ -97,7 +100,7 @@ export class PuzzlePanel {
 }
 
 /** Renders a command with a copy button. */
-function lineToCopy(line: string): HTMLElement {
+function renderCopyableCommand(line: string): HTMLElement {
   const copy = html('button', { type: 'button' }, 'Copy');
   const code = html('code', { 'tabindex': 0, 'role': 'region', 'aria-label': 'The line for your terminal' }, line);
   copy.addEventListener('click', () => {
@@ -117,7 +120,7 @@ function stepsText(steps: number): string {
 const STORAGE_KEY = 'the-consensus puzzles';
 
 /** The best step count stored in this browser. Some browsers have no storage for `file:` pages. */
-function bestOf(name: string): number | undefined {
+function bestStepCount(name: string): number | undefined {
   return readBest().get(name);
 }
 

@@ -37,7 +37,10 @@ export class StatusPanel {
     );
   }
 
-  /** Shows how the reference differs in the last step. `difference` is null if it doesn't, and undefined if unknown. */
+  /**
+   * Shows how the reference solution differs from the learner's code in the last step. `difference` is null if it
+   * doesn't, and undefined if unknown.
+   */
   showComparison(difference: Cause | null | undefined): void {
     if (difference === undefined) return this.warn('What the reference would do here can’t be told.');
     if (difference === null) return this.show(['The reference would do the same here.']);

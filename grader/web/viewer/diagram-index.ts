@@ -3,10 +3,11 @@ import type { Arrow, Diagram } from '../../results/diagram.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 
-/** A node's state after a diagram row. */
+/** A node's state after one row of a sequence diagram. Each row shows one event. */
 export interface NodeState {
   readonly state: FieldValues;
   readonly disk: FieldValues;
+  /** The node's role, and its term, ballot, view or round. */
   readonly standing: EraRole | undefined;
   readonly condition: 'up' | 'down' | 'paused';
 }

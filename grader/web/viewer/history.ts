@@ -3,7 +3,7 @@ import { html } from './elements.ts';
 
 /** Draws a non-linearizable history as a timeline, with one bar per operation from call to return. */
 export function renderHistory({ bars, times, sentence, claim }: HistoryView): HTMLElement {
-  // Leaves space after the last tick for operations that never return.
+  // A rank is an index into `times`. The scale leaves space after the last tick for operations that never return.
   const toPercent = (rank: number): number => (100 * rank) / Math.max(1, times.length);
   const ticks = times.map((time, rank) =>
     html('span', { class: 'tick', style: `left: ${toPercent(rank)}%` }, time === times[rank - 1] ? '' : time),

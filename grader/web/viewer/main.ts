@@ -3,6 +3,7 @@ import { RunComparison } from './run-comparison.ts';
 import { renderHistory } from './history.ts';
 import { Viewer } from './viewer.ts';
 
+/** Entry point of the HTML report's script: adds an interactive viewer for each run embedded in the page. */
 for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
   try {
     show(data);
@@ -13,8 +14,8 @@ for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
 }
 
 function show(data: HTMLScriptElement): void {
-  const pictures = JSON.parse(data.text) as readonly NamedDiagram[];
-  const [first, second] = pictures;
+  const diagrams = JSON.parse(data.text) as readonly NamedDiagram[];
+  const [first, second] = diagrams;
   if (!first) return;
   // Replace the plain-text timeline with a graphical one.
   const textTimeline = data.previousElementSibling;

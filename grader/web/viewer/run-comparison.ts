@@ -11,17 +11,17 @@ export class RunComparison {
   #shown = 0;
 
   constructor(first: NamedDiagram, second: NamedDiagram) {
-    const pictures = [first, second];
+    const diagrams = [first, second];
     this.#divergence = findDivergence(first.diagram, second.diagram);
-    this.#viewers = pictures.map(({ diagram }) => new Viewer(diagram));
-    this.#buttons = pictures.map(({ name }, i) => {
+    this.#viewers = diagrams.map(({ diagram }) => new Viewer(diagram));
+    this.#buttons = diagrams.map(({ name }, i) => {
       const button = html('button', { type: 'button' }, name);
       button.addEventListener('click', () => this.#show(i));
       return button;
     });
     const divergenceButton = html('button', { type: 'button' }, 'Where they part');
     divergenceButton.addEventListener('click', () => this.#viewers[this.#shown]?.goTo(this.#divergence));
-    const isSame = this.#divergence > Math.max(...pictures.map(({ diagram }) => diagram.moments.length - 1));
+    const isSame = this.#divergence > Math.max(...diagrams.map(({ diagram }) => diagram.moments.length - 1));
     const controls = html('div', { 'class': 'controls', 'role': 'group', 'aria-label': 'Which run' }, [
       ...this.#buttons,
       isSame ? 'Both do the same.' : divergenceButton,
@@ -39,7 +39,7 @@ export class RunComparison {
   }
 }
 
-/** The index of the first row in which the diagrams differ. */
+/** Returns the index of the first row ("moment") in which the two sequence diagrams differ. */
 function findDivergence(a: Diagram, b: Diagram): number {
   const length = Math.max(a.moments.length, b.moments.length);
   for (let i = 0; i < length; i++) if (JSON.stringify(a.moments[i]) !== JSON.stringify(b.moments[i])) return i;

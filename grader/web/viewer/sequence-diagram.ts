@@ -30,12 +30,15 @@ const OVERSCAN_ROWS = 6;
 /** Width of an average character of a label. */
 const CHARACTER_WIDTH = 6.8;
 
-/** The CSS class that colours a term, ballot, view or round. */
+/** Returns the CSS class that colours an era: a term, ballot, view or round, depending on the protocol. */
 export function eraClass(era: number): string {
   return `era-${era % ERA_COLOURS}`;
 }
 
-/** Renders a run as an SVG sequence diagram. Only the rows near the viewport are drawn. */
+/**
+ * Renders a run as an SVG sequence diagram, with a column per node and a row ("moment") per event. Only the rows near
+ * the viewport are drawn.
+ */
 export class SequenceDiagram {
   readonly element: HTMLElement;
   readonly #lines: SVGSVGElement;
@@ -148,7 +151,9 @@ export class SequenceDiagram {
     });
   }
 
-  /** Draws a lifeline segment: thick while the node leads, dashed while it is down. */
+  /**
+   * Draws a lifeline segment: thick while the node leads, dashed while it is down. `standing` holds its role and era.
+   */
   #lifeline(node: number, { from, to, nodeState }: Segment): readonly SVGElement[] {
     const position = { x1: this.#x(node), x2: this.#x(node), y1: this.#y(from), y2: this.#y(to) };
     const { standing, condition } = nodeState;

@@ -3,7 +3,10 @@ import { html } from './elements.ts';
 import { eraClass, type Layout } from './sequence-diagram.ts';
 import type { NodeState, DiagramIndex } from './diagram-index.ts';
 
-/** Renders every node's state after a row, aligned with the diagram's columns. Changed fields are highlighted. */
+/**
+ * Renders every node's state after one event of a sequence diagram, aligned with the diagram's columns. `moment` is the
+ * event's index. Changed fields are highlighted.
+ */
 export function renderStateTable(run: DiagramIndex, moment: number, { gutter, column }: Layout): HTMLTableElement {
   const { nodes, moments } = run.diagram;
   const nodeStates = nodes.map((_, node) => run.at(node, moment));
@@ -11,12 +14,12 @@ export function renderStateTable(run: DiagramIndex, moment: number, { gutter, co
     ...new Set([...nodeStates.map(({ state }) => state), ...nodeStates.map(({ disk }) => disk)].flatMap(Object.keys)),
   ];
   const changes = moments[moment]?.changes ?? [];
-  const isNew = (node: number, name: string): boolean =>
+  const isChanged = (node: number, name: string): boolean =>
     moment > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
   const rows = names.map((name) =>
     html('tr', {}, [
       html('th', { scope: 'row' }, name),
-      ...nodeStates.map((one, node) => renderCell(one, name, isNew(node, name))),
+      ...nodeStates.map((one, node) => renderCell(one, name, isChanged(node, name))),
     ]),
   );
   const widths = [gutter, ...nodes.map(() => column)];
@@ -35,15 +38,16 @@ export function renderStateTable(run: DiagramIndex, moment: number, { gutter, co
   ]);
 }
 
-function renderCell({ state, disk, condition }: NodeState, name: string, isNew: boolean): HTMLTableCellElement {
-  const [value, written] = [state[name], disk[name]];
-  const differs = written !== undefined && JSON.stringify(written) !== JSON.stringify(value);
-  return html('td', { class: isNew ? 'new' : undefined }, [
+function renderCell({ state, disk, condition }: NodeState, name: string, isChanged: boolean): HTMLTableCellElement {
+  const [value, onDisk] = [state[name], disk[name]];
+  const differs = onDisk !== undefined && JSON.stringify(onDisk) !== JSON.stringify(value);
+  return html('td', { class: isChanged ? 'new' : undefined }, [
     ...(value === undefined || condition === 'down' ? [] : renderValue(value)),
-    ...(differs ? [html('span', { class: 'on-disk' }, ['on disk ', ...renderValue(written)])] : []),
+    ...(differs ? [html('span', { class: 'on-disk' }, ['on disk ', ...renderValue(onDisk)])] : []),
   ]);
 }
 
+/** Renders text, or a list of entries coloured by their term, ballot, view or round (`era`). */
 function renderValue(value: DiagramValue): readonly (string | Node)[] {
   if (typeof value === 'string') return [value];
   return value.flatMap(({ text, era }) => [html('span', { class: `entry ${eraClass(era)}` }, text), ' ']);

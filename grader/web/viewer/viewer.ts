@@ -22,7 +22,10 @@ const keys: Readonly<Record<string, (step: number, last: number, faultStep: numb
   v: (step, last, faultStep) => (step === faultStep ? last : faultStep),
 };
 
-/** Lets the user step through a run, showing the transcript, the sequence diagram and every node's state. */
+/**
+ * Lets the user step through a run, showing the transcript, the sequence diagram and every node's state. Each step is
+ * one row ("moment") of the diagram.
+ */
 export class Viewer {
   readonly element = html('div', { class: 'viewer', role: 'group', 'aria-label': 'The run, step by step' });
   readonly #diagram: Diagram;
@@ -54,9 +57,9 @@ export class Viewer {
   readonly #faultStep: number;
   #cachedRun: DiagramIndex | undefined;
   #layout: Layout | undefined;
-  #picture: SequenceDiagram | undefined;
+  #sequenceDiagram: SequenceDiagram | undefined;
   #step: number;
-  #isOpen = false;
+  #isActivated = false;
 
   constructor(diagram: Diagram) {
     this.#diagram = diagram;
@@ -79,13 +82,13 @@ export class Viewer {
     new ResizeObserver(() => this.#updateLayout()).observe(this.#frame);
     // A page may have many runs, so draw each only when it nears the viewport.
     const observer = new IntersectionObserver(
-      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#open(observer),
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#activate(observer),
       { rootMargin: '100%' },
     );
     observer.observe(this.element);
     window.addEventListener('beforeprint', () => {
-      this.#open(observer);
-      this.#picture?.draw(0, this.#run.last);
+      this.#activate(observer);
+      this.#sequenceDiagram?.draw(0, this.#run.last);
     });
   }
 
@@ -97,9 +100,9 @@ export class Viewer {
     return (this.#cachedRun ??= new DiagramIndex(this.#diagram));
   }
 
-  #open(observer: IntersectionObserver): void {
+  #activate(observer: IntersectionObserver): void {
     observer.disconnect();
-    this.#isOpen = true;
+    this.#isActivated = true;
     this.#updateLayout();
   }
 
@@ -154,27 +157,27 @@ export class Viewer {
   }
 
   #selectClickedRow(event: MouseEvent): void {
-    const picture = this.#picture as SequenceDiagram;
-    const moment = picture.rowAt(event.clientY - picture.element.getBoundingClientRect().top);
+    const sequenceDiagram = this.#sequenceDiagram as SequenceDiagram;
+    const moment = sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top);
     if (moment <= this.#run.last) this.goTo(moment);
   }
 
   /** Recomputes the layout for the available width. */
   #updateLayout(): void {
-    const availableWidth = this.#isOpen ? this.#frame.clientWidth : 0;
+    const availableWidth = this.#isActivated ? this.#frame.clientWidth : 0;
     if (availableWidth === 0) return;
     const layout = computeLayout(availableWidth, this.#run.diagram.nodes.length, this.#rowHeight);
     if (layout.width === this.#layout?.width) return this.#scrollToStep();
     this.#layout = layout;
-    this.#picture = new SequenceDiagram(this.#run, layout);
+    this.#sequenceDiagram = new SequenceDiagram(this.#run, layout);
     this.#rows.style.width = `${layout.width + SCROLLBAR_WIDTH}px`;
-    this.#rows.replaceChildren(this.#picture.element);
+    this.#rows.replaceChildren(this.#sequenceDiagram.element);
     this.#states.style.minHeight = '';
     this.#show();
   }
 
   #show(): void {
-    if (!this.#picture || !this.#layout) return;
+    if (!this.#sequenceDiagram || !this.#layout) return;
     const { moments, ending, fault } = this.#run.diagram;
     const [step, last] = [this.#step, this.#run.last];
     const { at = 0, number, lines = [] } = moments[step] ?? {};
@@ -211,13 +214,14 @@ export class Viewer {
     this.#states.replaceChildren(renderStateTable(this.#run, step, this.#layout));
     // Never shrink the table, so that the layout doesn't jump when fields disappear.
     this.#states.style.minHeight = `${this.#states.offsetHeight}px`;
-    this.#picture.goTo(step);
+    this.#sequenceDiagram.goTo(step);
     this.#scrollToStep();
   }
 
   #renderHeaders({ gutter, column }: Layout): readonly HTMLElement[] {
     const { nodes } = this.#run.diagram;
     return nodes.map(({ id, faulty }, node) => {
+      // `standing` holds the node's role and its term, ballot, view or round (`era`).
       const { standing, condition } = this.#run.at(node, this.#step);
       const status = condition === 'up' ? standing?.text : condition;
       const classes =
@@ -236,15 +240,18 @@ export class Viewer {
 
   #drawVisible(): void {
     const { scrollTop, clientHeight } = this.#rows;
-    this.#picture?.draw(this.#picture.rowAt(scrollTop), this.#picture.rowAt(scrollTop + clientHeight));
+    this.#sequenceDiagram?.draw(
+      this.#sequenceDiagram.rowAt(scrollTop),
+      this.#sequenceDiagram.rowAt(scrollTop + clientHeight),
+    );
   }
 
   /** Scrolls the current step and its neighbours into view. */
   #scrollToStep(): void {
-    if (!this.#picture || !this.#layout) return;
+    if (!this.#sequenceDiagram || !this.#layout) return;
     const { gutter, column, row } = this.#layout;
     const { scrollTop, clientHeight } = this.#rows;
-    const y = this.#picture.topOf(this.#step);
+    const y = this.#sequenceDiagram.topOf(this.#step);
     if (y < scrollTop + row || y > scrollTop + clientHeight - 3 * row) this.#rows.scrollTop = y - clientHeight / 2;
     const { node } = this.#run.diagram.moments[this.#step] ?? {};
     // Rows without a node have their label at the left edge.

@@ -1,9 +1,12 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const stamping = "stamps a client's command with its own term";
+const entryTermTest = "stamps a client's command with its own term";
 
-/** A row's `foreignTerms` are the terms of the client and of the previous entry; null stands for no term. */
-function isForeign({ inputs: { foreignTerms }, details: { actual = null } }: WrongRow): boolean {
+/**
+ * Whether the new entry in a failed test case has the client's term or the previous entry's. `foreignTerms` lists those
+ * two, with null for a missing term.
+ */
+function hasForeignTerm({ inputs: { foreignTerms }, details: { actual = null } }: WrongRow): boolean {
   return Array.isArray(foreignTerms) && foreignTerms.includes(actual);
 }
 
@@ -27,8 +30,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a new entry carries the client’s term, or the previous entry’s',
       seen: ({ rows }) => {
-        const wrong = rows({ test: stamping, kind: 'entry-term' });
-        return wrong.length > 0 && wrong.every(isForeign);
+        const wrong = rows({ test: entryTermTest, kind: 'entry-term' });
+        return wrong.length > 0 && wrong.every(hasForeignTerm);
       },
     },
     {

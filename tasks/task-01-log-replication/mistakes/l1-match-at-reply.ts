@@ -1,8 +1,8 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const counting = 'counts what the answered request carried';
+const matchIndexTest = 'counts what the answered request carried';
 
-/** matchIndex came out higher than the answered request allows. */
+/** Whether a failed test case left matchIndex higher than the acknowledged request justifies. */
 function isTooHigh({ kind, details: { actual, expected } }: WrongRow): boolean {
   return kind === 'match-index' && Number(actual) > Number(expected);
 }
@@ -26,13 +26,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'matchIndex is too high when the log grew before the reply came, or when the same success came twice',
-      seen: ({ rows }) => rows({ test: counting, tag: 'delayed-or-repeated-reply' }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: matchIndexTest, tag: 'delayed-or-repeated-reply' }).some(isTooHigh),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'matchIndex is too high even where nothing happened between request and answer',
-      seen: ({ rows }) => rows({ test: counting, tag: 'prompt-reply' }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: matchIndexTest, tag: 'prompt-reply' }).some(isTooHigh),
     },
     {
       kind: 'trace',

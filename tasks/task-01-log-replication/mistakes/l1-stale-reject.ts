@@ -1,19 +1,19 @@
 import type { Mistake, Write, WrongRow } from '#mistake';
 
-const late = 'lets no late reply undo progress';
+const lateReplyTest = 'lets no late reply undo progress';
 
-/** nextIndex fell to what is known to match. */
-function isRewound({ kind, details: { next, match } }: WrongRow): boolean {
+/** Whether a failed test case left nextIndex at or below a nonzero matchIndex. */
+function isNextIndexTooLow({ kind, details: { next, match } }: WrongRow): boolean {
   return kind === 'next-not-above-match' && Number(match) > 0 && Number(next) <= Number(match);
 }
 
-/** matchIndex is too low at the end: it fell, or never rose. */
-function isForgotten({ kind, details: { actual, expected } }: WrongRow): boolean {
+/** Whether a failed test case left matchIndex too low, because it decreased or never increased. */
+function isMatchIndexTooLow({ kind, details: { actual, expected } }: WrongRow): boolean {
   return kind === 'match-index' && Number(actual) >= 0 && Number(actual) < Number(expected);
 }
 
-/** It counts down, or starts again at the refused place; what was confirmed is not in it. */
-function lowers({ operator, value }: Write): boolean {
+/** Whether an assignment decrements nextIndex or resets it to the rejected position, without using matchIndex. */
+function lowersNextIndex({ operator, value }: Write): boolean {
   if (operator === '--' || operator === '-=') return true;
   return (
     value !== undefined && value.reads('nextIndex[]', 'prevLogIndex') && !value.reads('entries.length', 'matchIndex[]')
@@ -39,11 +39,12 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a refusal that came after a success took nextIndex back to matchIndex, or matchIndex itself back',
-      // Where successes are counted wrongly, these rows say nothing about refusals.
+      // If successful replies are already miscounted, these failures prove nothing about rejections.
       seen: ({ rows, passed }) => {
-        const wrong = rows({ test: late, tag: 'late-refusal' });
+        const wrong = rows({ test: lateReplyTest, tag: 'late-refusal' });
         return (
-          passed('counts what the answered request carried') && wrong.some((row) => isRewound(row) || isForgotten(row))
+          passed('counts what the answered request carried') &&
+          wrong.some((row) => isNextIndexTooLow(row) || isMatchIndexTooLow(row))
         );
       },
     },
@@ -51,7 +52,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'nextIndex lags behind matchIndex without any refusal',
-      seen: ({ rows }) => rows({ test: late, tag: 'late-confirmation' }).some(isRewound),
+      seen: ({ rows }) => rows({ test: lateReplyTest, tag: 'late-confirmation' }).some(isNextIndexTooLow),
     },
     {
       kind: 'test',
@@ -70,7 +71,7 @@ export const mistake: Mistake = {
       weight: -2,
       says: 'nextIndex falls below 1, which has a rule of its own',
       seen: ({ rows }) =>
-        rows({ test: late, tag: 'repeated-refusals', kind: 'next-not-above-match' }).some(
+        rows({ test: lateReplyTest, tag: 'repeated-refusals', kind: 'next-not-above-match' }).some(
           ({ details: { next } }) => Number(next) < 1,
         ),
     },
@@ -95,7 +96,7 @@ export const mistake: Mistake = {
         code
           .in('onAppendEntriesReply')
           .writes('nextIndex[]')
-          .filter(lowers)
+          .filter(lowersNextIndex)
           .find(({ guards }) => !guards.some((guard) => guard.reads('matchIndex[]'))),
       examples: {
         wrong: [

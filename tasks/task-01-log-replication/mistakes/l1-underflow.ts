@@ -3,10 +3,12 @@ import type { Mistake, Write, WrongRow } from '#mistake';
 const isBelowOne = ({ kind, details: { next } }: WrongRow): boolean =>
   kind === 'next-not-above-match' && Number(next) < 1;
 
-/** It counts down, or is made from itself by subtraction, if only for want of a hint. */
-function countsDown({ operator, value }: Write): boolean {
-  const made = value?.operation?.operator === '??' ? value.operation.right : value;
-  return operator === '--' || operator === '-=' || (made?.operation?.operator === '-' && made.reads('nextIndex[]'));
+/** Whether an assignment decrements nextIndex, also as a fallback such as `conflictIndex ?? nextIndex - 1`. */
+function decrementsNextIndex({ operator, value }: Write): boolean {
+  const assigned = value?.operation?.operator === '??' ? value.operation.right : value;
+  return (
+    operator === '--' || operator === '-=' || (assigned?.operation?.operator === '-' && assigned.reads('nextIndex[]'))
+  );
 }
 
 export const mistake: Mistake = {
@@ -51,11 +53,11 @@ export const mistake: Mistake = {
       says: 'nextIndex counts down with no floor, or with 0 as its floor',
       find: (code) => {
         const writes = code.in('onAppendEntriesReply').writes('nextIndex[]');
-        const bare = writes
-          .filter(countsDown)
+        const unguarded = writes
+          .filter(decrementsNextIndex)
           .find(({ guards }) => !guards.some((guard) => guard.reads('nextIndex[]', 'matchIndex[]', 'prevLogIndex')));
         return (
-          bare ??
+          unguarded ??
           writes
             .flatMap(({ value }) => value?.calls('Math.max') ?? [])
             .find(({ args }) => args.some((arg) => arg.is(0)))

@@ -1,15 +1,18 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const naming = 'names the entry before the ones it sends';
+const previousEntryTest = 'names the entry before the ones it sends';
 
-/** The pair is not the entry before the entries. One past the log's end is such a pair if nextIndex can't be to blame yet. */
-function isMisnamed({ tags, kind, details: { prevLogIndex } }: WrongRow): boolean {
+/**
+ * Whether, in a failed test case, prevLogIndex and prevLogTerm don't identify the entry before the ones sent. An index
+ * past the log's end counts only for an empty log, since a wrong nextIndex could cause it otherwise.
+ */
+function hasWrongPreviousEntry({ tags, kind, details: { prevLogIndex } }: WrongRow): boolean {
   if (kind === 'wrong-prev-term' || kind === 'wrong-entries') return true;
   return tags.includes('empty-log') && kind === 'prev-index-outside-log' && Number(prevLogIndex) > 0;
 }
 
-/** A refusal should lower nextIndex, and leaves it as it was. */
-function triesTheSame({ cause }: Evidence): boolean {
+/** Whether the call blamed for the failure (`cause`) handled a rejection without lowering nextIndex. */
+function keepsNextIndexAfterRejection({ cause }: Evidence): boolean {
   const { success } = (cause?.reply ?? {}) as { readonly success?: unknown };
   const first = cause?.deviations?.[0];
   return success === false && first?.field === 'nextIndex' && first.changed === false;
@@ -34,13 +37,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'prevLogIndex and prevLogTerm are not those of the entry before the ones sent',
-      seen: ({ rows }) => rows({ test: naming }).some(isMisnamed),
+      seen: ({ rows }) => rows({ test: previousEntryTest }).some(hasWrongPreviousEntry),
     },
     {
       kind: 'test',
       weight: 3,
       says: 'after a refusal the next message names the same previous entry again',
-      seen: triesTheSame,
+      seen: keepsNextIndexAfterRejection,
     },
     {
       kind: 'test',

@@ -1,11 +1,13 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const accepts = ({ value, should }: WrongRow): boolean => value === true && should === false;
+const isWronglyAccepted = ({ value, should }: WrongRow): boolean => value === true && should === false;
 
-/** Heartbeats are accepted that should not be, and no message with entries is. */
+/**
+ * Whether the follower wrongly accepts heartbeats, but no messages with entries. `rows` returns the failed test cases.
+ */
 function acceptsHeartbeatsOnly({ rows }: Evidence): boolean {
-  const heartbeats = rows({ test: 'checks a heartbeat like any other message' }).some(accepts);
-  return heartbeats && !rows({ test: 'compares the previous entry by index and by term' }).some(accepts);
+  const heartbeats = rows({ test: 'checks a heartbeat like any other message' }).some(isWronglyAccepted);
+  return heartbeats && !rows({ test: 'compares the previous entry by index and by term' }).some(isWronglyAccepted);
 }
 
 export const mistake: Mistake = {

@@ -1,16 +1,16 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const checking = 'compares the previous entry by index and by term';
+const consistencyCheckTest = 'compares the previous entry by index and by term';
 
-const accepts = ({ value, should }: WrongRow): boolean => value === true && should === false;
+const isWronglyAccepted = ({ value, should }: WrongRow): boolean => value === true && should === false;
 
-/** It accepted a message that builds on an entry which the follower of Fig. 7 does not have. */
+/** Whether the test case's prevLogIndex is past the end of the follower's log. */
 const isBeyondEnd = ({ tags }: WrongRow): boolean => tags.includes('beyond-log-end');
 
-/** Messages with entries, to the end of the log: there the check of an entry's presence is all there is. */
+/** Whether the follower accepts a previous entry with the wrong term, but still rejects a missing one. */
 function comparesPresenceOnly({ rows }: Evidence): boolean {
-  const accepted = rows({ test: checking }).filter(accepts);
-  // Whoever fails only where the same server led before does compare terms, and trusts an old note.
+  const accepted = rows({ test: consistencyCheckTest }).filter(isWronglyAccepted);
+  // Failing only with a re-elected leader is a different mistake: that code compares terms, but caches the result.
   return accepted.some(({ tags }) => !tags.includes('same-leader-again')) && !accepted.some(isBeyondEnd);
 }
 

@@ -1,10 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** An answer without a write: of a follower that took the entries over as it should, or of a heartbeat. */
-function answersUnwritten({ rows }: Evidence): boolean {
-  const tookOver = rows().every(({ kind, field }) => kind !== 'state' || field !== 'log');
+/**
+ * Whether the follower replies before persisting. If some failed test case has a wrong log, only the cases that change
+ * nothing but the term count.
+ */
+function repliesBeforePersisting({ rows }: Evidence): boolean {
+  const areLogsCorrect = rows().every(({ kind, field }) => kind !== 'state' || field !== 'log');
   return rows({ test: 'writes to disk before it answers', kind: 'reply-before-write' }).some(
-    ({ tags }) => tookOver || tags.includes('term-change-only'),
+    ({ tags }) => areLogsCorrect || tags.includes('term-change-only'),
   );
 }
 
@@ -27,7 +30,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'it replies before it has written, or never writes',
-      seen: answersUnwritten,
+      seen: repliesBeforePersisting,
     },
     {
       kind: 'test',
@@ -61,8 +64,8 @@ export const mistake: Mistake = {
       says: 'the reply is made before the write, or nothing is written at all',
       find: (code) => {
         const handler = code.in('onAppendEntries');
-        const early = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        return early ?? (handler.calls('persist').length === 0 ? handler : undefined);
+        const earlyReply = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
+        return earlyReply ?? (handler.calls('persist').length === 0 ? handler : undefined);
       },
       examples: {
         wrong: [

@@ -2,14 +2,17 @@ import type { Mistake, WrongRow } from '#mistake';
 
 type Entry = { readonly term: number; readonly command?: { readonly key?: string } };
 
-/** An entry of the old log, by its place and key, stands where another should be, or none. */
-function keepsOld({ kind, field, value, should }: WrongRow): boolean {
+/**
+ * Whether a failed test case kept an entry that should have been replaced or deleted. The follower's original entry at
+ * index i has the key `k<i>`.
+ */
+function keepsStaleEntry({ kind, field, value, should }: WrongRow): boolean {
   if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
   const [got, expected] = [value as Entry[], should as Entry[]];
   return got.some((entry, i) => entry.term !== expected[i]?.term && entry.command?.key === `k${i + 1}`);
 }
 
-const isCut = ({ kind, field, value, should }: WrongRow): boolean =>
+const isLogTooShort = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'log' && Array.isArray(value) && Array.isArray(should) && value.length < should.length;
 
 export const mistake: Mistake = {
@@ -31,7 +34,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'entries that conflict with the message, or follow one that does, are still in the log',
-      seen: ({ rows }) => rows({ test: 'deletes a conflicting entry and all that follow it' }).some(keepsOld),
+      seen: ({ rows }) => rows({ test: 'deletes a conflicting entry and all that follow it' }).some(keepsStaleEntry),
     },
     {
       kind: 'test',
@@ -39,7 +42,7 @@ export const mistake: Mistake = {
       says: 'nothing is appended even where nothing conflicts, or entries go that don’t conflict',
       seen: ({ rows }) =>
         rows({ tag: 'first-entry' }).length > 0 ||
-        rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isCut),
+        rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isLogTooShort),
     },
     {
       kind: 'trace',
@@ -53,14 +56,16 @@ export const mistake: Mistake = {
       says: 'entries are written over others, and the log is not cut',
       find: (code) => {
         const handler = code.in('onAppendEntries');
-        const short = handler.calls('log.splice').find(({ args }) => args[1]?.reads('entries.length'));
-        const cuts = [
+        const partialSplice = handler.calls('log.splice').find(({ args }) => args[1]?.reads('entries.length'));
+        const truncations = [
           ...handler.calls('log.truncateFrom', 'log.splice', 'log.slice', 'log.pop'),
           ...handler.writes('log.length'),
         ];
         return (
-          short ??
-          (cuts.length === 0 ? (handler.writes('log[]')[0] ?? handler.calls('log.append', 'log.push')[0]) : undefined)
+          partialSplice ??
+          (truncations.length === 0
+            ? (handler.writes('log[]')[0] ?? handler.calls('log.append', 'log.push')[0])
+            : undefined)
         );
       },
       examples: {

@@ -2,17 +2,17 @@ import type { Code, Expression, Mistake, WrongRow } from '#mistake';
 
 type Entry = { readonly term: number };
 
-/** The log lost entries that were there, though no entry of the message differs from them. */
-function isCut({ kind, field, value, should }: WrongRow): boolean {
+/** Whether the log in a failed test case (`value`) is the expected one (`should`) with some entries missing. */
+function lacksEntries({ kind, field, value, should }: WrongRow): boolean {
   if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
   const [got, expected] = [value as Entry[], should as Entry[]];
-  let found = 0;
-  for (const { term } of expected) if (got[found]?.term === term) found++;
-  return got.length < expected.length && found === got.length;
+  let matched = 0;
+  for (const { term } of expected) if (got[matched]?.term === term) matched++;
+  return got.length < expected.length && matched === got.length;
 }
 
-/** Where the log is cut: by the accessor, in place, or by taking its front part. */
-function cutsOf(code: Code): readonly Expression[] {
+/** Finds the code that truncates the log: with `truncateFrom`, in place, or by assigning a slice. */
+function findTruncations(code: Code): readonly Expression[] {
   const handler = code.in('onAppendEntries');
   const rebuilt = handler.writes('log').filter(({ value }) => (value?.calls('log.slice').length ?? 0) > 0);
   return [...handler.calls('log.truncateFrom', 'log.splice'), ...handler.writes('log.length'), ...rebuilt];
@@ -37,7 +37,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a late, shorter message made the follower delete entries that don’t conflict with it',
-      seen: ({ rows }) => rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isCut),
+      seen: ({ rows }) => rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(lacksEntries),
     },
     {
       kind: 'test',
@@ -45,7 +45,7 @@ export const mistake: Mistake = {
       says: 'entries that do conflict are left in the log',
       seen: ({ rows }) => {
         const conflicts = rows({ test: 'deletes a conflicting entry and all that follow it' });
-        return conflicts.length > 0 && !conflicts.some(isCut);
+        return conflicts.length > 0 && !conflicts.some(lacksEntries);
       },
     },
     {
@@ -59,8 +59,9 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the log is cut here without comparing an entry’s term',
       find: (code) =>
-        cutsOf(code).find(
-          (cut) => !cut.reads('entries[].term') && !cut.guards.some((guard) => guard.reads('entries[].term')),
+        findTruncations(code).find(
+          (truncation) =>
+            !truncation.reads('entries[].term') && !truncation.guards.some((guard) => guard.reads('entries[].term')),
         ),
       examples: {
         wrong: [

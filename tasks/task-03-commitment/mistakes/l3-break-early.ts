@@ -1,12 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const along = 'commits earlier entries along with one of its own term';
+const indirectCommitTest = 'commits earlier entries along with one of its own term';
 
-/** Stays where it was, where entries of earlier terms lie below one of the current term. */
-function staysBelow({ rows }: Evidence): boolean {
-  const stays = (tag: string, commitIndex: number): boolean =>
-    rows({ test: along, tag }).some(({ value }) => value === commitIndex);
-  return stays('figure-8e', 1) && stays('two-earlier-terms', 0);
+/**
+ * Whether commitIndex stays unchanged in both test cases where entries of earlier terms precede a committable entry of
+ * the current term.
+ */
+function stopsAtEarlierTerm({ rows }: Evidence): boolean {
+  const staysAt = (tag: string, commitIndex: number): boolean =>
+    rows({ test: indirectCommitTest, tag }).some(({ value }) => value === commitIndex);
+  return staysAt('figure-8e', 1) && staysAt('two-earlier-terms', 0);
 }
 
 export const mistake: Mistake = {
@@ -28,7 +31,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'commitIndex stays below entries of earlier terms, though one of the current term above them is on a majority',
-      seen: staysBelow,
+      seen: stopsAtEarlierTerm,
     },
     {
       kind: 'test',

@@ -1,34 +1,35 @@
 import type { Code, Evidence, Expression, Mistake, Place, WrongRow } from '#mistake';
 
-const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
+/** Returns the last log index stored on each server in a failed test case. */
+const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
-/** Every wrong answer is about an even cluster, and is what exactly half of it hold. */
-function answersByHalf({ rows }: Evidence): boolean {
+/** Whether every wrong result of `quorumMatch` is the highest index stored on half of an even-sized cluster. */
+function treatsHalfAsMajority({ rows }: Evidence): boolean {
   const wrong = rows({ tag: 'quorum-match' });
-  return wrong.length > 0 && wrong.every((row) => row.value === heldByHalf(heldIn(row)));
+  return wrong.length > 0 && wrong.every((row) => row.value === indexStoredOnHalf(lastIndicesOf(row)));
 }
 
-function heldByHalf(held: readonly number[]): number | undefined {
+function indexStoredOnHalf(held: readonly number[]): number | undefined {
   if (held.length % 2 === 1) return undefined;
   return [...held].sort((a, b) => b - a)[held.length / 2 - 1];
 }
 
-const isSize = (expression: Expression): boolean => expression.means('voters.length', 'voters.size');
+const isClusterSize = (expression: Expression): boolean => expression.means('voters.length', 'voters.size');
 const isHalf = (expression: Expression): boolean => {
   const { operation } = expression;
-  return operation?.operator === '/' && isSize(operation.left) && operation.right.is(2);
+  return operation?.operator === '/' && isClusterSize(operation.left) && operation.right.is(2);
 };
 const isDoubled = ({ operation }: Expression): boolean =>
   operation?.operator === '*' && (operation.left.is(2) || operation.right.is(2));
 
-/** `>= n / 2`, `2 * count >= n`, or half rounded up. */
-function halfIn(code: Code): Place | undefined {
-  const halves = code.comparisons.find(
+/** Finds a majority check that accepts exactly half: `count >= n / 2`, `2 * count >= n`, or n / 2 rounded up. */
+function findHalfThreshold(code: Code): Place | undefined {
+  const comparison = code.comparisons.find(
     ({ operator, left, right }) =>
-      (['>=', '<'].includes(operator) && (isHalf(right) || (isDoubled(left) && isSize(right)))) ||
-      (['<=', '>'].includes(operator) && (isHalf(left) || (isDoubled(right) && isSize(left)))),
+      (['>=', '<'].includes(operator) && (isHalf(right) || (isDoubled(left) && isClusterSize(right)))) ||
+      (['<=', '>'].includes(operator) && (isHalf(left) || (isDoubled(right) && isClusterSize(left)))),
   );
-  return halves ?? code.calls('Math.ceil', 'Math.round').find(({ args }) => args[0] && isHalf(args[0]));
+  return comparison ?? code.calls('Math.ceil', 'Math.round').find(({ args }) => args[0] && isHalf(args[0]));
 }
 
 export const mistake: Mistake = {
@@ -50,7 +51,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'in even clusters the answers are what exactly half of the servers hold; odd clusters are right',
-      seen: answersByHalf,
+      seen: treatsHalfAsMajority,
     },
     {
       kind: 'trace',
@@ -62,7 +63,7 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 2,
       says: 'the count is compared with half of the voters, or half is rounded up',
-      find: halfIn,
+      find: findHalfThreshold,
       examples: {
         wrong: [
           'export function quorumMatch({ voters, matchIndex }) { const needed = Math.ceil(voters.length / 2); return Object.values(matchIndex)[needed - 1]; }',

@@ -1,12 +1,18 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** The last index on the leader's own disk. */
-const ownIn = ({ inputs: { held } }: WrongRow): number => Number((held as readonly number[])[0]);
+/**
+ * Returns the last index on the leader's disk in a failed test case. `held` lists that index for each server, leader
+ * first.
+ */
+const leaderIndexOf = ({ inputs: { held } }: WrongRow): number => Number((held as readonly number[])[0]);
 
-/** The answers are right up to the end of the leader's disk, and never go beyond it. */
-function endsWithOwnDisk({ rows }: Evidence): boolean {
+/** Whether every wrong result of `quorumMatch` is the leader's last durable index where a higher one was expected. */
+function isCappedAtLeaderDisk({ rows }: Evidence): boolean {
   const wrong = rows({ tag: 'quorum-match' });
-  return wrong.length > 0 && wrong.every((row) => row.value === ownIn(row) && ownIn(row) < Number(row.should));
+  return (
+    wrong.length > 0 &&
+    wrong.every((row) => row.value === leaderIndexOf(row) && leaderIndexOf(row) < Number(row.should))
+  );
 }
 
 export const mistake: Mistake = {
@@ -28,7 +34,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'no answer goes beyond the leader’s own disk; up to there all are right',
-      seen: endsWithOwnDisk,
+      seen: isCappedAtLeaderDisk,
     },
   ],
 };

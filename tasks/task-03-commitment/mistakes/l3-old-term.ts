@@ -1,10 +1,13 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** In the row of Fig. 8(c) entry 2 is the old one; entry 3 is of the current term, but on the leader alone. */
-const isOfOldTerm = ({ tags, value, should }: WrongRow): boolean =>
+/**
+ * Whether a failed test case committed an entry of an earlier term. In Fig. 8(c) that is entry 2. Committing entry 3,
+ * which only the leader has, is a different mistake.
+ */
+const commitsOldTerm = ({ tags, value, should }: WrongRow): boolean =>
   tags.includes('figure-8c') ? value === 2 : Number(value) > Number(should);
 
-const early = ({ rows }: Evidence): readonly WrongRow[] =>
+const oldTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
   rows({ test: 'commits nothing of an earlier term by counting its copies' });
 
 export const mistake: Mistake = {
@@ -26,13 +29,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'an entry of an earlier term is committed because a majority holds it',
-      seen: (evidence) => early(evidence).some(isOfOldTerm),
+      seen: (evidence) => oldTermFailures(evidence).some(commitsOldTerm),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'it commits also what no majority holds',
-      seen: (evidence) => !early(evidence).every(isOfOldTerm),
+      seen: (evidence) => !oldTermFailures(evidence).every(commitsOldTerm),
     },
     {
       kind: 'test',
@@ -58,11 +61,11 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the entry’s term is not required to be currentTerm',
       find: (code) => {
-        const rule = code.in('nextCommitIndex');
-        const asked = rule.compares(['termAt'], ['currentTerm']);
-        return asked.some(({ operator }) => ['===', '!==', '==', '!=', '>=', '<'].includes(operator))
+        const commitRule = code.in('nextCommitIndex');
+        const termChecks = commitRule.compares(['termAt'], ['currentTerm']);
+        return termChecks.some(({ operator }) => ['===', '!==', '==', '!=', '>=', '<'].includes(operator))
           ? undefined
-          : rule;
+          : commitRule;
       },
       examples: {
         wrong: [

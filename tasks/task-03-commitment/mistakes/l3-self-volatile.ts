@@ -1,20 +1,24 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
+/** Returns the last index on each server's disk in a failed test case, leader first. */
+const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
-const isAboutHeld = ({ tags }: WrongRow): boolean => tags.includes('quorum-match');
-const lags = ({ tags }: WrongRow): boolean => tags.includes('leader-disk-lags');
+const testsQuorumMatch = ({ tags }: WrongRow): boolean => tags.includes('quorum-match');
+const leaderDiskLags = ({ tags }: WrongRow): boolean => tags.includes('leader-disk-lags');
 
-/** What a majority would hold if the leader held everything. */
-function withAllInMemory([, ...peers]: readonly number[]): number | undefined {
+/** Returns the highest index that a majority would have if the leader's disk had every entry. */
+function quorumIndexIgnoringLeaderDisk([, ...peers]: readonly number[]): number | undefined {
   return [Infinity, ...peers].sort((a, b) => b - a)[Math.floor((peers.length + 1) / 2)];
 }
 
-/** The rows in which the leader's disk lags are wrong, as if it had everything, and no others are. */
-function countsWhatIsInMemory({ rows }: Evidence): boolean {
-  const held = rows().filter(isAboutHeld);
-  const lagging = rows().some((row) => lags(row) && Number(row.value) > Number(row.should));
-  return (lagging || held.length > 0) && held.every((row) => row.value === withAllInMemory(heldIn(row)));
+/** Whether the wrong results are those of counting entries that the leader has not written to disk yet. */
+function countsUnpersistedEntries({ rows }: Evidence): boolean {
+  const held = rows().filter(testsQuorumMatch);
+  const commitsTooEarly = rows().some((row) => leaderDiskLags(row) && Number(row.value) > Number(row.should));
+  return (
+    (commitsTooEarly || held.length > 0) &&
+    held.every((row) => row.value === quorumIndexIgnoringLeaderDisk(lastIndicesOf(row)))
+  );
 }
 
 export const mistake: Mistake = {
@@ -36,7 +40,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'where the leader’s disk lags behind, the answers are as if it held everything',
-      seen: countsWhatIsInMemory,
+      seen: countsUnpersistedEntries,
     },
     {
       kind: 'test',
@@ -44,9 +48,9 @@ export const mistake: Mistake = {
       says: 'answers are wrong also where the leader’s disk is up to date',
       seen: ({ rows }) =>
         rows().some((row) =>
-          isAboutHeld(row)
-            ? row.value !== withAllInMemory(heldIn(row))
-            : !lags(row) && Number(row.value) > Number(row.should),
+          testsQuorumMatch(row)
+            ? row.value !== quorumIndexIgnoringLeaderDisk(lastIndicesOf(row))
+            : !leaderDiskLags(row) && Number(row.value) > Number(row.should),
         ),
     },
     {

@@ -1,29 +1,32 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** What the servers hold, the leader's own disk first. */
-const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
+/** Returns the last index on each server's disk in a failed test case, leader first. */
+const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 const descending = (held: readonly number[]): number[] => [...held].sort((a, b) => b - a);
 const majorityOf = (held: readonly number[]): number => Math.floor(held.length / 2) + 1;
 
-/** With the leader counted once more than it is there, one other copy fewer will do. */
-function oneCopyShort(held: readonly number[]): number {
+/** Returns the highest index stored on one server fewer than a majority, as if the leader were counted twice. */
+function quorumIndexOneCopyShort(held: readonly number[]): number {
   return descending(held)[majorityOf(held) - 2] ?? 0;
 }
 
-function withoutLeader([, ...peers]: readonly number[]): number {
+function quorumIndexWithoutLeader([, ...peers]: readonly number[]): number {
   return descending([0, ...peers])[Math.floor((peers.length + 1) / 2)] ?? 0;
 }
 
-/** The wrong answers are those of one rule, which is wrong in these rows. A single server has no other copies, so there it may be any. */
-function answersBy(
+/**
+ * Whether a faulty formula explains every wrong result, and the code fails on all the `mustFail` inputs, as the formula
+ * does. Single-server clusters are ignored, because a miscount can give any result there.
+ */
+function matchesFaultyFormula(
   rule: (held: readonly number[]) => number,
   mustFail: readonly (readonly number[])[],
   { rows }: Evidence,
 ): boolean {
-  const wrong = rows({ tag: 'quorum-match' }).filter((row) => heldIn(row).length > 1);
+  const wrong = rows({ tag: 'quorum-match' }).filter((row) => lastIndicesOf(row).length > 1);
   return (
-    mustFail.every((held) => wrong.some((row) => heldIn(row).join() === held.join())) &&
-    wrong.every((row) => row.value === rule(heldIn(row)))
+    mustFail.every((held) => wrong.some((row) => lastIndicesOf(row).join() === held.join())) &&
+    wrong.every((row) => row.value === rule(lastIndicesOf(row)))
   );
 }
 
@@ -47,8 +50,8 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'the answers are those of a count in which one copy too few is enough',
       seen: (evidence) =>
-        answersBy(
-          oneCopyShort,
+        matchesFaultyFormula(
+          quorumIndexOneCopyShort,
           [
             [5, 5, 0, 0, 0],
             [8, 5, 8, 2, 7],
@@ -62,8 +65,8 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'the answers are those of a count without the leader',
       seen: (evidence) =>
-        answersBy(
-          withoutLeader,
+        matchesFaultyFormula(
+          quorumIndexWithoutLeader,
           [
             [5, 5, 5, 0, 0],
             [8, 5, 8, 2, 7],

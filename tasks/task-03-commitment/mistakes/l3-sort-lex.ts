@@ -1,20 +1,22 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** The last index that each server holds, the leader first. */
-const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
+/** Returns the last log index stored on each server in a failed test case, leader first. */
+const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
-/** Every wrong answer stands where a sort as text puts the majority, and one at least where a sort of numbers doesn't. */
-function answersAsSortedText({ rows }: Evidence): boolean {
+/**
+ * Whether every wrong result is a median of the indices sorted as strings, and at least one is not a numeric median.
+ */
+function matchesStringSort({ rows }: Evidence): boolean {
   const wrong = rows({ tag: 'quorum-match' });
-  const isAt = (order: (held: number[]) => number[], row: WrongRow): boolean =>
-    medians(order(heldIn(row))).includes(row.value as number);
-  return wrong.every((row) => isAt(asText, row)) && wrong.some((row) => !isAt(asNumbers, row));
+  const isMedian = (order: (held: number[]) => number[], row: WrongRow): boolean =>
+    medians(order(lastIndicesOf(row))).includes(row.value as number);
+  return wrong.every((row) => isMedian(sortAsStrings, row)) && wrong.some((row) => !isMedian(sortAsNumbers, row));
 }
 
-const asText = (held: number[]): number[] => held.sort();
-const asNumbers = (held: number[]): number[] => held.sort((a, b) => a - b);
+const sortAsStrings = (held: number[]): number[] => held.sort();
+const sortAsNumbers = (held: number[]): number[] => held.sort((a, b) => a - b);
 
-/** The position that a majority reaches, counted from either end: in an even cluster they differ. */
+/** Returns the lower and upper median, which differ in an even-sized cluster. The code may count from either end. */
 function medians(sorted: readonly number[]): (number | undefined)[] {
   const half = Math.floor(sorted.length / 2);
   return [sorted[sorted.length - half - 1], sorted[half]];
@@ -39,7 +41,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the wrong answers are those of indices sorted as text',
-      seen: answersAsSortedText,
+      seen: matchesStringSort,
     },
     {
       kind: 'test',

@@ -1,14 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const apart = 'shares nothing with the log or with its callers';
+const aliasingTest = 'shares nothing with the log or with its callers';
 
-/** Whoever got a result has changed the machine, or the log, with it. */
-const isSpoiled = ({ rows }: Evidence): boolean =>
-  rows({ test: apart, tag: 'caller-mutates-result' }).some(
+/** Whether a test case failed because mutating a returned result changed the state machine or the log. */
+const leaksMutableResult = ({ rows }: Evidence): boolean =>
+  rows({ test: aliasingTest, tag: 'caller-mutates-result' }).some(
     ({ kind, field }) => kind === 'machine-value-changed' || (kind === 'state' && field === 'log'),
   );
 
-/** Applying an entry changed the log. */
+/** Whether a test case failed because the log was modified. */
 const changesLog = ({ rows }: Evidence): boolean => rows({ kind: 'state', field: 'log' }).length > 0;
 
 export const mistake: Mistake = {
@@ -30,7 +30,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'when a caller changed a result, the machine changed too',
-      seen: isSpoiled,
+      seen: leaksMutableResult,
     },
     {
       kind: 'test',
@@ -49,10 +49,10 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'a stored value, or the command, is changed in place',
       find: (code) => {
-        const machine = code.in('applyCommand');
+        const handler = code.in('applyCommand');
         return (
-          machine.writes('command.value', 'command.expected', 'command.key')[0] ??
-          machine.calls('assign').find(({ args: [into] }) => into?.reads('command') ?? false)
+          handler.writes('command.value', 'command.expected', 'command.key')[0] ??
+          handler.calls('assign').find(({ args: [target] }) => target?.reads('command') ?? false)
         );
       },
       examples: {

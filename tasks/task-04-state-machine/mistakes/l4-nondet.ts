@@ -1,25 +1,28 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const oneDigest = 'has one digest for the same contents, and another for others';
+const digestTest = 'has one digest for the same contents, and another for others';
 
-/** The digest tells in which order the keys were put. */
-const remembersOrder = ({ rows }: Evidence): boolean =>
-  rows({ test: oneDigest, tag: 'insertion-order', kind: 'digests-differ' }).length > 0;
+/** Whether the state machine's digest depends on the order in which keys were inserted. */
+const digestDependsOnOrder = ({ rows }: Evidence): boolean =>
+  rows({ test: digestTest, tag: 'insertion-order', kind: 'digests-differ' }).length > 0;
 
-/** The digest tells more: that something was applied at all. */
-const remembersHistory = ({ rows }: Evidence): boolean =>
-  rows({ test: oneDigest, tag: 'undone-change', kind: 'digests-differ' }).length > 0;
+/** Whether the digest also reflects changes that were later undone, which is a different mistake. */
+const digestDependsOnHistory = ({ rows }: Evidence): boolean =>
+  rows({ test: digestTest, tag: 'undone-change', kind: 'digests-differ' }).length > 0;
 
-/** What is wrong is wrong on every server, or entries are applied that should not be. */
-const isWrongAnyway = ({ rows, broke }: Evidence): boolean =>
+/**
+ * Whether the code also fails deterministically, by returning wrong results or applying the wrong entries. `rows`
+ * returns the failed unit test cases; `SMS` is State Machine Safety.
+ */
+const failsDeterministically = ({ rows, broke }: Evidence): boolean =>
   rows({ test: 'gives every operation its result' }).length > 0 ||
   rows({ kind: ['applied-indices', 'wrong-entry-reported', 'digest-not-a-string'] }).length > 0 ||
   rows({ kind: 'state', field: 'lastApplied' }).length > 0 ||
   broke('SMS') ||
   broke('APPLY-ORDER');
 
-/** Every command is right when it is tried by itself, and comes to something else on some server, or at some time. */
-const differsInClusters = ({ rows, broke, errors }: Evidence): boolean =>
+/** Whether all unit test cases pass, yet a command gives a wrong result in a simulated cluster. */
+const failsOnlyInCluster = ({ rows, broke, errors }: Evidence): boolean =>
   rows().length === 0 && broke('RESULT') && !errors.some(({ isUnawaited }) => isUnawaited);
 
 export const mistake: Mistake = {
@@ -41,13 +44,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the same keys and values had two digests, depending on which key was put first',
-      seen: remembersOrder,
+      seen: digestDependsOnOrder,
     },
     {
       kind: 'test',
       weight: -3,
       says: 'the digest tells also how often something was applied',
-      seen: remembersHistory,
+      seen: digestDependsOnHistory,
     },
     {
       kind: 'rule',
@@ -59,13 +62,13 @@ export const mistake: Mistake = {
       kind: 'rule',
       weight: 3,
       says: 'commands that are right by themselves gave another result on some server',
-      seen: differsInClusters,
+      seen: failsOnlyInCluster,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'single operations go wrong, or entries are applied out of turn',
-      seen: isWrongAnyway,
+      seen: failsDeterministically,
     },
     {
       kind: 'test',

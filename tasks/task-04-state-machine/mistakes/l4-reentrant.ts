@@ -1,18 +1,24 @@
 import type { Code, Evidence, Mistake, Place } from '#mistake';
 
-/** Everything is right as long as one call is over before the next begins. */
+/** Whether the code is correct as long as calls don't overlap. `rows` returns the failed unit test cases. */
 const areSingleCallsRight = ({ rows, applies, broke, found }: Evidence): boolean =>
   rows().length === 0 && applies.every(({ isCommitted }) => isCommitted) && !broke('REPLIES') && !found('G-NONDET');
 
-/** Two drains met at the machine: the slower one came with an entry that was not due any more, and nobody heard its error. */
-const meets = (evidence: Evidence): boolean =>
+/**
+ * Whether two apply loops appear to have overlapped. The slower one passes the state machine an entry that is already
+ * applied, which causes an unhandled rejection.
+ */
+const hasOverlappingCalls = (evidence: Evidence): boolean =>
   areSingleCallsRight(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
 
-/** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
-function unguarded(code: Code): Place | undefined {
-  const drain = code.in('applyCommitted');
-  if (drain.awaits.length === 0 || drain.calls('runExclusive').length > 0 || drain.reads('own')) return undefined;
-  return drain.awaits[0];
+/**
+ * Finds an `await` in `applyCommitted` if neither `runExclusive` nor a flag in `state.own` prevents concurrent calls.
+ */
+function findUnguardedAwait(code: Code): Place | undefined {
+  const applyLoop = code.in('applyCommitted');
+  if (applyLoop.awaits.length === 0 || applyLoop.calls('runExclusive').length > 0 || applyLoop.reads('own'))
+    return undefined;
+  return applyLoop.awaits[0];
 }
 
 export const mistake: Mistake = {
@@ -34,7 +40,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'while one call was waiting, another gave the machine the same entry',
-      seen: meets,
+      seen: hasOverlappingCalls,
     },
     {
       kind: 'trace',
@@ -68,7 +74,7 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 2,
       says: 'there is an await here, and nothing keeps a second call out in the meantime',
-      find: unguarded,
+      find: findUnguardedAwait,
       examples: {
         wrong: [
           'export async function applyCommitted(s, ctx) { while (s.lastApplied < s.commitIndex) { const r = await ctx.execute(s.machine, {}); ctx.apply(++s.lastApplied, {}, r); } }',

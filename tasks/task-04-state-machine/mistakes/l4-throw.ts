@@ -1,24 +1,27 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const goesOn = "answers what can't be done, and goes on";
+const failingCommandTest = "answers what can't be done, and goes on";
 
 /**
- * Commands among which there is nothing odd go wrong as well, so it isn't a matter of what can't be done. Keys
- * that every object seems to have, such as `__proto__`, are another matter.
+ * Whether test cases with ordinary commands fail too, which points to a different mistake. Cases with unusual keys or
+ * values, such as `__proto__`, are ignored.
  */
-const failsAnyway = ({ rows }: Evidence): boolean =>
+const failsOnOrdinaryCommands = ({ rows }: Evidence): boolean =>
   rows({ test: 'gives every operation its result', withoutTag: 'unusual-key-or-value' }).length > 0 ||
   rows({ test: 'applies what is committed, in order, and nothing else', tag: 'puts-only' }).length > 0;
 
-/** A command that can't be carried out ended in an error, or the next one did because the first was not counted. */
-const throws = (evidence: Evidence): boolean =>
-  !failsAnyway(evidence) && evidence.rows({ test: goesOn, kind: 'error' }).length > 0;
+/**
+ * Whether the code throws on a command that can't succeed, or on the next one because the first wasn't counted as
+ * applied.
+ */
+const throwsOnFailingCommand = (evidence: Evidence): boolean =>
+  !failsOnOrdinaryCommands(evidence) && evidence.rows({ test: failingCommandTest, kind: 'error' }).length > 0;
 
-/** The server stopped at such a command, or passed it without a word. */
+/** Whether the server stops at a command that can't succeed, or skips it without reporting a result. */
 const stopsOrSkips = (evidence: Evidence): boolean =>
-  !failsAnyway(evidence) &&
+  !failsOnOrdinaryCommands(evidence) &&
   evidence
-    .rows({ test: goesOn })
+    .rows({ test: failingCommandTest })
     .some(
       ({ kind, field, value, should, details: { actual } }) =>
         (kind === 'state' && field === 'lastApplied' && Number(value) < Number(should)) ||
@@ -44,7 +47,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a command that can’t be carried out, or the one after it, ended in an error',
-      seen: throws,
+      seen: throwsOnFailingCommand,
     },
     {
       kind: 'test',

@@ -1,20 +1,20 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const committed = 'applies what is committed, in order, and nothing else';
+const applyCommittedTest = 'applies what is committed, in order, and nothing else';
 
-/** lastApplied went further than commitIndex allows. */
-function isTooFar({ kind, field, value, should }: WrongRow): boolean {
+/** Whether a failed test case advanced lastApplied beyond commitIndex. */
+function isLastAppliedTooHigh({ kind, field, value, should }: WrongRow): boolean {
   return kind === 'state' && field === 'lastApplied' && Number(value) > Number(should);
 }
 
-/** Entries were reported that lie beyond the last that should have been. */
-function reportsTooMuch({ kind, details: { actual = [], expected = [] } }: WrongRow): boolean {
+/** Whether a failed test case reported an entry beyond commitIndex as applied. */
+function reportsUncommittedEntry({ kind, details: { actual = [], expected = [] } }: WrongRow): boolean {
   const highest = (indices: unknown): number => Math.max(0, ...(indices as readonly number[]));
   return kind === 'applied-indices' && highest(actual) > highest(expected);
 }
 
-const goesTooFar = ({ rows }: Evidence): boolean =>
-  rows({ test: committed }).some((row) => isTooFar(row) || reportsTooMuch(row));
+const appliesUncommitted = ({ rows }: Evidence): boolean =>
+  rows({ test: applyCommittedTest }).some((row) => isLastAppliedTooHigh(row) || reportsUncommittedEntry(row));
 
 export const mistake: Mistake = {
   id: 'L4-UNCOMMITTED',
@@ -35,7 +35,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'it applied more than was committed',
-      seen: goesTooFar,
+      seen: appliesUncommitted,
     },
     {
       kind: 'trace',
@@ -48,9 +48,12 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the loop goes to the end of the log, or never looks at commitIndex',
       find: (code) => {
-        const drain = code.in('applyCommitted');
-        const toTheEnd = drain.compares(['lastApplied'], ['log.length', 'log.lastIndex', 'lastIndex'])[0];
-        return toTheEnd ?? (drain.calls('apply').length > 0 && !drain.reads('commitIndex') ? drain : undefined);
+        const applyLoop = code.in('applyCommitted');
+        const logEndComparison = applyLoop.compares(['lastApplied'], ['log.length', 'log.lastIndex', 'lastIndex'])[0];
+        return (
+          logEndComparison ??
+          (applyLoop.calls('apply').length > 0 && !applyLoop.reads('commitIndex') ? applyLoop : undefined)
+        );
       },
       examples: {
         wrong: [

@@ -1,12 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** A later last term is not enough, if the log is shorter; all else is right. */
-function wantsBoth({ wrongVotes: wrong }: Evidence): boolean {
+/**
+ * Whether every wrong vote rejects a shorter log with a later last term. `byTerm` and `byLength` are the candidate's
+ * last term and last index minus the voter's.
+ */
+function requiresTermAndLength({ wrongVotes: wrong }: Evidence): boolean {
   return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => !granted && byTerm > 0 && byLength < 0);
 }
 
-/** A log that is behind in one of the two gets the vote for the other. */
-function wantsEither({ wrongVotes: wrong }: Evidence): boolean {
+/**
+ * Whether a longer log gets the vote despite an earlier last term, while a log that is behind in both respects doesn't.
+ */
+function acceptsTermOrLength({ wrongVotes: wrong }: Evidence): boolean {
   return (
     wrong.every(({ granted }) => granted) &&
     wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength > 0) &&
@@ -33,13 +38,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'logs with a later last term are refused where they are shorter, and only there',
-      seen: wantsBoth,
+      seen: requiresTermAndLength,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'longer logs with an earlier last term get the vote, and those with a later one do as well',
-      seen: wantsEither,
+      seen: acceptsTermOrLength,
     },
   ],
 };

@@ -1,12 +1,15 @@
 import type { Expression, Mistake } from '#mistake';
 
-const counting = 'counts servers, not answers';
+const voteCountTest = 'counts servers, not answers';
 
-const isPeers = (expression: Expression): boolean => expression.means('peers.length');
+const isPeerCount = (expression: Expression): boolean => expression.means('peers.length');
 
-/** Half of the peers: one too few where the number of servers is even. */
+/**
+ * Matches `peers.length / 2`. The peers exclude this server, so the threshold is one vote too low in an even-sized
+ * cluster.
+ */
 const isHalfOfPeers = ({ operation }: Expression): boolean =>
-  operation?.operator === '/' && isPeers(operation.left) && operation.right.is(2);
+  operation?.operator === '/' && isPeerCount(operation.left) && operation.right.is(2);
 
 export const mistake: Mistake = {
   id: 'L5-HALF',
@@ -27,8 +30,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'half of four or six servers make a leader; of five, only a majority does',
       seen: ({ rows }) =>
-        rows({ test: counting, tag: 'even-cluster', kind: 'leads-without-majority' }).length > 0 &&
-        rows({ test: counting, tag: 'five-servers' }).length === 0,
+        rows({ test: voteCountTest, tag: 'even-cluster', kind: 'leads-without-majority' }).length > 0 &&
+        rows({ test: voteCountTest, tag: 'five-servers' }).length === 0,
     },
     {
       kind: 'trace',

@@ -1,11 +1,13 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const adopting = 'adopts a later term, whatever becomes of the vote';
+const laterTermTest = 'adopts a later term, whatever becomes of the vote';
 
-const isBehind = ({ kind, field, value, should }: WrongRow): boolean =>
+/** Whether a failed test case left currentTerm (`value`) lower than expected (`should`). */
+const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
 
-const behind = ({ rows }: Evidence): readonly WrongRow[] => rows({ test: adopting }).filter(isBehind);
+const staleTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
+  rows({ test: laterTermTest }).filter(hasStaleTerm);
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',
@@ -26,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a server that refuses, or is refused, stays in its earlier term',
-      seen: (evidence) => behind(evidence).length > 0,
+      seen: (evidence) => staleTermFailures(evidence).length > 0,
     },
     {
       kind: 'code',
@@ -34,7 +36,8 @@ export const mistake: Mistake = {
       says: 'the reply’s term is not compared with currentTerm',
       find: (code) => {
         const handler = code.in('onVoteReply');
-        // One that elects nobody is unused: the answers are awaited from RPCs.
+        // If `onVoteReply` never changes the role, it is unused: the solution awaits the replies with `ctx.rpc`
+        // instead.
         if (handler.writes('role').length === 0) return undefined;
         return handler.reads('reply.term') || handler.writes('currentTerm').length > 0 ? undefined : handler;
       },

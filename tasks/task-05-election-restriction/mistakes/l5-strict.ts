@@ -1,6 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Wrong decisions on two log ends: all of them refuse a candidate whose log ends just like the voter's. */
+/**
+ * Whether every wrong vote rejects a candidate whose last term and last index equal the voter's. `byTerm` and
+ * `byLength` are the differences between the two.
+ */
 function refusesTies({ wrongVotes: wrong }: Evidence): boolean {
   return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => !granted && byTerm === 0 && byLength === 0);
 }

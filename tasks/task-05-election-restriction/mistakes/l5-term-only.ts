@@ -1,24 +1,30 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const comparing = 'compares the last terms first, and then the lengths';
-const voting = 'votes as the servers of Figures 7 and 8 would';
+const logComparison = 'compares the last terms first, and then the lengths';
+const votingTest = 'votes as the servers of Figures 7 and 8 would';
 
-/** Shorter logs get the vote where the last terms are equal, and everything else is right. */
-function forgetsLength({ wrongVotes: wrong }: Evidence): boolean {
+/**
+ * Whether every wrong vote is granted to a shorter log with the same last term. `byTerm` and `byLength` are the
+ * candidate's last term and last index minus the voter's.
+ */
+function ignoresLength({ wrongVotes: wrong }: Evidence): boolean {
   return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => granted && byTerm === 0 && byLength < 0);
 }
 
-/** In a later term anybody gets the vote; in the term of the last entry the length decides. */
-function takesTermOfCandidacy(evidence: Evidence): boolean {
-  const inLastTerm = evidence.rows({ test: voting, tag: 'term-already-led' });
-  const [only] = inLastTerm;
+/**
+ * Whether the code uses the request's term in place of lastLogTerm. Any log then gets the vote, unless the request's
+ * term equals the voter's last log term, in which case only the length counts.
+ */
+function usesRequestTerm(evidence: Evidence): boolean {
+  const sameTermFailures = evidence.rows({ test: votingTest, tag: 'term-already-led' });
+  const [only] = sameTermFailures;
   const wrong = evidence.wrongVotes;
-  const isAnyWhoAsks =
+  const grantsAnyLog =
     wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
   return (
-    isAnyWhoAsks &&
-    evidence.passed(comparing) &&
-    inLastTerm.length === 1 &&
+    grantsAnyLog &&
+    evidence.passed(logComparison) &&
+    sameTermFailures.length === 1 &&
     only?.tags.includes('longer-stale-log') === true
   );
 }
@@ -41,21 +47,21 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'where the last terms are equal, shorter logs get the vote as well',
-      seen: forgetsLength,
+      seen: ignoresLength,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'logs that end in an earlier term get the vote, as if the term of the candidacy were that of the last entry',
-      seen: takesTermOfCandidacy,
+      seen: usesRequestTerm,
     },
     {
       kind: 'code',
       weight: 1,
       says: 'lastLogIndex is not looked at',
       find: (code) => {
-        const comparing = code.in('isUpToDate');
-        return comparing.reads('lastLogIndex') ? undefined : comparing.comparisons[0];
+        const logComparison = code.in('isUpToDate');
+        return logComparison.reads('lastLogIndex') ? undefined : logComparison.comparisons[0];
       },
       examples: {
         wrong: ['export function isUpToDate(candidate, voter) { return candidate.lastLogTerm >= voter.lastLogTerm; }'],

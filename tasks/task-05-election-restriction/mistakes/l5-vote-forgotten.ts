@@ -1,19 +1,22 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const voting = 'gives one vote a term';
+const oneVoteTest = 'gives one vote a term';
 
-const gaveAgain = ({ kind, field, value, should }: WrongRow): boolean =>
+const isWronglyGranted = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'result' && field === 'voteGranted' && value === true && should === false;
-const tookBack = ({ kind, field, value }: WrongRow): boolean =>
+const clearsVote = ({ kind, field, value }: WrongRow): boolean =>
   kind === 'state' && field === 'votedFor' && value === null;
 
-/** The vote is looked at, and is missing where it was given before: not simply ignored. */
-function forgets({ rows }: Evidence): boolean {
-  const wrong = rows({ test: voting, withoutTag: 'vote-initially-available' });
-  const isIgnored = wrong.some((row) => gaveAgain(row) && row.tags.includes('second-candidate'));
+/**
+ * Whether the failed test cases show a vote being cleared within its term. Code that never checks votedFor makes a
+ * different mistake.
+ */
+function forgetsVote({ rows }: Evidence): boolean {
+  const wrong = rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' });
+  const ignoresVotedFor = wrong.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
   return (
-    wrong.some(tookBack) ||
-    (!isIgnored && wrong.some((row) => gaveAgain(row) && !row.tags.includes('old-term-request')))
+    wrong.some(clearsVote) ||
+    (!ignoresVotedFor && wrong.some((row) => isWronglyGranted(row) && !row.tags.includes('old-term-request')))
   );
 }
 
@@ -32,7 +35,12 @@ export const mistake: Mistake = {
   source: 'Raft §5.2, Fig. 2 (persistent state, RequestVote RPC)',
   affects: ['onRequestVote', 'onVoteReply', 'startElection'],
   signals: [
-    { kind: 'test', weight: 3, says: 'a server that has voted is free to vote again, in the same term', seen: forgets },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'a server that has voted is free to vote again, in the same term',
+      seen: forgetsVote,
+    },
     {
       kind: 'trace',
       weight: 2,
@@ -43,7 +51,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -3,
       says: 'the vote is not looked at in the first place',
-      seen: (evidence) => evidence.failed(voting) && !forgets(evidence),
+      seen: (evidence) => evidence.failed(oneVoteTest) && !forgetsVote(evidence),
     },
     {
       kind: 'test',

@@ -1,13 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const writing = 'writes its vote to disk before it answers';
+const persistenceTest = 'writes its vote to disk before it answers';
 
-/** It is a vote that isn't written, and not only the later term that comes with a request. */
-const forgetsVote = ({ rows }: Evidence): boolean =>
+/** Whether a test case failed because a vote, and not just a new term, was not on disk before the reply. */
+const repliesBeforePersistingVote = ({ rows }: Evidence): boolean =>
   rows({ kind: 'reply-before-write', withoutTag: 'refusal-in-later-term' }).length > 0;
 
-/** Single calls decide as they should; at most the disk is not asked. */
-const decidesWell = ({ rows }: Evidence): boolean => rows().every(({ test }) => test === writing);
+/** Whether all unit test cases pass, apart from those about persistence. */
+const votesCorrectly = ({ rows }: Evidence): boolean => rows().every(({ test }) => test === persistenceTest);
 
 export const mistake: Mistake = {
   id: 'L5-VOTE-VOLATILE',
@@ -28,26 +28,27 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'it replies before it has written, or never writes',
-      seen: (evidence) => decidesWell(evidence) && forgetsVote(evidence),
+      seen: (evidence) => votesCorrectly(evidence) && repliesBeforePersistingVote(evidence),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'votes are written, and only a later term isn’t',
-      seen: (evidence) => evidence.rows({ kind: 'reply-before-write' }).length > 0 && !forgetsVote(evidence),
+      seen: (evidence) =>
+        evidence.rows({ kind: 'reply-before-write' }).length > 0 && !repliesBeforePersistingVote(evidence),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'single calls decide wrongly already',
-      seen: (evidence) => !decidesWell(evidence),
+      seen: (evidence) => !votesCorrectly(evidence),
     },
     {
       kind: 'trace',
       weight: 4,
       says: 'a server sent its vote before it was on disk',
       seen: (evidence) =>
-        decidesWell(evidence) &&
+        votesCorrectly(evidence) &&
         evidence.broke('DUR') &&
         evidence.votes.granted.some(({ wasUnwritten }) => wasUnwritten),
     },
@@ -56,7 +57,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server won with its own vote in memory only, and voted for another after a crash',
       seen: (evidence) =>
-        decidesWell(evidence) &&
+        votesCorrectly(evidence) &&
         (evidence.broke('ES') || evidence.broke('ONE-VOTE')) &&
         evidence.votes.wins.some(({ wasUnwritten, votes, servers }) => wasUnwritten && 2 * votes > servers),
     },
@@ -72,11 +73,11 @@ export const mistake: Mistake = {
       says: 'the answer is made before the write, or nothing is written at all',
       find: (code) => {
         const handler = code.in('onRequestVote');
-        const early = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        const unwritten = [handler, code.in('startElection')].find(
+        const earlyReply = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
+        const withoutPersist = [handler, code.in('startElection')].find(
           (one) => one.calls('persist').length === 0 && one.writes('votedFor').length > 0,
         );
-        return early ?? unwritten;
+        return earlyReply ?? withoutPersist;
       },
       examples: {
         wrong: [

@@ -1,6 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Whether `propose` only omits effects, among them the reference's reply that the outcome is unknown. */
+/**
+ * Whether the failure is blamed on `propose` for omitting a reply that the reference solution sends: the one telling a
+ * client that its command's outcome is unknown.
+ */
 function omitsUnknownReply({ cause }: Evidence): boolean {
   if (cause?.function !== 'propose' || cause.deviations?.[0]?.kind !== 'missing-effect') return false;
   return cause.deviations.some(({ value }) => {

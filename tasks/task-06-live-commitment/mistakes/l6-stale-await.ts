@@ -1,11 +1,13 @@
 import type { Call, Code, Mistake, Write } from '#mistake';
 
-/** What a leader does after an `await` without looking again whether it still leads. */
-function lateActs(code: Code): readonly (Write | Call)[] {
-  const acts = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
+/** Finds a leader's sends and index updates that follow an `await` without a new check of the term or role. */
+function findUncheckedActions(code: Code): readonly (Write | Call)[] {
+  const actions = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
     ({ afterAwait }) => afterAwait,
   );
-  return acts.filter((act) => !act.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')));
+  return actions.filter(
+    (action) => !action.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
+  );
 }
 
 export const mistake: Mistake = {
@@ -28,7 +30,9 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a reply from an earlier term raised matchIndex',
       seen: ({ answers }) =>
-        answers.some(({ request, after, match: [was, is] }) => request.term < after.currentTerm && is > was),
+        answers.some(
+          ({ request, after, match: [oldMatch, newMatch] }) => request.term < after.currentTerm && newMatch > oldMatch,
+        ),
     },
     {
       kind: 'trace',
@@ -52,7 +56,8 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'a leader acts after an await without comparing the term again',
-      find: (code) => (['propose', 'replicate'] as const).flatMap((name) => [...lateActs(code.in(name))])[0],
+      find: (code) =>
+        (['propose', 'replicate'] as const).flatMap((name) => [...findUncheckedActions(code.in(name))])[0],
       examples: {
         wrong: [
           'export async function propose(s, m, ctx) { await ctx.persist(); for (const p of ctx.peers) ctx.send(p, { term: s.currentTerm }); }',

@@ -1,14 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** The first copy was committed, applied and over when the second came; it was executed all the same. */
-function executesAgain({ rows, found }: Evidence): boolean {
-  const again = rows({
+/**
+ * Whether a retry of an already applied request is executed again in both test cases, at the leader and at a follower,
+ * while ordinary entries are applied correctly.
+ */
+function reexecutesRetry({ rows, found }: Evidence): boolean {
+  const reexecutions = rows({
     tag: 'late-retry',
     kind: 'wrong-result',
     details: { op: 'get', result: { ok: true, value: 1 } },
   });
   return (
-    again.length === 2 &&
+    reexecutions.length === 2 &&
     rows({ test: 'applies what is committed, and answers who waits for it' }).length === 0 &&
     !found('G-HIDDEN-STATE')
   );
@@ -33,7 +36,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a request was executed again long after its first copy, at the leader and at a follower',
-      seen: executesAgain,
+      seen: reexecutesRetry,
     },
     {
       kind: 'rule',
@@ -46,9 +49,11 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'sessions are looked up for a request that comes in, and not for an entry that is applied',
       find: (code) => {
-        const [request] = code.in('onRequest').reads('sessions', 'sessions[]') ? [code.in('onRequest')] : [];
-        const applying = ['onCommitAdvanced', 'onTimer'].flatMap((name) => code.in(name).comparisons);
-        return request && !applying.some((one) => one.reads('seq', 'sessions[].seq')) ? request : undefined;
+        const [requestHandler] = code.in('onRequest').reads('sessions', 'sessions[]') ? [code.in('onRequest')] : [];
+        const applyComparisons = ['onCommitAdvanced', 'onTimer'].flatMap((name) => code.in(name).comparisons);
+        return requestHandler && !applyComparisons.some((one) => one.reads('seq', 'sessions[].seq'))
+          ? requestHandler
+          : undefined;
       },
       examples: {
         wrong: [

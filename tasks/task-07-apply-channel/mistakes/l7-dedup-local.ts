@@ -1,22 +1,23 @@
 import type { Evidence, Mistake, RowFilter } from '#mistake';
 
+/** Selects the failed test cases in which a read shows that a retried request was executed twice. */
 const executedAgain: RowFilter = { kind: 'wrong-result', details: { op: 'get', result: { ok: true, value: 1 } } };
 
-const isWrong = ({ rows }: Evidence, role: string): boolean =>
+const reexecutesRetry = ({ rows }: Evidence, role: string): boolean =>
   rows({ tag: 'late-retry', ...executedAgain }).some(({ tags }) => tags.includes(role));
 
-/** Known where the client asked, and nowhere else. */
-const knowsOnlyAtLeader = (evidence: Evidence): boolean =>
-  isWrong(evidence, 'at-follower') && !isWrong(evidence, 'at-leader');
+/** Whether duplicates are detected at the leader, but not at a follower. */
+const deduplicatesOnlyAtLeader = (evidence: Evidence): boolean =>
+  reexecutesRetry(evidence, 'at-follower') && !reexecutesRetry(evidence, 'at-leader');
 
-/** Requests are known, but not by what is in state.sessions. */
-const keepsElsewhere = ({ rows, passed }: Evidence): boolean =>
+/** Whether duplicates are detected, but not by using `state.sessions`. */
+const storesSessionsElsewhere = ({ rows, passed }: Evidence): boolean =>
   rows({ tag: 'sessions-in-state' }).length === 2 && passed('executes a request once, however often it is in the log');
 
-/** Known as long as the role stays the same. */
-const forgetsWithRole = (evidence: Evidence): boolean =>
-  !isWrong(evidence, 'at-follower') &&
-  !isWrong(evidence, 'at-leader') &&
+/** Whether duplicates are detected only until the server's role changes. */
+const forgetsOnRoleChange = (evidence: Evidence): boolean =>
+  !reexecutesRetry(evidence, 'at-follower') &&
+  !reexecutesRetry(evidence, 'at-leader') &&
   evidence.rows({ tag: 'retry-after-role-change', ...executedAgain }).length > 0;
 
 export const mistake: Mistake = {
@@ -38,19 +39,19 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a retry is recognised at the leader, but executed again at a follower',
-      seen: knowsOnlyAtLeader,
+      seen: deduplicatesOnlyAtLeader,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'requests are recognised, but state.sessions doesn’t contain them',
-      seen: keepsElsewhere,
+      seen: storesSessionsElsewhere,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'requests that were executed before the leadership changed are forgotten',
-      seen: forgetsWithRole,
+      seen: forgetsOnRoleChange,
     },
     {
       kind: 'rule',

@@ -3,30 +3,39 @@ import type { Code, Evidence, Mistake, Place } from '#mistake';
 /** The error that task 4's state machine throws for an entry that is not the next one. */
 const OUT_OF_ORDER = 'RangeError';
 
-/** Everything is right as long as one entry is applied before the next is committed. */
-const isRightOneByOne = ({ rows, channel, applies }: Evidence): boolean =>
+/**
+ * Whether the code is correct as long as each entry is applied before the next is committed. `rows` returns the failed
+ * unit test cases.
+ */
+const isCorrectWithoutOverlap = ({ rows, channel, applies }: Evidence): boolean =>
   rows({ tag: ['one-by-one', 'late-retry'] }).length === 0 &&
-  // The rows with a snapshot call it again while the machine works.
+  // The snapshot cases are excluded, because they call the code again while the state machine is busy.
   rows({ withoutTag: 'snapshot', kind: 'error', details: { name: OUT_OF_ORDER } }).length === 0 &&
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 
-const slowMachines = [
+const slowStateMachineTests = [
   'applies each entry once and in order, however slow the machine is',
   'answers every client, whoever leads in the end',
 ] as const;
 
-/** Two of them met at the machine: one came with an entry that was not due any more, or not yet. A snapshot that is overlooked does that too, in the table alone. */
-const meets = (evidence: Evidence): boolean =>
-  isRightOneByOne(evidence) &&
+/**
+ * Whether two apply loops appear to have overlapped, so that the state machine got an entry out of order. Ignoring a
+ * snapshot causes the same error, but only in unit tests, so a test with a slow state machine must fail too.
+ */
+const hasOverlappingLoops = (evidence: Evidence): boolean =>
+  isCorrectWithoutOverlap(evidence) &&
   evidence.errors.some(({ name }) => name === OUT_OF_ORDER) &&
-  slowMachines.some(evidence.failed);
+  slowStateMachineTests.some(evidence.failed);
 
-/** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
-function unguarded(code: Code): Place | undefined {
-  const drain = code.in('onCommitAdvanced');
-  if (drain.awaits.length === 0 || drain.calls('runExclusive').length > 0 || drain.reads('own')) return undefined;
-  return drain.awaits[0];
+/**
+ * Finds an `await` in `onCommitAdvanced` if neither `runExclusive` nor a flag in `state.own` prevents concurrent calls.
+ */
+function findUnguardedAwait(code: Code): Place | undefined {
+  const applyLoop = code.in('onCommitAdvanced');
+  if (applyLoop.awaits.length === 0 || applyLoop.calls('runExclusive').length > 0 || applyLoop.reads('own'))
+    return undefined;
+  return applyLoop.awaits[0];
 }
 
 export const mistake: Mistake = {
@@ -48,13 +57,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'the machine got an entry twice, or out of order, while it was busy with another',
-      seen: meets,
+      seen: hasOverlappingLoops,
     },
     {
       kind: 'rule',
       weight: 3,
       says: 'entries were applied twice or out of order, though they are applied rightly one at a time',
-      seen: (evidence) => isRightOneByOne(evidence) && evidence.broke('APPLY-ORDER'),
+      seen: (evidence) => isCorrectWithoutOverlap(evidence) && evidence.broke('APPLY-ORDER'),
     },
     {
       kind: 'trace',
@@ -66,7 +75,7 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 2,
       says: 'there is an await here, and nothing keeps a second consumer out in the meantime',
-      find: unguarded,
+      find: findUnguardedAwait,
       examples: {
         wrong: [
           'export function onCommitAdvanced(s, ctx) { void drain(s, ctx); }\nasync function drain(s, ctx) { while (s.lastApplied < s.commitIndex) { const r = await ctx.execute(s.machine, {}); ctx.apply(++s.lastApplied, {}, r); } }',

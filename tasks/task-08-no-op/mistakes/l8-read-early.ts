@@ -1,7 +1,9 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-/** At a leader; that followers serve none is another rule. */
-const isEarly = ({ tags, value, should }: WrongRow): boolean =>
+/**
+ * Whether a leader wrongly allows a read in a failed test case. Serving reads at a non-leader is a different mistake.
+ */
+const servesReadEarly = ({ tags, value, should }: WrongRow): boolean =>
   value === true && should === false && !tags.includes('not-leader');
 
 export const mistake: Mistake = {
@@ -24,7 +26,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a leader would serve reads with nothing of its own term committed',
       seen: ({ rows }) =>
-        rows({ test: 'serves no read before it has committed an entry of its own term' }).some(isEarly),
+        rows({ test: 'serves no read before it has committed an entry of its own term' }).some(servesReadEarly),
     },
     {
       kind: 'test',
@@ -46,9 +48,11 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'canServeRead does not look at commitIndex and a term together',
       find: (code) => {
-        const rule = code.in('canServeRead');
-        // A note of where this term's no-op lies does as well as the term.
-        return rule.reads('commitIndex', 'lastApplied') && rule.reads('currentTerm', 'own') ? undefined : rule;
+        const readCheck = code.in('canServeRead');
+        // Storing the index of this term's no-op in `state.own` is as good as comparing terms.
+        return readCheck.reads('commitIndex', 'lastApplied') && readCheck.reads('currentTerm', 'own')
+          ? undefined
+          : readCheck;
       },
       examples: {
         wrong: [

@@ -1,9 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const once = 'adds it once a term, however many votes come';
+const oneNoOpTest = 'adds it once a term, however many votes come';
 
-/** A second entry of the same term is added where the log should stay as it is. */
-function isAnother(cause: Evidence['cause']): boolean {
+/**
+ * Whether the call blamed for the failure (`cause`) appended a second entry of the same term when it should have left
+ * the log unchanged.
+ */
+function appendsExtraEntry(cause: Evidence['cause']): boolean {
   const { field, shouldChange, value } = cause?.deviations?.[0] ?? {};
   if (field !== 'log' || shouldChange !== false || !Array.isArray(value)) return false;
   const [previous, last] = (value as readonly ({ readonly term?: number } | null)[]).slice(-2);
@@ -29,13 +32,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'more than one entry was added in a term',
-      seen: ({ rows }) => rows({ test: once, kind: 'several-entries' }).length > 0,
+      seen: ({ rows }) => rows({ test: oneNoOpTest, kind: 'several-entries' }).length > 0,
     },
     {
       kind: 'trace',
       weight: 3,
       says: 'a later vote added another entry',
-      seen: ({ cause, broke }) => broke('NO-OP') && isAnother(cause),
+      seen: ({ cause, broke }) => broke('NO-OP') && appendsExtraEntry(cause),
     },
     {
       kind: 'test',

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Machines differ, and no single call does anything wrong: it takes something that happens in between. */
-function differsInBetween({ broke, rows }: Evidence): boolean {
+/** Whether the servers' state machines diverge although all unit test cases (`rows`) pass, which suggests a race. */
+function divergesOnlyInCluster({ broke, rows }: Evidence): boolean {
   return broke('REPLICAS') && rows().length === 0;
 }
 
@@ -47,7 +47,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'single calls are right, but when entries are applied meanwhile, snapshots of the same index hold different machines',
-      seen: differsInBetween,
+      seen: divergesOnlyInCluster,
     },
     {
       kind: 'rule',

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-/** Mismatches whose `index` is the server's lastApplied or commitIndex. */
+/** The kinds of test failure whose `details.index` is the server's lastApplied or commitIndex. */
 const progressKinds = ['last-applied', 'wrong-machine', 'wrong-sessions', 'commit-index'];
 
 export const mistake: Mistake = {

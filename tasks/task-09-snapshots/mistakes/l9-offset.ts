@@ -1,29 +1,35 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const ACCESSORS = 'finds every entry by its index, whatever was cut off';
-const TRIM = 'sees of AppendEntries what its log can be compared with';
-const SEND = 'sends its snapshot to whom the log no longer reaches';
-const COMPACT = 'cuts off what a snapshot includes, and nothing else';
+const ACCESSORS_TEST = 'finds every entry by its index, whatever was cut off';
+const TRIM_TEST = 'sees of AppendEntries what its log can be compared with';
+const SEND_TEST = 'sends its snapshot to whom the log no longer reaches';
+const COMPACT_TEST = 'cuts off what a snapshot includes, and nothing else';
 
-/** Rows that fail though the same works where nothing was cut off. Of a log that the code has cut itself only the term before it may be wrong. */
-function onlyWhenCut({ rows }: Evidence): boolean {
+/**
+ * Whether the log accessors fail only on compacted logs. The test case in which the solution compacts the log itself is
+ * ignored, because it can fail merely over the last discarded entry's term.
+ */
+function failsOnlyAfterCompaction({ rows }: Evidence): boolean {
   return (
-    rows({ test: ACCESSORS, withoutTag: 'own-compaction' }).length > 0 &&
-    rows({ test: ACCESSORS, tag: ['uncompacted', 'empty-log'] }).length === 0
+    rows({ test: ACCESSORS_TEST, withoutTag: 'own-compaction' }).length > 0 &&
+    rows({ test: ACCESSORS_TEST, tag: ['uncompacted', 'empty-log'] }).length === 0
   );
 }
 
-/** The first snapshot goes well, and the second, of a log that is cut already, goes wrong. */
-function secondCutIsWrong({ rows }: Evidence): boolean {
-  const failed = rows({ test: COMPACT });
+/** Whether compaction fails only on a log that has been compacted before. */
+function failsOnSecondCompaction({ rows }: Evidence): boolean {
+  const failed = rows({ test: COMPACT_TEST });
   return (
     failed.length > 0 && failed.every(({ tags, kind }) => tags.includes('second-snapshot') && kind !== 'not-compacted')
   );
 }
 
-/** A peer that needs the last entry that was cut off gets AppendEntries, and one that needs an earlier one a snapshot. */
+/** Whether the leader chooses wrongly between a snapshot and AppendEntries only at the compaction boundary. */
 function isOffByOne({ rows }: Evidence): boolean {
-  return rows({ test: SEND, tag: 'far-from-cut' }).length === 0 && rows({ test: SEND, tag: 'next-to-cut' }).length > 0;
+  return (
+    rows({ test: SEND_TEST, tag: 'far-from-cut' }).length === 0 &&
+    rows({ test: SEND_TEST, tag: 'next-to-cut' }).length > 0
+  );
 }
 
 export const mistake: Mistake = {
@@ -44,20 +50,22 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'entries are found as long as nothing is cut off, and not afterwards',
-      seen: onlyWhenCut,
+      seen: failsOnlyAfterCompaction,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'an AppendEntries that overlaps the cut is not shortened to what comes after it',
       seen: ({ rows }) =>
-        rows({ test: TRIM, kind: 'wrong-trim' }).some(({ details: { prevLogIndex } }) => Number(prevLogIndex) >= 0),
+        rows({ test: TRIM_TEST, kind: 'wrong-trim' }).some(
+          ({ details: { prevLogIndex } }) => Number(prevLogIndex) >= 0,
+        ),
     },
     {
       kind: 'test',
       weight: 3,
       says: 'the second cut, of a log that was cut before, removes the wrong entries',
-      seen: secondCutIsWrong,
+      seen: failsOnSecondCompaction,
     },
     {
       kind: 'test',
@@ -69,7 +77,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the log goes wrong even where nothing was cut off',
-      seen: ({ rows }) => rows({ test: ACCESSORS, tag: 'uncompacted' }).length > 0,
+      seen: ({ rows }) => rows({ test: ACCESSORS_TEST, tag: 'uncompacted' }).length > 0,
     },
   ],
 };

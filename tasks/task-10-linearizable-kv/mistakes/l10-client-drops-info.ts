@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 const TEST = 'records what nobody answered as unknown';
 
-/** It ended as if something were known, and nobody had said anything. */
-const isInvented = ({ clients }: Evidence): boolean =>
+/** Whether a client recorded an operation as succeeded or failed although no attempt got a reply. */
+const inventsOutcome = ({ clients }: Evidence): boolean =>
   clients.operations.some(
     ({ test, attempts, outcome }) =>
       test === TEST &&
@@ -30,7 +30,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'an operation ended as failed or done, though none of its attempts had been answered',
-      seen: isInvented,
+      seen: inventsOutcome,
     },
   ],
 };

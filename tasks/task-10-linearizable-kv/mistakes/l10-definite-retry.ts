@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** It was called failed, though one attempt was left open; another one was refused. */
-const isSettledByRefusal = ({ clients }: Evidence): boolean =>
+/**
+ * Whether a client recorded an operation as failed after one attempt was refused (error 11), although another had an
+ * unknown outcome: no reply, a timeout (error 0) or a crash (error 13).
+ */
+const failsDespiteUnknownAttempt = ({ clients }: Evidence): boolean =>
   clients.operations.some(
     ({ attempts, outcome }) =>
       outcome?.type === 'fail' &&
@@ -28,7 +31,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'an operation was called failed after an attempt without a certain answer, because another one was refused',
-      seen: isSettledByRefusal,
+      seen: failsDespiteUnknownAttempt,
     },
     {
       kind: 'test',

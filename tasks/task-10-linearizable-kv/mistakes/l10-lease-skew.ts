@@ -2,13 +2,14 @@ import type { Evidence, Mistake } from '#mistake';
 
 const TEST = 'serves no read when another server may lead, however fast the clocks run';
 
-/** Longer than any lease: whoever is followed by nobody for so long has none. */
-const LONG_MS = 400;
+/** Longer than any lease. A leader that no majority has acknowledged for this long can't be relying on one. */
+const LEASE_MS_MAX = 400;
 
-const isOnLease = ({ clients }: Evidence): boolean =>
+/** Whether a recently acknowledged leader answered a read immediately, without putting it in the log. */
+const servesReadFromLease = ({ clients }: Evidence): boolean =>
   clients.reads.some(
     ({ test, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
-      test === TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LONG_MS,
+      test === TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LEASE_MS_MAX,
   );
 
 export const mistake: Mistake = {
@@ -30,7 +31,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'a leader that had been confirmed a moment ago answered a read at once, though another one had been elected',
-      seen: isOnLease,
+      seen: servesReadFromLease,
     },
     {
       kind: 'test',

@@ -1,13 +1,16 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** No lease lasts so long: the longest election timeout, on the slowest clock. */
-const LONG_MS = 400;
+/** An upper bound on any lease: the longest election timeout, measured on the slowest clock. */
+const LEASE_MS_MAX = 400;
 
-/** Answered at once by a server that no majority has followed for long, or that doesn't even lead. */
-const isFromMemory = ({ clients }: Evidence): boolean =>
+/**
+ * Whether a read was answered immediately by a non-leader, or by a leader whose last acknowledgement by a majority is
+ * too old for a lease.
+ */
+const servesReadLocally = ({ clients }: Evidence): boolean =>
   clients.reads.some(
     ({ isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
-      !isLogged && isAtOnce && (!wasLeader || confirmedMsAgo > LONG_MS),
+      !isLogged && isAtOnce && (!wasLeader || confirmedMsAgo > LEASE_MS_MAX),
   );
 
 export const mistake: Mistake = {
@@ -36,7 +39,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a server that nobody had followed for long answered a read at once',
-      seen: isFromMemory,
+      seen: servesReadLocally,
     },
     {
       kind: 'code',

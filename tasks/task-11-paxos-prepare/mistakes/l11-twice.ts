@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Phase 2 begins where it had begun before, and nowhere else too early. */
-const beginsAgain = ({ rows }: Evidence): boolean => {
+/** Whether counting promises fails only in the test cases where phase 2 has already begun. */
+const restartsPhase2 = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'counts acceptors, and for one ballot' });
   return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('in-phase-2'));
 };
@@ -21,7 +21,7 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   affects: ['onPromise', 'onNack'],
   signals: [
-    { kind: 'test', weight: 4, says: 'phase 2 begins a second time under the same ballot', seen: beginsAgain },
+    { kind: 'test', weight: 4, says: 'phase 2 begins a second time under the same ballot', seen: restartsPhase2 },
     {
       kind: 'trace',
       weight: 3,

@@ -1,15 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const learning = 'learns what a majority has accepted under one ballot';
+const learningTest = 'learns what a majority has accepted under one ballot';
 
-/** Acceptances under several ballots make a majority, and those of one acceptor don’t. */
-const countsTogether = ({ rows }: Evidence): boolean =>
-  rows({ test: learning, tag: 'votes-across-ballots' }).some(
+/**
+ * Whether the proposer adds up acceptances from different ballots, but passes the test cases with too few acceptors.
+ */
+const countsAcrossBallots = ({ rows }: Evidence): boolean =>
+  rows({ test: learningTest, tag: 'votes-across-ballots' }).some(
     ({ kind, field }) => kind === 'state' && field === 'chosen',
-  ) && rows({ test: learning, tag: 'too-few-acceptors' }).length === 0;
+  ) && rows({ test: learningTest, tag: 'too-few-acceptors' }).length === 0;
 
-/** Nothing else goes wrong with proposing. */
-const trustsPromises = ({ rows }: Evidence): boolean => {
+/** Whether proposing fails only when the promises report the same value under two ballots. */
+const treatsReportedValueAsChosen = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'asks for one value under its ballot' });
   return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('reported-under-two-ballots'));
 };
@@ -29,12 +31,12 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2, §2.3',
   affects: ['onAccepted', 'startAccept'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it learns a value that no ballot has a majority for', seen: countsTogether },
+    { kind: 'test', weight: 4, says: 'it learns a value that no ballot has a majority for', seen: countsAcrossBallots },
     {
       kind: 'test',
       weight: 4,
       says: 'promises that tell of one value under two ballots count as a choice',
-      seen: trustsPromises,
+      seen: treatsReportedValueAsChosen,
     },
     {
       kind: 'trace',

@@ -1,16 +1,16 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const values = 'takes any value for a value';
-const isFalsy = ({ tags }: WrongRow): boolean => tags.includes('falsy-value');
+const anyValueTest = 'takes any value for a value';
+const hasFalsyValue = ({ tags }: WrongRow): boolean => tags.includes('falsy-value');
 
-/** What goes wrong goes wrong with such a value only. */
-const losesFalsy = ({ rows }: Evidence): boolean =>
-  (rows({ test: values }).some(isFalsy) &&
-    rows({ test: values }).every(isFalsy) &&
+/** Whether choosing, learning or proposing a value fails only in the test cases with a falsy value. */
+const losesFalsyValues = ({ rows }: Evidence): boolean =>
+  (rows({ test: anyValueTest }).some(hasFalsyValue) &&
+    rows({ test: anyValueTest }).every(hasFalsyValue) &&
     rows({ test: 'proposes the value of the highest ballot it is told of' }).length === 0 &&
     rows({ test: 'learns what a majority has accepted under one ballot' }).length === 0) ||
   (rows({ test: 'asks for one value under its ballot' }).length > 0 &&
-    rows({ test: 'asks for one value under its ballot' }).every(isFalsy));
+    rows({ test: 'asks for one value under its ballot' }).every(hasFalsyValue));
 
 export const mistake: Mistake = {
   id: 'L12-FALSY',
@@ -27,14 +27,14 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   affects: ['chooseValue'],
   signals: [
-    { kind: 'test', weight: 4, says: 'such a value is lost, and others are not', seen: losesFalsy },
+    { kind: 'test', weight: 4, says: 'such a value is lost, and others are not', seen: losesFalsyValues },
     {
       kind: 'code',
       weight: 1,
       says: 'this checks a value, not its ballot',
       find: (code) => {
-        const choosing = code.in('chooseValue');
-        return choosing.comparisons.find(
+        const chooseValue = code.in('chooseValue');
+        return chooseValue.comparisons.find(
           ({ left, right }) =>
             left.means('promises[].acceptedV', '$1[].acceptedV') ||
             right.means('promises[].acceptedV', '$1[].acceptedV'),

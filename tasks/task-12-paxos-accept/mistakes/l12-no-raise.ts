@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** It accepts, and what is promised stays as it was. */
-const leavesPromised = ({ rows }: Evidence): boolean =>
+/** Whether the test cases show an acceptor that accepts a higher ballot without raising `promised`. */
+const keepsOldPromise = ({ rows }: Evidence): boolean =>
   rows({ test: 'promises what it accepts', tag: 'accept-raises-promise', kind: 'state', field: 'promised' }).length >
     0 && rows({ test: 'accepts unless a higher ballot was promised', tag: 'lower-promise' }).length === 0;
 
@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P1a)',
   affects: ['onAccept'],
   signals: [
-    { kind: 'test', weight: 4, says: 'a ballot is accepted, and promised stays below it', seen: leavesPromised },
+    { kind: 'test', weight: 4, says: 'a ballot is accepted, and promised stays below it', seen: keepsOldPromise },
     {
       kind: 'trace',
       weight: 3,

@@ -1,11 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const choice = 'proposes the value of the highest ballot it is told of';
+const valueChoiceTest = 'proposes the value of the highest ballot it is told of';
 
-/** It hands a value on, but another than that of the highest ballot. */
-const takesAnother = ({ rows }: Evidence): boolean =>
-  rows({ test: choice }).some(({ value }) => typeof value === 'string' && value !== 'own') &&
-  rows({ test: choice, tag: 'one-accepted-value' }).length === 0;
+/**
+ * Whether the proposer picks the wrong one of several reported values, but is correct when only one is reported. In the
+ * test cases, the proposer's own value is the string 'own'.
+ */
+const picksLowerBallotValue = ({ rows }: Evidence): boolean =>
+  rows({ test: valueChoiceTest }).some(({ value }) => typeof value === 'string' && value !== 'own') &&
+  rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NOT-HIGHEST',
@@ -22,7 +25,12 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   affects: ['chooseValue', 'onAccept'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it proposes the value of a ballot that is not the highest', seen: takesAnother },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it proposes the value of a ballot that is not the highest',
+      seen: picksLowerBallotValue,
+    },
     {
       kind: 'trace',
       weight: 3,
@@ -36,10 +44,10 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the code doesn’t compare the ballots of the promises',
       find: (code) => {
-        const choosing = code.in('chooseValue');
-        return choosing.calls('compare').length > 0 || choosing.reads('round') || !choosing.reads('acceptedV')
+        const chooseValue = code.in('chooseValue');
+        return chooseValue.calls('compare').length > 0 || chooseValue.reads('round') || !chooseValue.reads('acceptedV')
           ? undefined
-          : choosing;
+          : chooseValue;
       },
       examples: {
         wrong: [

@@ -1,10 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const choice = 'proposes the value of the highest ballot it is told of';
+const valueChoiceTest = 'proposes the value of the highest ballot it is told of';
 
-/** The own value comes out where one acceptor has told of another. */
-const takesOwn = ({ rows }: Evidence): boolean =>
-  rows({ test: choice, tag: 'one-accepted-value' }).some(({ value }) => value === 'own') ||
+/** Whether the proposer picks its own value ('own' in the test cases) although an acceptor has reported another. */
+const proposesOwnValue = ({ rows }: Evidence): boolean =>
+  rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).some(({ value }) => value === 'own') ||
   rows({
     test: 'asks for one value under its ballot',
     tag: 'one-accepted-value',
@@ -27,12 +27,17 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   affects: ['chooseValue', 'startAccept'],
   signals: [
-    { kind: 'test', weight: 4, says: 'its own value is proposed, though a promise tells of another', seen: takesOwn },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'its own value is proposed, though a promise tells of another',
+      seen: proposesOwnValue,
+    },
     {
       kind: 'test',
       weight: -4,
       says: 'it does propose values that it is told of',
-      seen: (evidence) => !takesOwn(evidence),
+      seen: (evidence) => !proposesOwnValue(evidence),
     },
     {
       kind: 'trace',
@@ -47,8 +52,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the code ignores the values in the promises',
       find: (code) => {
-        const choosing = code.in('chooseValue');
-        return choosing.reads('acceptedV') ? undefined : choosing;
+        const chooseValue = code.in('chooseValue');
+        return chooseValue.reads('acceptedV') ? undefined : chooseValue;
       },
       examples: {
         wrong: ['export function chooseValue(s, promises) { return s.proposal.v; }'],

@@ -1,13 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const tests = [
+const acceptorTests = [
   'accepts unless a higher ballot was promised',
   'writes what it accepts to disk before it answers',
 ] as const;
 
-/** All goes well but for the value that it has already. */
-const goesByValue = ({ rows }: Evidence): boolean => {
-  const wrong = tests.flatMap((test) => rows({ test }));
+/** Whether the acceptor fails only in the test cases where it has already accepted the same value. */
+const failsOnlyOnSameValue = ({ rows }: Evidence): boolean => {
+  const wrong = acceptorTests.flatMap((test) => rows({ test }));
   return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('same-value-again'));
 };
 
@@ -26,6 +26,11 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   affects: ['onAccept'],
   signals: [
-    { kind: 'test', weight: 4, says: 'only a value that the acceptor already has goes wrong', seen: goesByValue },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'only a value that the acceptor already has goes wrong',
+      seen: failsOnlyOnSameValue,
+    },
   ],
 };

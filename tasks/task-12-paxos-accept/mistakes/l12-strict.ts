@@ -1,11 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const accepting = 'accepts unless a higher ballot was promised';
+const acceptTest = 'accepts unless a higher ballot was promised';
 
-/** It refuses the very ballot that it has promised, and does accept higher ones. */
-const refusesEqual = ({ rows }: Evidence): boolean =>
-  rows({ test: accepting, tag: 'equal-promise' }).length > 0 &&
-  rows({ test: accepting, tag: 'lower-promise' }).length === 0;
+/** Whether the test cases show an acceptor that rejects the ballot it has promised, but accepts higher ones. */
+const rejectsPromisedBallot = ({ rows }: Evidence): boolean =>
+  rows({ test: acceptTest, tag: 'equal-promise' }).length > 0 &&
+  rows({ test: acceptTest, tag: 'lower-promise' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-STRICT',
@@ -26,7 +26,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it refuses the ballot that it has promised, but not a higher one',
-      seen: refusesEqual,
+      seen: rejectsPromisedBallot,
     },
     {
       kind: 'trace',

@@ -1,16 +1,20 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const counting = 'counts the votes of a ballot, not of a value';
-const tooStrong = 'asks for nothing that the rules don’t ask for';
+const voteCountTest = 'counts the votes of a ballot, not of a value';
+const falseAlarmTest = 'asks for nothing that the rules don’t ask for';
 
-/** A value counts as chosen that has votes under several ballots; and where votes don’t lie like that, all is well. */
-const countsTogether = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the learner's checker reports a false agreement violation when a value's votes are spread over several
+ * ballots, but raises no false alarm in the test of other correct histories.
+ */
+const countsAcrossBallots = ({ rows }: Evidence): boolean =>
   rows({
-    test: counting,
+    test: voteCountTest,
     tag: 'choice-after-scattered-votes',
     kind: 'accuses-correct-history',
     details: { rule: 'AGREE' },
-  }).length > 0 && rows({ test: tooStrong, kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
+  }).length > 0 &&
+  rows({ test: falseAlarmTest, kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CROSS-BALLOT',
@@ -31,7 +35,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a value counts as chosen though no single ballot has a majority for it',
-      seen: countsTogether,
+      seen: countsAcrossBallots,
     },
   ],
 };

@@ -1,20 +1,29 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const secondChoice = 'sees a second choice, whatever has been overwritten';
+const secondChoiceTest = 'sees a second choice, whatever has been overwritten';
 
-/** Choices whose votes were overwritten are overlooked, again and again, and nothing is accused that is sound. */
-const forgetsVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: secondChoice, kind: 'missed-violation' }).length >= 3 &&
+/**
+ * Whether the learner's checker misses a chosen value with overwritten votes in at least three test cases, and raises
+ * no false alarms.
+ */
+const checkerForgetsVotes = ({ rows }: Evidence): boolean =>
+  rows({ test: secondChoiceTest, kind: 'missed-violation' }).length >= 3 &&
   rows({ kind: ['accuses-correct-history', 'accuses-correct-protocol'] }).length === 0;
 
-/** The search reaches choices, finds what takes three ballots, and misses what only an overwritten vote shows. */
+/**
+ * Whether the learner's search reaches chosen values and finds the bug that needs three ballots, but misses a violation
+ * that only an overwritten vote reveals.
+ */
 const searchForgetsVotes = ({ rows }: Evidence): boolean =>
   rows({ tag: 'unreported-vote', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
   rows({ tag: 'wrong-value-picked', kind: 'missed-violation' }).length === 0 &&
   rows({ kind: 'no-choice-reached' }).length === 0;
 
-/** Nothing is overlooked; but of five states after a choice, that in which one of its votes has been overwritten isn't counted. */
-const countsHeldVotes = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the search misses no violation, but counts only four of the five states with a chosen value. In the fifth,
+ * one of the value's votes has been overwritten.
+ */
+const countsOnlyCurrentVotes = ({ rows }: Evidence): boolean =>
   rows({ tag: 'vote-overwritten', kind: 'choice-count', details: { actual: 4 } }).length > 0 &&
   rows({ kind: 'missed-violation' }).length === 0;
 
@@ -37,7 +46,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it overlooks a chosen value if one of its votes has been overwritten',
-      seen: forgetsVotes,
+      seen: checkerForgetsVotes,
     },
     {
       kind: 'test',
@@ -49,7 +58,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a state no longer counts as one with a chosen value once a vote for it has been overwritten',
-      seen: countsHeldVotes,
+      seen: countsOnlyCurrentVotes,
     },
   ],
 };

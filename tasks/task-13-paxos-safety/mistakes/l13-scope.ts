@@ -1,14 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const threeBallots = 'finds what it takes three ballots to break';
+const threeBallotsTest = 'finds what it takes three ballots to break';
 
-/** Choices are reached, and what shows under the third ballot isn’t. */
-const stopsShort = ({ rows }: Evidence): boolean =>
-  rows({ test: threeBallots, tag: 'wrong-value-picked', kind: 'missed-violation', details: { reachedChoice: true } })
-    .length > 0;
+/** Whether the learner's search reaches chosen values, but misses a violation that needs a third ballot. */
+const stopsBeforeThirdBallot = ({ rows }: Evidence): boolean =>
+  rows({
+    test: threeBallotsTest,
+    tag: 'wrong-value-picked',
+    kind: 'missed-violation',
+    details: { reachedChoice: true },
+  }).length > 0;
 
-/** With one ballot allowed there is next to nothing to see; yet the search goes on for ever, or shows events of other ballots. */
-const goesBeyond = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the search ignores its ballot limit: it fails to terminate even in the tiny one-ballot test case, or it
+ * returns events of higher ballots.
+ */
+const exceedsScope = ({ rows }: Evidence): boolean =>
   rows({ tag: 'one-ballot', kind: 'error', details: { name: 'SearchError' } }).length > 0 ||
   rows({ details: { leavesScope: true } }).length > 0;
 
@@ -27,7 +34,7 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   affects: ['explore'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it doesn’t find a flaw that needs a third ballot', seen: stopsShort },
-    { kind: 'test', weight: 4, says: 'the search goes beyond the ballots that it is given', seen: goesBeyond },
+    { kind: 'test', weight: 4, says: 'it doesn’t find a flaw that needs a third ballot', seen: stopsBeforeThirdBallot },
+    { kind: 'test', weight: 4, says: 'the search goes beyond the ballots that it is given', seen: exceedsScope },
   ],
 };

@@ -1,21 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const secondChoice = 'sees a second choice, whatever has been overwritten';
+const secondChoiceTest = 'sees a second choice, whatever has been overwritten';
 
-/** The search finds what can be seen in any state, and misses what depends on how the state was reached. */
-const prunesPasts = ({ rows }: Evidence): boolean =>
+/** Whether the learner's search misses violations that depend on how a state was reached, but finds the others. */
+const keyOmitsHistory = ({ rows }: Evidence): boolean =>
   rows({ tag: 'vote-lost', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
   rows({ tag: ['wrong-value-picked', 'unreported-vote'], kind: 'missed-violation' }).length === 0 &&
-  rows({ test: secondChoice }).length === 0;
+  rows({ test: secondChoiceTest }).length === 0;
 
-/** The search misses nothing but what an event shows that has left no mark in the state. */
-const prunesEvents = ({ rows }: Evidence): boolean => {
-  const overlooked = rows({ kind: 'missed-violation' });
-  return overlooked.length > 0 && overlooked.every(({ tags }) => tags.includes('converging-paths'));
+/** Whether the search misses violations only in the test cases where different events lead to the same state. */
+const keyOmitsEvents = ({ rows }: Evidence): boolean => {
+  const missed = rows({ kind: 'missed-violation' });
+  return missed.length > 0 && missed.every(({ tags }) => tags.includes('converging-paths'));
 };
 
-/** With more than a few states the search never ends, though it keeps to the scope. */
-const explodes = ({ rows }: Evidence): boolean =>
+/** Whether the search stays within its ballot limit, but fails to terminate on a model with more than one ballot. */
+const revisitsStates = ({ rows }: Evidence): boolean =>
   rows({ kind: 'error', details: { name: 'SearchError' } }).length > 0 &&
   rows({ tag: 'one-ballot', kind: 'error', details: { name: 'SearchError' } }).length === 0 &&
   rows({ details: { leavesScope: true } }).length === 0;
@@ -35,14 +35,19 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2',
   affects: ['explore'],
   signals: [
-    { kind: 'test', weight: 4, says: 'the search misses what only the past of a state shows', seen: prunesPasts },
+    { kind: 'test', weight: 4, says: 'the search misses what only the past of a state shows', seen: keyOmitsHistory },
     {
       kind: 'test',
       weight: 4,
       says: 'the search misses a promise, a proposal or a vote that has left no mark in the state',
-      seen: prunesEvents,
+      seen: keyOmitsEvents,
     },
-    { kind: 'test', weight: 4, says: 'the search takes the same states for new ones, again and again', seen: explodes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the search takes the same states for new ones, again and again',
+      seen: revisitsStates,
+    },
     {
       kind: 'code',
       weight: 1,

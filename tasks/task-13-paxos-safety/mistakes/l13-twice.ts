@@ -1,6 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** S1 has voted twice, and that counts as a choice: in a history, or where states are counted. */
+/**
+ * Whether two votes of one acceptor make a value count as chosen, either in a checked history or during the search.
+ * `rows` returns the failed test cases.
+ */
 const countsTwice = ({ rows }: Evidence): boolean =>
   rows({ tag: 'duplicate-vote', kind: 'accuses-correct-history', details: { rule: 'AGREE' } }).length > 0 ||
   rows({ tag: 'repeated-vote-in-search', kind: 'choice-count', details: { actual: 2 } }).length > 0;

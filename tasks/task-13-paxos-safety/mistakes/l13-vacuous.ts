@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** In one protocol after the other nothing is ever chosen, though it is. */
-const seesNoChoice = ({ rows }: Evidence): boolean => rows({ kind: 'no-choice-reached' }).length >= 3;
+/**
+ * Whether, in at least three test cases, the learner's search reaches no chosen value although the protocol can choose
+ * one.
+ */
+const reachesNoChosenValue = ({ rows }: Evidence): boolean => rows({ kind: 'no-choice-reached' }).length >= 3;
 
 export const mistake: Mistake = {
   id: 'L13-VACUOUS',
@@ -22,7 +25,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the search never reaches a chosen value, in protocols that do choose one',
-      seen: seesNoChoice,
+      seen: reachesNoChosenValue,
     },
   ],
 };

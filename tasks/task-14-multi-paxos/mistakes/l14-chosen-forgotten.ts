@@ -1,11 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const promising = 'promises for all slots, and tells of each';
+const promiseTest = 'promises for all slots, and tells of each';
 
-/** It tells of what it has accepted, unless it has learned that this is chosen. */
-const leavesOutChosen = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, tag: 'chosen-slots', kind: 'slot-not-reported' }).length > 0 &&
-  rows({ test: promising, tag: 'open-slots' }).length === 0;
+/** Whether the test cases show promises that report open slots correctly, but omit slots known to be chosen. */
+const omitsChosenSlots = ({ rows }: Evidence): boolean =>
+  rows({ test: promiseTest, tag: 'chosen-slots', kind: 'slot-not-reported' }).length > 0 &&
+  rows({ test: promiseTest, tag: 'open-slots' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-CHOSEN-FORGOTTEN',
@@ -22,6 +22,11 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P2c), §3',
   affects: ['onPrepare', 'learn'],
   signals: [
-    { kind: 'test', weight: 4, says: 'its promise leaves out slots that it knows to be chosen', seen: leavesOutChosen },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'its promise leaves out slots that it knows to be chosen',
+      seen: omitsChosenSlots,
+    },
   ],
 };

@@ -1,10 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const filling = 'fills holes with no-ops';
+const holeFillingTest = 'fills holes with no-ops';
 
-/** Slots that nobody has told of are left open, and the others are proposed again. Code may stumble over such a slot, or over the answers for it. */
+/**
+ * Whether a new leader re-proposes reported slots correctly, but not the gaps between them. A TypeError counts too,
+ * since the code may throw on an empty slot or on the replies for it.
+ */
 const leavesHoles = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: filling }).some(
+  rows({ test: holeFillingTest }).some(
     ({ kind, details }) => kind === 'slot-not-proposed' || (kind === 'error' && details['name'] === 'TypeError'),
   ) && !failed('proposes the highest ballot’s value in each slot, under its own');
 
@@ -35,10 +38,10 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'a new leader proposes no no-op',
       find: (code) => {
-        const leading = code.in('onPromise');
-        // One that makes no leader is unused: the promises are awaited from RPCs.
-        if (leading.writes('role').length === 0) return undefined;
-        return leading.fields('op').length === 0 ? leading : undefined;
+        const handler = code.in('onPromise');
+        // If `onPromise` never changes the role, it is unused: the solution awaits the promises with `ctx.rpc` instead.
+        if (handler.writes('role').length === 0) return undefined;
+        return handler.fields('op').length === 0 ? handler : undefined;
       },
       examples: {
         wrong: [

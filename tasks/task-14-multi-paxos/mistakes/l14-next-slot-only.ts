@@ -1,23 +1,26 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const preparing = 'prepares every open slot at once';
-const promising = 'promises for all slots, and tells of each';
-const proposing = 'proposes the highest ballot’s value in each slot, under its own';
+const prepareTest = 'prepares every open slot at once';
+const promiseTest = 'promises for all slots, and tells of each';
+const proposalTest = 'proposes the highest ballot’s value in each slot, under its own';
 
-/** Open slots are left out of the prepare, or all but the first one are; and it does know what it has learned. */
-const asksForLess = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: preparing, kind: 'slot-not-prepared' }).length > 0 &&
+/**
+ * Whether the prepare omits open slots, although the replica tracks chosen slots correctly. `rows` returns the failed
+ * test cases.
+ */
+const preparesTooFewSlots = ({ rows, failed }: Evidence): boolean =>
+  rows({ test: prepareTest, kind: 'slot-not-prepared' }).length > 0 &&
   !failed('executes what is chosen in the order of the slots');
 
-/** The acceptor tells of the first slot, and of none behind it. */
-const tellsOfOne = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, tag: 'from-slot-4', kind: 'slot-not-reported', details: { slot: 5 } }).length > 0 &&
-  rows({ test: promising, tag: 'from-slot-1', kind: 'slot-not-reported' }).length > 0;
+/** Whether a promise reports the first requested slot, but no later ones. */
+const reportsOnlyFirstSlot = ({ rows }: Evidence): boolean =>
+  rows({ test: promiseTest, tag: 'from-slot-4', kind: 'slot-not-reported', details: { slot: 5 } }).length > 0 &&
+  rows({ test: promiseTest, tag: 'from-slot-1', kind: 'slot-not-reported' }).length > 0;
 
-/** What is told of one slot is proposed again, and what is told of two is not. */
-const settlesOne = ({ rows }: Evidence): boolean =>
-  rows({ test: proposing, tag: 'two-reported-slots', kind: 'slot-not-proposed' }).length > 0 &&
-  rows({ test: proposing, tag: 'one-reported-slot' }).length === 0;
+/** Whether a new leader re-proposes a single reported slot, but misses one when two are reported. */
+const reproposesOnlyOneSlot = ({ rows }: Evidence): boolean =>
+  rows({ test: proposalTest, tag: 'two-reported-slots', kind: 'slot-not-proposed' }).length > 0 &&
+  rows({ test: proposalTest, tag: 'one-reported-slot' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-NEXT-SLOT-ONLY',
@@ -34,9 +37,14 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §3',
   affects: ['startPrepare', 'onPrepare', 'onPromise'],
   signals: [
-    { kind: 'test', weight: 4, says: 'its prepare doesn’t cover every open slot', seen: asksForLess },
-    { kind: 'test', weight: 4, says: 'its promise reports only the first slot', seen: tellsOfOne },
-    { kind: 'test', weight: 3, says: 'the promises report several slots, and it settles only some', seen: settlesOne },
+    { kind: 'test', weight: 4, says: 'its prepare doesn’t cover every open slot', seen: preparesTooFewSlots },
+    { kind: 'test', weight: 4, says: 'its promise reports only the first slot', seen: reportsOnlyFirstSlot },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the promises report several slots, and it settles only some',
+      seen: reproposesOnlyOneSlot,
+    },
     {
       kind: 'trace',
       weight: 2,

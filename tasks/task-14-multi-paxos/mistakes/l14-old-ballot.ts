@@ -1,9 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const proposing = 'proposes the highest ballot’s value in each slot, under its own';
+const proposalTest = 'proposes the highest ballot’s value in each slot, under its own';
 
-/** The right values, under the ballots that they were told with. */
-const keepsBallot = ({ rows }: Evidence): boolean => rows({ test: proposing, kind: 'wrong-ballot' }).length > 0;
+/** Whether a test case failed because a new leader re-proposed a value under a ballot other than its own. */
+const reusesOldBallot = ({ rows }: Evidence): boolean => rows({ test: proposalTest, kind: 'wrong-ballot' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (phase 2 (a)), §3',
   affects: ['startPrepare', 'onPromise', 'propose'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it proposes under a ballot that isn’t its own', seen: keepsBallot },
+    { kind: 'test', weight: 4, says: 'it proposes under a ballot that isn’t its own', seen: reusesOldBallot },
     {
       kind: 'trace',
       weight: 2,

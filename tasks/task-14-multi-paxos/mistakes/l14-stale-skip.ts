@@ -1,18 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const leading = 'leads by a majority for this very ballot, until it hears of a higher one';
+const leadershipTest = 'leads by a majority for this very ballot, until it hears of a higher one';
 
-/** Some message with a higher ballot leaves a leader in office; a request that an acceptor wrongly refuses says nothing. */
-const leadsOn = ({ rows, failed }: Evidence): boolean => {
-  const stays = (tag: string): boolean => rows({ test: leading, tag, kind: 'still-leader' }).length > 0;
-  if (stays('higher-ballot-seen') || stays('higher-decide')) return true;
-  if (stays('higher-prepare') && !failed('promises for all slots, and tells of each')) return true;
-  return stays('higher-accept') && !failed('accepts slot by slot, under one promise');
+/**
+ * Whether a leader fails to step down on a message with a higher ballot. A prepare or accept counts only if its own
+ * test did not fail, because the acceptor may have wrongly rejected it.
+ */
+const ignoresHigherBallot = ({ rows, failed }: Evidence): boolean => {
+  const staysLeader = (tag: string): boolean => rows({ test: leadershipTest, tag, kind: 'still-leader' }).length > 0;
+  if (staysLeader('higher-ballot-seen') || staysLeader('higher-decide')) return true;
+  if (staysLeader('higher-prepare') && !failed('promises for all slots, and tells of each')) return true;
+  return staysLeader('higher-accept') && !failed('accepts slot by slot, under one promise');
 };
 
-/** A majority of promises makes a leader, though they are for another ballot, or this one is over. */
-const winsByAnother = ({ rows, failed }: Evidence): boolean => {
-  const wins = (tag: string): boolean => rows({ test: leading, tag, kind: 'acts-as-leader' }).length > 0;
+/** Whether a candidate becomes leader with promises for another ballot, or after it has seen a higher one. */
+const winsWithStalePromises = ({ rows, failed }: Evidence): boolean => {
+  const wins = (tag: string): boolean => rows({ test: leadershipTest, tag, kind: 'acts-as-leader' }).length > 0;
   if (wins('stale-promise') || wins('candidate-saw-higher')) return true;
   return wins('candidate-promised-higher') && !failed('promises for all slots, and tells of each');
 };
@@ -31,8 +34,18 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.4, §3',
   signals: [
-    { kind: 'test', weight: 4, says: 'a leader heard of a higher ballot, and goes on leading', seen: leadsOn },
-    { kind: 'test', weight: 4, says: 'it leads by promises that are not for its current ballot', seen: winsByAnother },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a leader heard of a higher ballot, and goes on leading',
+      seen: ignoresHigherBallot,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it leads by promises that are not for its current ballot',
+      seen: winsWithStalePromises,
+    },
     {
       kind: 'trace',
       weight: 2,
@@ -51,12 +64,12 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the code counts promises for any ballot',
       find: (code) => {
-        const counting = code.in('onPromise');
-        // One that makes no leader is unused: the promises are awaited from RPCs.
-        if (counting.writes('role').length === 0) return undefined;
-        return counting.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot')))
+        const handler = code.in('onPromise');
+        // If `onPromise` never changes the role, it is unused: the solution awaits the promises with `ctx.rpc` instead.
+        if (handler.writes('role').length === 0) return undefined;
+        return handler.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot')))
           ? undefined
-          : counting;
+          : handler;
       },
       examples: {
         wrong: [

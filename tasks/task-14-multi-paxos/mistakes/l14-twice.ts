@@ -1,10 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const once = 'executes a request once, in however many slots it lies';
+const exactlyOnceTest = 'executes a request once, in however many slots it lies';
 
-/** What lies in two slots is executed in both, and not only what was refused the first time. */
-const executesAgain = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: once, tag: 'duplicate-request', kind: 'wrong-result' }).length > 0 &&
+/**
+ * Whether the test cases show a request that is chosen in two slots being executed twice, while slots are otherwise
+ * executed correctly.
+ */
+const executesDuplicate = ({ rows, failed }: Evidence): boolean =>
+  rows({ test: exactlyOnceTest, tag: 'duplicate-request', kind: 'wrong-result' }).length > 0 &&
   !failed('executes what is chosen in the order of the slots');
 
 export const mistake: Mistake = {
@@ -22,7 +25,7 @@ export const mistake: Mistake = {
   source: 'Raft §8; Paxos Made Moderately Complex §2',
   affects: ['learn'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it executes a request again in a second slot', seen: executesAgain },
+    { kind: 'test', weight: 4, says: 'it executes a request again in a second slot', seen: executesDuplicate },
     {
       kind: 'trace',
       weight: 2,
@@ -34,8 +37,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the code looks up nothing by client where it executes commands',
       find: (code) => {
-        const executing = code.in('learn');
-        return executing.reads('sessions', 'clientId', 'seq') ? undefined : executing;
+        const handler = code.in('learn');
+        return handler.reads('sessions', 'clientId', 'seq') ? undefined : handler;
       },
       examples: {
         wrong: [

@@ -1,15 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const chosen = 'takes nothing for chosen that was accepted under another ballot';
+const otherBallotTest = 'takes nothing for chosen that was accepted under another ballot';
 
-/** A follower takes whatever it has accepted for what the leader speaks of. */
-const takesOld = ({ rows }: Evidence): boolean =>
-  rows({ test: chosen, tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
+/**
+ * Whether a follower, on learning that a slot is chosen, uses a value that it accepted under another ballot. `rows`
+ * returns the failed test cases.
+ */
+const learnsStaleValue = ({ rows }: Evidence): boolean =>
+  rows({ test: otherBallotTest, tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
 
-/** A leader counts what it has heard of among what its own ballot has chosen; and it counts votes well. */
-const countsLearned = ({ rows }: Evidence): boolean =>
-  rows({ test: chosen, tag: 'chosen-elsewhere' }).length > 0 &&
-  rows({ test: chosen, tag: 'counts-five-servers' }).length === 0;
+/**
+ * Whether a leader counts votes correctly, but its watermark ("chosen up to this slot") covers slots chosen under
+ * another ballot.
+ */
+const announcesOtherBallotsSlots = ({ rows }: Evidence): boolean =>
+  rows({ test: otherBallotTest, tag: 'chosen-elsewhere' }).length > 0 &&
+  rows({ test: otherBallotTest, tag: 'counts-five-servers' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
@@ -26,12 +32,17 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2, §2.3',
   affects: ['onDecide', 'onAccepted', 'onHeartbeat'],
   signals: [
-    { kind: 'test', weight: 4, says: 'a follower takes a value of another ballot for the chosen one', seen: takesOld },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a follower takes a value of another ballot for the chosen one',
+      seen: learnsStaleValue,
+    },
     {
       kind: 'test',
       weight: 4,
       says: 'a leader reports a slot as chosen that its own ballot has not chosen',
-      seen: countsLearned,
+      seen: announcesOtherBallotsSlots,
     },
     {
       kind: 'trace',

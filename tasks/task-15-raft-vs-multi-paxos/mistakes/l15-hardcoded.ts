@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Small counts may well be the same a few times. */
-const large: readonly unknown[] = [
+/** Metrics for which a constant value is suspicious. The others are small counts, which may be equal by chance. */
+const varyingMetrics: readonly unknown[] = [
   'steady.messagesPerCommand',
   'steady.bytesPerCommand',
   'steady.roundTripsToCommit',
@@ -10,19 +10,24 @@ const large: readonly unknown[] = [
   'change.msToNewCommit',
 ];
 
-/** A number that is the same for all runs, where no two runs are alike; and nothing else explains it. */
-const stands = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the learner's report gives one of these metrics the same nonzero value in runs that differ. `rows` returns
+ * the failed test cases.
+ */
+const hasConstantMetric = ({ rows }: Evidence): boolean =>
   rows({ kind: 'constant-samples', details: { startsAtZero: false } }).some(({ details: { metric } }) =>
-    large.includes(metric),
+    varyingMetrics.includes(metric),
   );
 
-/** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean =>
+/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
+const misclassifiesMessages = ({ rows }: Evidence): boolean =>
   rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
     .length > 0;
 
-/** Nothing at all is what many ways to count come to. */
-const isCountedOtherwise = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the numbers match a known wrong way of counting. Zero is ignored, because many ways of counting produce it.
+ */
+const matchesKnownMiscount = ({ rows }: Evidence): boolean =>
   rows({
     kind: ['with-heartbeats', 'without-resends', 'until-elected', 'until-trace-end', 'election-only'],
     details: { startsAtZero: false },
@@ -42,7 +47,12 @@ export const mistake: Mistake = {
   ],
   source: 'Howard & Mortier 2020',
   signals: [
-    { kind: 'test', weight: 4, says: 'a number is the same for every run, though the runs differ', seen: stands },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a number is the same for every run, though the runs differ',
+      seen: hasConstantMetric,
+    },
     {
       kind: 'test',
       weight: 4,
@@ -53,8 +63,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -3,
       says: 'the numbers come from the traces, but are counted in another way',
-      seen: isCountedOtherwise,
+      seen: matchesKnownMiscount,
     },
-    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
+    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: misclassifiesMessages },
   ],
 };

@@ -1,14 +1,15 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const kinds = ({ rows }: Evidence): readonly WrongRow[] =>
+/** Returns the failed test cases of `kindOf`, the learner's message classifier. */
+const classificationFailures = ({ rows }: Evidence): readonly WrongRow[] =>
   rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf');
 
-const isTakenForReplication = (evidence: Evidence): boolean =>
-  kinds(evidence).some(({ value, should }) => value === 'replication' && should === 'heartbeat');
+const treatsHeartbeatAsReplication = (evidence: Evidence): boolean =>
+  classificationFailures(evidence).some(({ value, should }) => value === 'replication' && should === 'heartbeat');
 
-/** Something else is misread as well. */
-const isConfused = (evidence: Evidence): boolean =>
-  kinds(evidence).some(({ value, should }) => value !== 'replication' || should !== 'heartbeat');
+/** Whether `kindOf` makes any error other than classifying a heartbeat as replication. */
+const misclassifiesOtherMessages = (evidence: Evidence): boolean =>
+  classificationFailures(evidence).some(({ value, should }) => value !== 'replication' || should !== 'heartbeat');
 
 const isTrafficMetric = ({ details: { metric } }: WrongRow): boolean =>
   metric === 'steady.messagesPerCommand' || metric === 'steady.bytesPerCommand' || metric === 'change.messages';
@@ -27,7 +28,7 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §5.2',
   signals: [
-    { kind: 'test', weight: 4, says: 'a heartbeat is taken for replication', seen: isTakenForReplication },
+    { kind: 'test', weight: 4, says: 'a heartbeat is taken for replication', seen: treatsHeartbeatAsReplication },
     {
       kind: 'test',
       weight: 4,
@@ -40,6 +41,6 @@ export const mistake: Mistake = {
       says: 'it doesn’t count resent messages',
       seen: ({ rows }) => rows({ kind: 'without-resends' }).some(isTrafficMetric),
     },
-    { kind: 'test', weight: -4, says: 'it classifies other messages wrongly, too', seen: isConfused },
+    { kind: 'test', weight: -4, says: 'it classifies other messages wrongly, too', seen: misclassifiesOtherMessages },
   ],
 };

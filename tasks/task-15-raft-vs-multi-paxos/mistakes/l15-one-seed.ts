@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Every wrong claim is true of the first run, and one of nothing else. */
-const claimsOfFirst = ({ rows }: Evidence): boolean => {
+/**
+ * Whether every wrong claim in the learner's report holds for the first run, and at least one doesn't hold for the
+ * averages.
+ */
+const basesClaimsOnFirstRun = ({ rows }: Evidence): boolean => {
   const claims = rows({ kind: 'wrong-claim' });
   return (
     claims.every(({ details: { fitsFirstRun } }) => fitsFirstRun === true) &&
@@ -9,8 +12,8 @@ const claimsOfFirst = ({ rows }: Evidence): boolean => {
   );
 };
 
-/** Every wrong figure is the first run's number. */
-const figuresOfFirst = ({ rows }: Evidence): boolean => {
+/** Whether every wrong summary figure equals the first run's value. */
+const basesFiguresOnFirstRun = ({ rows }: Evidence): boolean => {
   const figures = rows({ test: 'sums up all of the runs' });
   return figures.length > 0 && figures.every(({ details: { isOfFirstRun } }) => isOfFirstRun === true);
 };
@@ -38,7 +41,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'what the report says of all runs is true of the first',
-      seen: (evidence) => claimsOfFirst(evidence) || figuresOfFirst(evidence),
+      seen: (evidence) => basesClaimsOnFirstRun(evidence) || basesFiguresOnFirstRun(evidence),
     },
   ],
 };

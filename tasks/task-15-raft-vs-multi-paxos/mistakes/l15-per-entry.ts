@@ -1,15 +1,18 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** With one n and u a number may have come about in many ways; with two of each it hardly has. */
-const isFormula = ({ rows }: Evidence): boolean =>
+/**
+ * Whether the reported cost of a leader change equals one message per entry in both tests. They differ in cluster size
+ * and number of uncommitted entries, so a coincidence is unlikely.
+ */
+const assumesOneMessagePerEntry = ({ rows }: Evidence): boolean =>
   ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every((test) =>
     rows({ test, kind: 'one-message-per-entry' }).some(
       ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.entriesCarried',
     ),
   );
 
-/** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean =>
+/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
+const misclassifiesMessages = ({ rows }: Evidence): boolean =>
   rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
     .length > 0;
 
@@ -27,7 +30,12 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §5.3, Fig. 2',
   signals: [
-    { kind: 'test', weight: 4, says: 'the number is the one with one message per entry', seen: isFormula },
-    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the number is the one with one message per entry',
+      seen: assumesOneMessagePerEntry,
+    },
+    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: misclassifiesMessages },
   ],
 };

@@ -1,12 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const endsEarly = ({ rows }: Evidence): boolean =>
+/** Whether a test case failed because the reported cost of a leader change covers only the election. */
+const countsOnlyElection = ({ rows }: Evidence): boolean =>
   rows({ kind: ['until-elected', 'election-only'], details: { startsAtZero: false } }).some(
     ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.msToNewCommit',
   );
 
-/** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean =>
+/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
+const misclassifiesMessages = ({ rows }: Evidence): boolean =>
   rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
     .length > 0;
 
@@ -24,7 +25,7 @@ export const mistake: Mistake = {
   ],
   source: 'Howard & Mortier 2020; Paxos Made Simple §3',
   signals: [
-    { kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: endsEarly },
-    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
+    { kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: countsOnlyElection },
+    { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: misclassifiesMessages },
   ],
 };

@@ -1,18 +1,25 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const BOUND = 'says what a protocol is made for';
+const FAULT_BOUND_TEST = 'says what a protocol is made for';
 
-/** A Byzantine protocol is said to bear more than a third. */
-const bearsAll = ({ rows }: Evidence): boolean =>
-  rows({ test: BOUND, tag: ['pbft', 'tendermint'] }).some(({ value, should }) => value === true && should === false);
+/**
+ * Whether `withstands` claims that PBFT or Tendermint tolerates more faults than it does. `rows` returns the failed
+ * test cases.
+ */
+const overestimatesTolerance = ({ rows }: Evidence): boolean =>
+  rows({ test: FAULT_BOUND_TEST, tag: ['pbft', 'tendermint'] }).some(
+    ({ value, should }) => value === true && should === false,
+  );
 
-/** Flips that a checksum detects are said to need such a protocol; what is merely silent is not. */
-const needsMore = ({ rows }: Evidence): boolean =>
-  rows({ test: BOUND, tag: 'checksummed-bit-flips' }).some(({ value }) => value === false) &&
-  rows({ test: BOUND, tag: 'raft-crash-faults' }).length === 0;
+/**
+ * Whether `withstands` claims that bit flips are not tolerated despite checksums, but is correct about crash faults.
+ */
+const treatsDetectedFlipsAsByzantine = ({ rows }: Evidence): boolean =>
+  rows({ test: FAULT_BOUND_TEST, tag: 'checksummed-bit-flips' }).some(({ value }) => value === false) &&
+  rows({ test: FAULT_BOUND_TEST, tag: 'raft-crash-faults' }).length === 0;
 
-/** They are delivered, nearly all of them, as if somebody above would see to it. */
-const isUnchecked = ({ rows }: Evidence): boolean =>
+/** Whether at least a third of the corrupted messages are delivered, which suggests that no checksum is verified. */
+const deliversCorruptMessages = ({ rows }: Evidence): boolean =>
   rows({ kind: 'corruption-delivered' }).some(
     ({ details: { flips, delivered } }) => 3 * Number(delivered) >= Number(flips),
   );
@@ -36,14 +43,14 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it says that a Byzantine protocol tolerates more than (n − 1) / 3 faulty servers',
-      seen: bearsAll,
+      seen: overestimatesTolerance,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'it says that flips which checksums detect are too much for Raft or Paxos',
-      seen: needsMore,
+      seen: treatsDetectedFlipsAsByzantine,
     },
-    { kind: 'test', weight: 4, says: 'flipped messages are delivered', seen: isUnchecked },
+    { kind: 'test', weight: 4, says: 'flipped messages are delivered', seen: deliversCorruptMessages },
   ],
 };

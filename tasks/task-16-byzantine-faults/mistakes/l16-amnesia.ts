@@ -5,10 +5,13 @@ function signsAcrossRestart({ inputs: { observed = [] } }: WrongRow): boolean {
   return kinds.slice(kinds.indexOf('signed'), kinds.lastIndexOf('signed')).includes('restarted');
 }
 
-/** A class is too weak, and only where the node was down between its two words. */
-const forgets = ({ rows }: Evidence): boolean => {
-  const weak = rows({ kind: 'class-too-weak', details: { expected: 'byzantine' } });
-  return weak.length > 0 && weak.every(signsAcrossRestart);
+/**
+ * Whether `classifyFault` misses a Byzantine fault only in the test cases where the node restarts between its
+ * conflicting messages.
+ */
+const excusesConflictAfterRestart = ({ rows }: Evidence): boolean => {
+  const missed = rows({ kind: 'class-too-weak', details: { expected: 'byzantine' } });
+  return missed.length > 0 && missed.every(signsAcrossRestart);
 };
 
 export const mistake: Mistake = {
@@ -26,6 +29,11 @@ export const mistake: Mistake = {
   source: 'Chandra, Griesemer & Redstone 2007, §5.1; Paxos Made Simple §2.5',
   affects: ['classifyFault'],
   signals: [
-    { kind: 'test', weight: 4, says: 'two contradicting votes pass if the node was down in between', seen: forgets },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'two contradicting votes pass if the node was down in between',
+      seen: excusesConflictAfterRestart,
+    },
   ],
 };

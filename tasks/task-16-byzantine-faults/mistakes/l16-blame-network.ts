@@ -1,13 +1,20 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const FACTS = ['lost', 'arrived', 'garbled', 'unheard', 'accused'];
+/** Observations that describe the network or other nodes' claims, and so prove nothing about the node itself. */
+const EXTERNAL_OBSERVATIONS = ['lost', 'arrived', 'garbled', 'unheard', 'accused'];
 
-/** Every class that is too strong is so in a history with such facts. */
-const isOnlyWhereLinksAre = ({ rows }: Evidence): boolean => {
-  const strong = rows({ kind: 'class-too-strong' }).filter(({ details: { actual } }) => actual !== 'timing');
+/**
+ * Whether `classifyFault` returns too severe a class only in test cases with such observations. A wrong answer of
+ * 'timing' is ignored.
+ */
+const blamesNodeForNetwork = ({ rows }: Evidence): boolean => {
+  const tooSevere = rows({ kind: 'class-too-strong' }).filter(({ details: { actual } }) => actual !== 'timing');
   return (
-    strong.length > 0 &&
-    strong.every(({ inputs: { observed } }) => Array.isArray(observed) && FACTS.some((fact) => observed.includes(fact)))
+    tooSevere.length > 0 &&
+    tooSevere.every(
+      ({ inputs: { observed } }) =>
+        Array.isArray(observed) && EXTERNAL_OBSERVATIONS.some((observation) => observed.includes(observation)),
+    )
   );
 };
 
@@ -30,7 +37,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a node is called faulty for something that happened on a link, or that others said',
-      seen: isOnlyWhereLinksAre,
+      seen: blamesNodeForNetwork,
     },
   ],
 };

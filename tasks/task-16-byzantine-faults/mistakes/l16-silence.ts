@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** A class is too strong, and the node has said nothing that could be a lie, nor has the network done anything. */
-const isTooStrong = ({ rows }: Evidence): boolean =>
+/**
+ * Whether `classifyFault` returns too severe a class in a test case where a faulty node only sends, omits messages or
+ * restarts.
+ */
+const overratesSilence = ({ rows }: Evidence): boolean =>
   rows({ kind: 'class-too-strong' }).some(
     ({ inputs: { observed }, details: { actual, expected } }) =>
       actual !== 'timing' &&
@@ -29,7 +32,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a weaker class explains what happened, and the code names a stronger one',
-      seen: isTooStrong,
+      seen: overratesSilence,
     },
   ],
 };

@@ -1,16 +1,19 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Behaviours that never lie. Undefined means that no server is faulty. */
-const truthful: readonly unknown[] = [undefined, 'silent', 'selective', 'delay', 'bit-flip', 'replay'];
+/** Faulty behaviours that never forge a plausible message. Undefined means that no server is faulty. */
+const nonForgingBehaviours: readonly unknown[] = [undefined, 'silent', 'selective', 'delay', 'bit-flip', 'replay'];
 
-/** Nobody in the attack says anything that could be believed. */
+/**
+ * Whether the learner's attack failed because it forges no plausible message. A 'puppet' is a node that the attack
+ * controls by injecting messages.
+ */
 const isHarmless = ({ rows }: Evidence): boolean =>
   rows({ kind: 'harmless-attack' }).some(
     ({ details: { behaviour, injects } }) =>
-      truthful.includes(behaviour) || (behaviour === 'puppet' && injects === false),
+      nonForgingBehaviours.includes(behaviour) || (behaviour === 'puppet' && injects === false),
   );
 
-const isGarbage = ({ rows }: Evidence): boolean =>
+const sendsInvalidMessages = ({ rows }: Evidence): boolean =>
   rows({ kind: ['malformed-message', 'invalid-signature', 'wrong-grant'] }).length > 0;
 
 export const mistake: Mistake = {
@@ -34,6 +37,11 @@ export const mistake: Mistake = {
       says: 'the attack breaks nothing, because crash-tolerant protocols tolerate this liar',
       seen: isHarmless,
     },
-    { kind: 'test', weight: 4, says: 'the liar’s messages don’t have the protocol’s format', seen: isGarbage },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the liar’s messages don’t have the protocol’s format',
+      seen: sendsInvalidMessages,
+    },
   ],
 };

@@ -1,17 +1,18 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const signing = 'counts a vote for whoever has signed it';
-const waiting = 'waits for f + 1 equal replies';
+const signerTest = 'counts a vote for whoever has signed it';
+const replyQuorumTest = 'waits for f + 1 equal replies';
 
-/** Votes of replicas are taken for others', while those that are what they say are counted rightly. */
-const isDeceived = ({ rows }: Evidence): boolean =>
-  rows({ test: signing, kind: ['unexpected-commit', 'wrong-execution'], withoutTag: 'signed-by-client' }).length > 0 &&
+/** Whether a replica counts votes with a forged sender, but passes the test cases with too few genuine votes. */
+const countsForgedVotes = ({ rows }: Evidence): boolean =>
+  rows({ test: signerTest, kind: ['unexpected-commit', 'wrong-execution'], withoutTag: 'signed-by-client' }).length >
+    0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'unexpected-commit' }).length === 0 &&
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits', kind: 'wrong-execution' }).length === 0;
 
-const isDeceivedAsClient = ({ rows }: Evidence): boolean =>
-  rows({ test: waiting, tag: 'forged-reply' }).length > 0 &&
-  rows({ test: waiting, tag: 'single-supporter' }).length === 0;
+const countsForgedReplies = ({ rows }: Evidence): boolean =>
+  rows({ test: replyQuorumTest, tag: 'forged-reply' }).length > 0 &&
+  rows({ test: replyQuorumTest, tag: 'single-supporter' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-CLAIMED-SENDER',
@@ -30,9 +31,9 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'votes that one replica signed, or nobody did, count for others',
-      seen: isDeceived,
+      seen: countsForgedVotes,
     },
-    { kind: 'test', weight: 3, says: 'replies that one replica signed count for two', seen: isDeceivedAsClient },
+    { kind: 'test', weight: 3, says: 'replies that one replica signed count for two', seen: countsForgedReplies },
     {
       kind: 'trace',
       weight: 2,

@@ -1,17 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const signing = 'counts a vote for whoever has signed it';
-const waiting = 'waits for f + 1 equal replies';
+const signerTest = 'counts a vote for whoever has signed it';
+const replyQuorumTest = 'waits for f + 1 equal replies';
 
-/** Clients vote in their own names, and everybody else's votes are counted rightly. */
+/** Whether invalid votes are counted only in the test cases where a client has signed them. */
 const letsClientsVote = ({ rows }: Evidence): boolean => {
-  const counted = rows({ test: signing, kind: ['unexpected-commit', 'wrong-execution'] });
+  const counted = rows({ test: signerTest, kind: ['unexpected-commit', 'wrong-execution'] });
   return counted.length > 0 && counted.every(({ tags }) => tags.includes('signed-by-client'));
 };
 
-const believesClients = ({ rows }: Evidence): boolean => {
-  const believed = rows({ test: waiting, kind: 'wrong-result' });
-  return believed.length > 0 && believed.every(({ tags }) => tags.includes('signed-by-client'));
+const countsRepliesFromClients = ({ rows }: Evidence): boolean => {
+  const accepted = rows({ test: replyQuorumTest, kind: 'wrong-result' });
+  return accepted.length > 0 && accepted.every(({ tags }) => tags.includes('signed-by-client'));
 };
 
 export const mistake: Mistake = {
@@ -35,6 +35,11 @@ export const mistake: Mistake = {
       says: 'votes that clients signed count, and no others that shouldn’t',
       seen: letsClientsVote,
     },
-    { kind: 'test', weight: 4, says: 'a client counts another client’s reply as a replica’s', seen: believesClients },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a client counts another client’s reply as a replica’s',
+      seen: countsRepliesFromClients,
+    },
   ],
 };

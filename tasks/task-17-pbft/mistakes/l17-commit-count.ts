@@ -1,11 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const committing = 'is committed when it is prepared, with 2f + 1 commits';
+const commitQuorumTest = 'is committed when it is prepared, with 2f + 1 commits';
 
-/** Prepared it must be, and then too few commits will do. */
-const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: committing, tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 &&
-  rows({ test: committing, tag: 'not-prepared' }).length === 0;
+/**
+ * Whether the test cases show a replica that executes a request with one commit too few, but does require it to be
+ * prepared.
+ */
+const acceptsTooFewCommits = ({ rows }: Evidence): boolean =>
+  rows({ test: commitQuorumTest, tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 &&
+  rows({ test: commitQuorumTest, tag: 'not-prepared' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',
@@ -22,7 +25,12 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signals: [
-    { kind: 'test', weight: 4, says: 'it executes a prepared request with fewer than 2f + 1 commits', seen: isContent },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it executes a prepared request with fewer than 2f + 1 commits',
+      seen: acceptsTooFewCommits,
+    },
     {
       kind: 'trace',
       weight: 1,

@@ -1,7 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** What comes too early is missing later, while everything is found that comes in its turn. */
-const forgets = ({ rows }: Evidence): boolean =>
+/**
+ * Whether a replica stalls in the test cases where votes arrive early, but makes progress when they arrive in order.
+ */
+const dropsEarlyVotes = ({ rows }: Evidence): boolean =>
   rows({ test: 'keeps what comes early', kind: ['no-commit', 'no-execution'] }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'no-commit' }).length === 0 &&
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'four-replicas', kind: 'no-execution' })
@@ -21,5 +23,5 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signals: [{ kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: forgets }],
+  signals: [{ kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: dropsEarlyVotes }],
 };

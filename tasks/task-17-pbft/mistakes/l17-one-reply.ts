@@ -1,10 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const waiting = 'waits for f + 1 equal replies';
+const replyQuorumTest = 'waits for f + 1 equal replies';
 
-/** It is content with what one replica may have made up, though each reply is its signer's. */
-const believes = ({ rows }: Evidence): boolean =>
-  rows({ test: waiting, tag: 'too-few-replies', kind: 'wrong-result' }).length > 0;
+/**
+ * Whether a test case failed because the client accepted a result with fewer than f + 1 matching replies, none of them
+ * forged.
+ */
+const acceptsTooFewReplies = ({ rows }: Evidence): boolean =>
+  rows({ test: replyQuorumTest, tag: 'too-few-replies', kind: 'wrong-result' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-ONE-REPLY',
@@ -21,7 +24,12 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.1',
   affects: ['onReply'],
   signals: [
-    { kind: 'test', weight: 4, says: 'a client accepts a result that one liar may have made up', seen: believes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a client accepts a result that one liar may have made up',
+      seen: acceptsTooFewReplies,
+    },
     {
       kind: 'trace',
       weight: 2,

@@ -1,11 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const preparing = 'is prepared by matching prepares of 2f backups';
+const prepareQuorumTest = 'is prepared by matching prepares of 2f backups';
 
-/** Too few backups are enough for it, though it does ask for a pre-prepare. */
-const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: preparing, kind: 'unexpected-commit' }).length > 0 &&
-  rows({ test: preparing, tag: 'without-pre-prepare' }).length === 0;
+/**
+ * Whether the test cases show a replica that sends its commit after prepares from too few backups, but does require a
+ * pre-prepare.
+ */
+const acceptsTooFewPrepares = ({ rows }: Evidence): boolean =>
+  rows({ test: prepareQuorumTest, kind: 'unexpected-commit' }).length > 0 &&
+  rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',
@@ -21,7 +24,12 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   signals: [
-    { kind: 'test', weight: 4, says: 'it counts a request as prepared with fewer than 2f backups', seen: isContent },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it counts a request as prepared with fewer than 2f backups',
+      seen: acceptsTooFewPrepares,
+    },
     {
       kind: 'trace',
       weight: 2,

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** It executes what is not prepared here. */
-const isRash = ({ rows }: Evidence): boolean =>
+/** Whether a test case failed because a replica executed a request that it had not prepared. */
+const executesUnprepared = ({ rows }: Evidence): boolean =>
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'not-prepared', kind: 'wrong-execution' })
     .length > 0;
 
@@ -19,7 +19,7 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   signals: [
-    { kind: 'test', weight: 4, says: 'it executes a request that is not prepared', seen: isRash },
+    { kind: 'test', weight: 4, says: 'it executes a request that is not prepared', seen: executesUnprepared },
     {
       kind: 'trace',
       weight: 2,

@@ -1,14 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const order = 'executes in the order of the numbers';
+const executionOrderTest = 'executes in the order of the numbers';
 
-/** Nothing comes before its turn, and not all that has waited comes when its turn is there. */
-const leavesWaiting = ({ rows }: Evidence): boolean =>
-  rows({ test: order, tag: 'first-committed-last', kind: 'wrong-execution', details: { isFirstCorrect: true } })
-    .length > 0 && rows({ test: order }).every(({ tags }) => tags.includes('committed-out-of-order'));
+/**
+ * Whether, in the test cases where requests commit out of order, the replica executes the first one but not all those
+ * that waited for it.
+ */
+const leavesRequestsWaiting = ({ rows }: Evidence): boolean =>
+  rows({
+    test: executionOrderTest,
+    tag: 'first-committed-last',
+    kind: 'wrong-execution',
+    details: { isFirstCorrect: true },
+  }).length > 0 && rows({ test: executionOrderTest }).every(({ tags }) => tags.includes('committed-out-of-order'));
 
-/** It goes on after a number that was used up, but only when another message comes. */
-const stopsAtRepeated = ({ rows }: Evidence): boolean =>
+/** Whether the only failure is that execution stops at a sequence number whose request is a duplicate. */
+const stopsAtDuplicate = ({ rows }: Evidence): boolean =>
   rows().length === 1 &&
   rows({ tag: 'behind-duplicate', kind: 'wrong-execution', details: { isFirstCorrect: true, count: 1 } }).length > 0;
 
@@ -31,13 +38,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a committed request is not executed when all lower numbers are',
-      seen: leavesWaiting,
+      seen: leavesRequestsWaiting,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'it stops executing at a request that was executed before',
-      seen: stopsAtRepeated,
+      seen: stopsAtDuplicate,
     },
   ],
 };

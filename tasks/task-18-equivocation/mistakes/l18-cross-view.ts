@@ -1,7 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** It holds two words against each other that have nothing to do with each other. */
-const mixes = ({ rows }: Evidence): boolean =>
+/**
+ * Whether a test case failed because votes for different views, sequence numbers or phases were treated as conflicting.
+ */
+const comparesUnrelatedVotes = ({ rows }: Evidence): boolean =>
   rows({ test: 'accuses nobody who has given one word a place', tag: 'different-slots', kind: 'false-accusation' })
     .length > 0 ||
   rows({ test: 'judges evidence by itself', tag: 'different-slots', kind: 'result' }).some(
@@ -26,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it takes votes for two views or numbers, or of two kinds, for a contradiction',
-      seen: mixes,
+      seen: comparesUnrelatedVotes,
     },
     {
       kind: 'trace',

@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** It believes what nobody has signed, or finds two words where there is one. */
-const believes = ({ rows }: Evidence): boolean =>
+/**
+ * Whether a test case failed because the code accepted evidence that lacks valid signatures, or whose two votes don't
+ * conflict.
+ */
+const acceptsInvalidEvidence = ({ rows }: Evidence): boolean =>
   rows({ test: 'believes signatures, and nothing else', kind: ['false-accusation', 'invalid-evidence'] }).length > 0 ||
   rows({ test: 'accuses nobody who has given one word a place', tag: 'no-signed-conflict', kind: 'false-accusation' })
     .length > 0 ||
@@ -28,7 +31,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it accepts as evidence votes that one replica has not signed, or that have the same digest',
-      seen: believes,
+      seen: acceptsInvalidEvidence,
     },
     {
       kind: 'trace',

@@ -1,11 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const certificates = 'lets certificates decide, and no plurality';
+const certificateTest = 'lets certificates decide, and no plurality';
 
-/** Less than a certificate is enough for it, and a certificate is. */
-const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: certificates, kind: 'false-certificate' }).length > 0 &&
-  rows({ test: certificates, kind: 'certificate-missed' }).length === 0;
+/** Whether the test cases show that `isCertified` accepts every real quorum, but also fewer votes. */
+const acceptsTooFewVotes = ({ rows }: Evidence): boolean =>
+  rows({ test: certificateTest, kind: 'false-certificate' }).length > 0 &&
+  rows({ test: certificateTest, kind: 'certificate-missed' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-MAJORITY-VALUE',
@@ -26,7 +26,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'fewer than 2f + 1 votes decide, though nobody is accused',
-      seen: isContent,
+      seen: acceptsTooFewVotes,
     },
     {
       kind: 'rule',

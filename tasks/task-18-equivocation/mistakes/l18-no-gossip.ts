@@ -1,19 +1,22 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const units = [
+const unitTests = [
   'takes two digests for one place as evidence',
   'keeps the first ballot, whatever comes after it',
   'believes signatures, and nothing else',
   'judges evidence by itself',
 ] as const;
 
-const telling = 'tells everybody what one replica has found out';
+const gossipTest = 'tells everybody what one replica has found out';
 
-/** All that it takes to know evidence is there, who hears both halves accuses, and yet some replica never gets it. */
-const neverMeet = ({ broke, passed, pbft, rows }: Evidence): boolean =>
+/**
+ * Whether some replica never obtains the evidence, although the unit tests pass and a replica that receives both
+ * conflicting votes does accuse their signer.
+ */
+const failsToSpreadEvidence = ({ broke, passed, pbft, rows }: Evidence): boolean =>
   broke('DETECTION') &&
-  units.every((test) => rows({ test }).length === 0) &&
-  (passed(telling) || pbft.accusations.some(({ test }) => test === telling));
+  unitTests.every((test) => rows({ test }).length === 0) &&
+  (passed(gossipTest) || pbft.accusations.some(({ test }) => test === gossipTest));
 
 export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',
@@ -34,7 +37,7 @@ export const mistake: Mistake = {
       kind: 'rule',
       weight: 4,
       says: 'correct replicas hold both halves, but not all of them get evidence',
-      seen: neverMeet,
+      seen: failsToSpreadEvidence,
     },
   ],
 };

@@ -1,15 +1,19 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const finding = 'takes two digests for one place as evidence';
-const keeping = 'keeps the first ballot, whatever comes after it';
+const detectionTest = 'takes two digests for one place as evidence';
+const firstVoteTest = 'keeps the first ballot, whatever comes after it';
 
-/** It knows evidence when it sees it, but the first half is gone. */
-const forgets = ({ rows }: Evidence): boolean =>
-  rows({ test: finding, kind: 'no-evidence' }).length === 0 && rows({ test: keeping, kind: 'no-evidence' }).length > 0;
+/**
+ * Whether the code detects two consecutive conflicting votes, but misses them if another message arrives in between.
+ */
+const forgetsFirstVote = ({ rows }: Evidence): boolean =>
+  rows({ test: detectionTest, kind: 'no-evidence' }).length === 0 &&
+  rows({ test: firstVoteTest, kind: 'no-evidence' }).length > 0;
 
-/** Two ballots come, and no evidence of them: also where nothing is between them. */
-const neverFinds = ({ rows }: Evidence): boolean =>
-  rows({ test: finding, kind: 'no-evidence' }).length >= 3 && rows({ test: keeping, kind: 'no-evidence' }).length >= 3;
+/** Whether the code misses conflicting votes in several test cases, even when they are consecutive. */
+const missesConsecutiveConflicts = ({ rows }: Evidence): boolean =>
+  rows({ test: detectionTest, kind: 'no-evidence' }).length >= 3 &&
+  rows({ test: firstVoteTest, kind: 'no-evidence' }).length >= 3;
 
 export const mistake: Mistake = {
   id: 'L18-OVERWRITE',
@@ -29,15 +33,16 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it misses the contradiction when another message comes in between',
-      seen: forgets,
+      seen: forgetsFirstVote,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'a replica contradicts itself in two messages, and this yields no evidence',
-      seen: neverFinds,
+      seen: missesConsecutiveConflicts,
     },
-    // What is kept outside the state is there before it comes, and looks like a repetition.
+    // A vote stored outside the node's state can already be there when it first arrives, so it looks like a duplicate.
+    // That causes the same failures.
     {
       kind: 'rule',
       weight: -4,

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Nobody accused, and its certificates are right; then somebody is, and fewer votes will do. */
-const shrinks = ({ rows }: Evidence): boolean =>
+/** Whether `isCertified` accepts too few votes only in the test cases where a replica has been accused. */
+const shrinksQuorum = ({ rows }: Evidence): boolean =>
   rows({ test: 'counts as before when somebody is accused', kind: 'false-certificate' }).length > 0 &&
   rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
 
@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   affects: ['isCertified', 'onMessage'],
   signals: [
-    { kind: 'test', weight: 4, says: 'fewer votes are enough as soon as a replica is accused', seen: shrinks },
+    { kind: 'test', weight: 4, says: 'fewer votes are enough as soon as a replica is accused', seen: shrinksQuorum },
     {
       kind: 'rule',
       weight: 1,

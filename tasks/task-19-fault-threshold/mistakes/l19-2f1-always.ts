@@ -1,17 +1,22 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Quorums that are too small and were taken for safe. */
-const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
+/** Returns the quorum sizes that the code wrongly considers safe, each with its test case's n replicas and f faults. */
+const acceptedUnsafeQuorums = ({
+  rows,
+}: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
   rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
     (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
   );
 
-/** All have 2f + 1 at least, and some are so small that two of them share nobody. Where f is 0 that is said of halves, too. */
-const takes2fPlus1 = (evidence: Evidence): boolean => {
-  const taken = tooSmall(evidence).filter(({ f }) => f > 0);
+/**
+ * Whether all those sizes are at least 2f + 1, and 2f + 1 is accepted even where two such quorums can be disjoint.
+ * Cases with f = 0 are ignored, because accepting exactly half looks the same there.
+ */
+const alwaysAccepts2fPlus1 = (evidence: Evidence): boolean => {
+  const accepted = acceptedUnsafeQuorums(evidence).filter(({ f }) => f > 0);
   return (
-    taken.every(({ f, quorum }) => quorum >= 2 * f + 1) &&
-    taken.some(({ n, f, quorum }) => quorum === 2 * f + 1 && 2 * quorum <= n)
+    accepted.every(({ f, quorum }) => quorum >= 2 * f + 1) &&
+    accepted.some(({ n, f, quorum }) => quorum === 2 * f + 1 && 2 * quorum <= n)
   );
 };
 
@@ -34,7 +39,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it takes 2f + 1 for a quorum where two such quorums may share nobody',
-      seen: takes2fPlus1,
+      seen: alwaysAccepts2fPlus1,
     },
     {
       kind: 'code',

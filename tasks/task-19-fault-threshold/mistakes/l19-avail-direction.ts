@@ -1,15 +1,19 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Counts the rows in which some quorum size is wrongly believed to be one of these. */
-const countBeliefs = ({ rows }: Evidence, ...beliefs: readonly string[]): number =>
-  rows().filter(({ details }) => beliefs.some((belief) => Array.isArray(details[belief]) && details[belief].length > 0))
-    .length;
+/**
+ * Counts the failed test cases in which the code wrongly gives some quorum size one of these verdicts, such as 'safe'
+ * or 'live'.
+ */
+const countWrongVerdicts = ({ rows }: Evidence, ...verdicts: readonly string[]): number =>
+  rows().filter(({ details }) =>
+    verdicts.some((verdict) => Array.isArray(details[verdict]) && details[verdict].length > 0),
+  ).length;
 
-/** Again and again, and where they are small all is right. */
-const waitsForTheSilent = (evidence: Evidence): boolean =>
-  countBeliefs(evidence, 'live') >= 2 && countBeliefs(evidence, 'safe') === 0;
+/** Whether the code repeatedly considers oversized quorums live, but never considers undersized ones safe. */
+const acceptsOversizedQuorums = (evidence: Evidence): boolean =>
+  countWrongVerdicts(evidence, 'live') >= 2 && countWrongVerdicts(evidence, 'safe') === 0;
 
-const refusesTheLive = (evidence: Evidence): boolean => countBeliefs(evidence, 'unsafe', 'not live') >= 2;
+const rejectsValidQuorums = (evidence: Evidence): boolean => countWrongVerdicts(evidence, 'unsafe', 'not live') >= 2;
 
 export const mistake: Mistake = {
   id: 'L19-AVAIL-DIRECTION',
@@ -30,8 +34,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'it takes quorums for live that wait for a replica which may keep silent',
-      seen: waitsForTheSilent,
+      seen: acceptsOversizedQuorums,
     },
-    { kind: 'test', weight: 1, says: 'and it refuses quorums that are live', seen: refusesTheLive },
+    { kind: 'test', weight: 1, says: 'and it refuses quorums that are live', seen: rejectsValidQuorums },
   ],
 };

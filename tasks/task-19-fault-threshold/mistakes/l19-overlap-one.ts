@@ -1,22 +1,27 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const howMany = 'tells how many faults so many replicas bear';
+const maxFaultsTest = 'tells how many faults so many replicas bear';
 
-/** Quorums that are too small and were taken for safe. */
-const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
+/** Returns the quorum sizes that the code wrongly considers safe, each with its test case's n replicas and f faults. */
+const acceptedUnsafeQuorums = ({
+  rows,
+}: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
   rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
     (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
   );
 
-/** Any two share somebody, and where they share one less than is needed isn’t all. */
-const sharesSomebody = (evidence: Evidence): boolean => {
-  const taken = tooSmall(evidence);
-  return taken.every(({ n, quorum }) => 2 * quorum > n) && taken.some(({ n, f, quorum }) => 2 * quorum < n + f);
+/**
+ * Whether all those sizes are majorities, and some guarantee an overlap of fewer than f replicas, which rules out an
+ * off-by-one error.
+ */
+const acceptsAnyOverlap = (evidence: Evidence): boolean => {
+  const accepted = acceptedUnsafeQuorums(evidence);
+  return accepted.every(({ n, quorum }) => 2 * quorum > n) && accepted.some(({ n, f, quorum }) => 2 * quorum < n + f);
 };
 
-/** As many as crashes are borne. */
-const countsCrashes = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: howMany });
+/** Whether `maxFaults` returns the bound for crash faults, floor((n - 1) / 2). */
+const usesCrashFaultBound = ({ rows }: Evidence): boolean => {
+  const wrong = rows({ test: maxFaultsTest });
   return wrong.length >= 3 && wrong.every(({ inputs: { n }, value }) => value === Math.floor((Number(n) - 1) / 2));
 };
 
@@ -39,8 +44,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it takes quorums for safe as soon as two of them share one replica',
-      seen: sharesSomebody,
+      seen: acceptsAnyOverlap,
     },
-    { kind: 'test', weight: 4, says: 'it says that a cluster tolerates as many liars as crashes', seen: countsCrashes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that a cluster tolerates as many liars as crashes',
+      seen: usesCrashFaultBound,
+    },
   ],
 };

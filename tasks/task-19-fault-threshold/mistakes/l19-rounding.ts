@@ -1,27 +1,34 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const howMany = 'tells how many faults so many replicas bear';
+const maxFaultsTest = 'tells how many faults so many replicas bear';
 
-/** Quorums that are too small and were taken for safe. */
-const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
+/** Returns the quorum sizes that the code wrongly considers safe, each with its test case's n replicas and f faults. */
+const acceptedUnsafeQuorums = ({
+  rows,
+}: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
   rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
     (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
   );
 
-/** Two of them share f: exactly one less than is needed, and never less. Where nobody lies, all is said of majorities. */
-const isOneShort = (evidence: Evidence): boolean => {
-  const taken = tooSmall(evidence).filter(({ f }) => f > 0);
-  return taken.length >= 2 && taken.every(({ n, f, quorum }) => 2 * quorum === n + f);
+/**
+ * Whether all those sizes guarantee an overlap of exactly f replicas, one fewer than required. Cases with f = 0 are
+ * ignored, because they only test for a simple majority.
+ */
+const isOverlapOneShort = (evidence: Evidence): boolean => {
+  const accepted = acceptedUnsafeQuorums(evidence).filter(({ f }) => f > 0);
+  return accepted.length >= 2 && accepted.every(({ n, f, quorum }) => 2 * quorum === n + f);
 };
 
-const namesHalves = ({ rows }: Evidence): boolean =>
+const returnsFractionalQuorum = ({ rows }: Evidence): boolean =>
   rows({ kind: 'malformed-range' }).some(({ details: { least, most } }) =>
     [least, most].some((size) => typeof size === 'number' && size % 1 > 0),
   );
 
-/** A third of them, where it must be less than a third. */
-const countsThirds = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: howMany });
+/**
+ * Whether every wrong result of `maxFaults` is n / 3 or (n - 1) / 3, rounded or not. It must be an integer below n / 3.
+ */
+const misroundsMaxFaults = ({ rows }: Evidence): boolean => {
+  const wrong = rows({ test: maxFaultsTest });
   return (
     wrong.length > 0 &&
     wrong.every(
@@ -53,14 +60,14 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'quorums are one short where n + f is even, and right elsewhere',
-      seen: isOneShort,
+      seen: isOverlapOneShort,
     },
-    { kind: 'test', weight: 4, says: 'a quorum is not a whole number', seen: namesHalves },
+    { kind: 'test', weight: 4, says: 'a quorum is not a whole number', seen: returnsFractionalQuorum },
     {
       kind: 'test',
       weight: 4,
       says: 'the faults that it says a cluster tolerates are a third, rounded',
-      seen: countsThirds,
+      seen: misroundsMaxFaults,
     },
   ],
 };

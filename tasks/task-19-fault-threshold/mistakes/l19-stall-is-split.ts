@@ -1,18 +1,21 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Who takes sizes that are fine for something else has other reasons. */
-const believes = ({ rows }: Evidence, belief: string): boolean =>
-  rows().some(({ details }) => Array.isArray(details[belief]) && details[belief].length > 0);
+/**
+ * Whether, in a failed test case, the code wrongly gives some quorum size this verdict. That would explain a failed
+ * attack by itself.
+ */
+const givesWrongVerdict = ({ rows }: Evidence, verdict: string): boolean =>
+  rows().some(({ details }) => Array.isArray(details[verdict]) && details[verdict].length > 0);
 
-/** Nobody can be split there, and somebody can be stopped. */
-const stallAsSplit = (evidence: Evidence): boolean =>
+/** Whether an attack claims to break agreement where the quorum size is safe but not live. */
+const mistakesStallForDisagreement = (evidence: Evidence): boolean =>
   evidence.rows({ kind: 'failed-attack', details: { breaks: 'agreement', isSafe: true, isLive: false } }).length > 0 &&
-  !believes(evidence, 'unsafe');
+  !givesWrongVerdict(evidence, 'unsafe');
 
-/** And here the other way round. */
-const splitAsStall = (evidence: Evidence): boolean =>
+/** Whether an attack claims to break progress where the quorum size is live but not safe. */
+const mistakesDisagreementForStall = (evidence: Evidence): boolean =>
   evidence.rows({ kind: 'failed-attack', details: { breaks: 'progress', isSafe: false, isLive: true } }).length > 0 &&
-  !believes(evidence, 'not live');
+  !givesWrongVerdict(evidence, 'not live');
 
 export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
@@ -33,13 +36,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it says that the attack breaks agreement, where it can only break progress',
-      seen: stallAsSplit,
+      seen: mistakesStallForDisagreement,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'it says that the attack breaks progress, where it can only break agreement',
-      seen: splitAsStall,
+      seen: mistakesDisagreementForStall,
     },
   ],
 };

@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Too few are enough for it, and not because it adds up what belongs apart. */
-const counts = ({ rows }: Evidence): boolean =>
+/**
+ * Whether a test case about voting power failed because the validator voted for or decided the proposed value 'A' too
+ * early, or did not vote or decide at all.
+ */
+const miscountsVotingPower = ({ rows }: Evidence): boolean =>
   rows({
     test: 'counts voting power, strictly more than two thirds',
     kind: ['no-vote', 'no-decision', 'wrong-vote', 'wrong-decision'],
@@ -21,7 +24,12 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, §2.1',
   signals: [
-    { kind: 'test', weight: 4, says: 'a quorum is reached with two thirds or less of the power', seen: counts },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a quorum is reached with two thirds or less of the power',
+      seen: miscountsVotingPower,
+    },
     {
       kind: 'trace',
       weight: 2,

@@ -1,13 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** A quorum is missed where one of its validators has said something else before, and nowhere else. */
-const leavesOut = ({ rows }: Evidence): boolean =>
+/** Whether a quorum is missed only in the test cases where one of its validators has also voted for something else. */
+const ignoresSecondVote = ({ rows }: Evidence): boolean =>
   [
     { test: 'locks and precommits what more than two thirds have prevoted', kind: 'no-vote' },
     { test: 'decides what more than two thirds have precommitted in one round', kind: 'no-decision' },
   ].some(
-    (missed) =>
-      rows(missed).length > 0 && rows(missed).length === rows({ ...missed, tag: 'equivocating-voter' }).length,
+    (filter) =>
+      rows(filter).length > 0 && rows(filter).length === rows({ ...filter, tag: 'equivocating-voter' }).length,
   );
 
 export const mistake: Mistake = {
@@ -28,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a vote doesn’t count because its validator has voted for something else before',
-      seen: leavesOut,
+      seen: ignoresSecondVote,
     },
   ],
 };

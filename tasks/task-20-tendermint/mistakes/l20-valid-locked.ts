@@ -1,7 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** What it proposes is right where the valid value is the locked one, and wrong where it isn't. */
-const proposesAnother = ({ rows }: Evidence): boolean => {
+/**
+ * Whether the proposal is wrong only in the test cases where the valid value differs from the locked one, because the
+ * quorum of prevotes ("polka") arrived after the validator's precommit.
+ */
+const proposesOnlyLockedValue = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'proposes in its turn', kind: 'wrong-proposal' });
   return (
     wrong.some(({ tags }) => tags.includes('never-locked')) &&
@@ -23,6 +26,11 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 16, 36 to 43',
   signals: [
-    { kind: 'test', weight: 4, says: 'it proposes the valid value only if it has locked it', seen: proposesAnother },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it proposes the valid value only if it has locked it',
+      seen: proposesOnlyLockedValue,
+    },
   ],
 };

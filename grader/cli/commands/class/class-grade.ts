@@ -43,6 +43,7 @@ interface Plan {
   readonly entrants: readonly Entrant[];
 }
 
+/** `grade class`: grades a folder of submissions and writes the scores and reports. */
 export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
   const { root, cwd, terminal, toolkit } = session;
   const formats = parseFormats(args.format);
@@ -66,6 +67,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     fingerprintSuites(root, tasks),
     tryLoadMistakes(session),
   ]);
+  // `unjudged` lists the submissions that got no result because of a grader error.
   const { unjudged, isInterrupted } = await interruptible(async (signal) => ({
     unjudged: await gradeClass(
       {
@@ -176,7 +178,8 @@ function findSubmissions(
     names.some((name) => name && fileNameKey(name) === fileNameKey(argument));
   const exact = entrants.find(({ id }) => matches(id));
   if (exact) return [exact.id];
-  // Search both lists, because the plan replaces the downloaded names with those on the roster.
+  // Search both lists, because the plan replaces the downloaded names with those on the roster. `senders` are the
+  // authors as the course system names them.
   const byFile = [...download.entrants, ...entrants].filter(({ name, senders, attempts }) =>
     matches(name, ...[...senders, ...attempts].map((one) => one.name)),
   );

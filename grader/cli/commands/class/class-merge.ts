@@ -16,16 +16,17 @@ import {
 } from './class-output.ts';
 import type { Session } from '../../session.ts';
 
+/** `grade class merge`: combines the results folders of separately graded shards into one. */
 export async function mergeClassResults(
   session: Session,
-  names: readonly string[],
+  folderNames: readonly string[],
   outArgument: string,
   format: string | undefined,
 ): Promise<ExitCode> {
   const { root, cwd } = session;
   const formats = parseFormats(format);
-  const parts = await Promise.all(
-    names.map(async (name): Promise<ShardFolder> => ({
+  const shards = await Promise.all(
+    folderNames.map(async (name): Promise<ShardFolder> => ({
       name,
       out: resolve(cwd, name),
       settings: await requireSettings(session, name),
@@ -33,18 +34,18 @@ export async function mergeClassResults(
   );
   const { tasks } = await session.loadTasks();
   const suites = await fingerprintSuites(root, tasks);
-  const merged = await mergeShards(parts, suites);
+  const merged = await mergeShards(shards, suites);
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
   const out = await resolveOutputFolder(
     session,
     outArgument,
-    parts.map((part) => part.out),
+    shards.map((shard) => shard.out),
   );
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
   await mergeTimes(
-    parts.map((part) => part.out),
+    shards.map((shard) => shard.out),
     out,
   );
   await reportClassResults(session, {

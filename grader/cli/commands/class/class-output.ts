@@ -107,10 +107,10 @@ export async function reportClassResults(
   ];
   terminal.print([
     `${counts.join(', ')}.`,
-    ...topMistakes.flatMap(({ mistake, task, submissions: by }) =>
-      wrap(`  ${by.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
+    ...topMistakes.flatMap(({ mistake, task, submissions: affected }) =>
+      wrap(`  ${affected.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
     ),
-    ...notices.flatMap((fact) => wrap(escapeText(fact), terminal.width)),
+    ...notices.flatMap((notice) => wrap(escapeText(notice), terminal.width)),
     `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
   ]);
 }

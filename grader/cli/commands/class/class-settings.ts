@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { DateTime, FixedOffsetZone, IANAZone } from 'luxon';
 import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/dates.ts';
 import type { Deadline } from '../../../class/deadline.ts';
-import { findTarget } from '../../../class/gradebook.ts';
+import { findMarkColumn } from '../../../class/gradebook.ts';
 import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/settings.ts';
 import { parseShard, type Shard } from '../../../class/shard.ts';
@@ -91,7 +91,7 @@ export async function resolveRoster(
   const storedColumn = exportingSystem(table) === 'canvas' ? stored?.column : null;
   const roster = { table, teams: teams ?? stored?.teams ?? false, column: column ?? storedColumn ?? null };
   // Reject a wrong --column before grading.
-  findTarget(roster);
+  findMarkColumn(roster);
   return roster;
 }
 

@@ -12,7 +12,10 @@ const suiteLetters = { unit: 'U', cluster: 'C', exhaustive: 'X' } as const;
 /** Marks a mutant killed by a suite other than the three standard ones. */
 const EXTRA_SUITE_MARK = '+';
 
-/** The result of `grade dev check`. */
+/**
+ * The result of `grade dev check`, which tests the suites on variants of each task's code: correct solutions (designs)
+ * must pass, and mutants must fail with the right diagnosis.
+ */
 export interface CheckReport {
   readonly tasks: readonly TaskCheck[];
   /** Problems not listed under a task, such as malformed files. */
@@ -26,6 +29,7 @@ export interface CheckReport {
   readonly diagnosed?: readonly DiagnosedMutant[];
 }
 
+/** A mutant's ranked diagnoses. `second` marks a mutant that was held out when the diagnosis rules were written. */
 export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' | 'second'> {
   readonly task: string;
   readonly diagnoses: readonly Diagnosis[];
@@ -59,9 +63,11 @@ export function checkJson(report: CheckReport, exitCode: ExitCode): string {
 
 function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly string[] {
   const passing = task.designs.filter(({ points, maxPoints }) => points === maxPoints);
+  // `slips` are the unnamed mutants, whose bugs match no catalogued mistake.
   const killedUnnamed = task.slips.filter(({ killedBy }) => killedBy.length > 0);
   const reached = Object.entries(task.reached).map(([name, times]) => `${name} ${times}`);
   return [
+    // `holder` is where the code ran; `realm` means in the test process.
     paint.strong(`${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ' (isolated)'}`),
     ...wrap(
       `${passing.length} of ${plural(task.designs.length, 'correct design')} ${passing.length === 1 ? 'has' : 'have'} full points: ${passing.map(({ design }) => design).join(', ')}`,
@@ -95,14 +101,22 @@ function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['pain
   ];
 }
 
+/** Formats a mutant's row. `alone` and `withCode` are its top diagnoses without and with source analysis. */
 function cellsOf({ mistake, design, second, killedBy, alone, withCode }: MutantCheck): readonly string[] {
-  const added = killedBy.some((suite) => !(suite in suiteLetters));
+  const isKilledByExtraSuite = killedBy.some((suite) => !(suite in suiteLetters));
   const marks = [
-    ...builtInSuites.map((tier) => (killedBy.includes(tier) ? suiteLetters[tier] : '·')),
-    ...(added ? [EXTRA_SUITE_MARK] : []),
+    ...builtInSuites.map((suite) => (killedBy.includes(suite) ? suiteLetters[suite] : '·')),
+    ...(isKilledByExtraSuite ? [EXTRA_SUITE_MARK] : []),
   ].join(' ');
-  const named = (first: string | null): string => (first === mistake ? 'correct' : (first ?? 'none'));
-  return [mistake, design, second ? 'second' : 'first', marks, named(alone), named(withCode)].map(escapeText);
+  const describeDiagnosis = (first: string | null): string => (first === mistake ? 'correct' : (first ?? 'none'));
+  return [
+    mistake,
+    design,
+    second ? 'second' : 'first',
+    marks,
+    describeDiagnosis(alone),
+    describeDiagnosis(withCode),
+  ].map(escapeText);
 }
 
 function isKilledAndDiagnosed({ mistake, killedBy, alone, withCode }: MutantCheck): boolean {

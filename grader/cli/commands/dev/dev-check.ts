@@ -24,6 +24,10 @@ import { reportOptions } from '../../terminal/terminal.ts';
 
 const { isolated: _isolated, ...checkOptions } = runOptions;
 
+/**
+ * `grade dev check`: tests the suites by grading variants of each task's code, namely the starter, the correct
+ * solutions (designs) and the mutants.
+ */
 export const addDevCheck: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'check [tasks..]',
@@ -63,9 +67,10 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     },
   );
 
-/** How many combinations of earlier tasks' designs `--brief` tries for each capstone task. */
+/** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
 const BRIEF_MIXES = 2;
 
+/** Keeps only the first mutant for each injected (`planted`) mistake, and the first few mixes. */
 function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
   const isFirst = (mistake: string, index: number): boolean =>
     variants.findIndex(({ planted }) => planted?.mistake === mistake) === index;
@@ -82,6 +87,7 @@ function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
 type CheckFindings = Omit<CheckReport, 'wallMs'>;
 
 interface CheckArguments extends Omit<RunArguments, 'isolated'> {
+  /** The value of `--host`: where the graded code runs. */
   readonly holder: CodeHostKind | 'both';
   readonly brief: boolean;
   readonly signals: boolean;
@@ -116,8 +122,8 @@ async function check(
 }
 
 /**
- * Checks all variants of all tasks in one run per code host, so that they share processes and compiled code. Also
- * reports results that differ between hosts.
+ * Checks all variants of all tasks in one run per host (in-process or isolated), so that they share processes and
+ * compiled code. Also reports results that differ between hosts.
  */
 async function checkVariants(
   session: Session,
@@ -130,7 +136,7 @@ async function checkVariants(
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
   for (const [holder, host] of hosts) {
-    const { judged, ...outcome } = await judgeAll(session, prepared, variants, options, host);
+    const { judged, ...outcome } = await gradeVariants(session, prepared, variants, options, host);
     if (!judged) return { tasks, problems, variants: variants.length, ...outcome };
     tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, holder, judged)));
     if (first) problems.push(...findHostDifferences(first, judged));
@@ -151,15 +157,17 @@ function listDiagnoses(judged: readonly GradedVariant[]): readonly DiagnosedMuta
   );
 }
 
-type JudgeOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly GradedVariant[] };
+/** `judged` holds the graded variants. It is absent after an interruption or a grader error. */
+type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly GradedVariant[] };
 
-async function judgeAll(
+async function gradeVariants(
   session: Session,
   { mistakes }: PreparedCheck,
   variants: readonly Variant[],
   options: SuiteOptions,
   host: HostCommand | undefined,
-): Promise<JudgeOutcome> {
+): Promise<GradingOutcome> {
+  // The suites check their own definitions while they run on these files.
   const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
   const run = await runWithStatus(
     session,
@@ -169,8 +177,8 @@ async function judgeAll(
   );
   if (run.interrupted) return { interrupted: true };
   if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
-  const { diagnoseVariants: judgeVariants } = await import('../../../authoring/diagnose-variants.ts');
-  return { interrupted: false, judged: await judgeVariants(session.root, variants, run, mistakes) };
+  const { diagnoseVariants } = await import('../../../authoring/diagnose-variants.ts');
+  return { interrupted: false, judged: await diagnoseVariants(session.root, variants, run, mistakes) };
 }
 
 function checkOf({ id, manifest }: Task, holder: CodeHostKind, judged: readonly GradedVariant[]): TaskCheck {

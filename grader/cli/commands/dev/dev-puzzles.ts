@@ -4,6 +4,10 @@ import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
 import '../../../protocols/index.ts';
 
+/**
+ * `grade dev puzzles`: finds and stores each puzzle's solution, the steps that make its buggy code violate an
+ * invariant. The number of steps that the player needs in that solution is the puzzle's par.
+ */
 export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'puzzles [tasks..]',
@@ -28,32 +32,29 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const { root, terminal } = session;
       // Imported on demand because they load the compiler.
-      const [
-        { solvePuzzle: findWay },
-        { loadMutant: openPlanted },
-        { readPlannedPuzzles: plannedPuzzles, readPuzzleSolutions: readWays, writePuzzleSolutions: writeWays },
-      ] = await Promise.all([
-        import('../../../authoring/solve-puzzle.ts'),
-        import('../../../authoring/load-mutant.ts'),
-        import('../../../authoring/puzzles.ts'),
-      ]);
+      const [{ solvePuzzle }, { loadMutant }, { readPlannedPuzzles, readPuzzleSolutions, writePuzzleSolutions }] =
+        await Promise.all([
+          import('../../../authoring/solve-puzzle.ts'),
+          import('../../../authoring/load-mutant.ts'),
+          import('../../../authoring/puzzles.ts'),
+        ]);
       let missing = 0;
       for (const { id, manifest } of await resolveTasks(session, args.tasks.map(String))) {
-        const planned = await plannedPuzzles(root, id);
+        const planned = await readPlannedPuzzles(root, id);
         if (planned.length === 0) continue;
-        const stored = await readWays(root, id);
+        const stored = await readPuzzleSolutions(root, id);
         const solutions: Record<string, PuzzleSolution> = {};
         for (const { plan, code } of planned) {
           const solution =
             (!args.again && stored[plan.name]) ||
-            (await findWay({ ...plan, part: manifest.part, open: await openPlanted(root, manifest.part, code) }));
+            (await solvePuzzle({ ...plan, part: manifest.part, open: await loadMutant(root, manifest.part, code) }));
           if (solution) solutions[plan.name] = solution;
           else missing++;
           terminal.print([
             `${shortId(id)}  ${plan.name}: ${solution ? `par ${parOf(solution)}` : 'no solution found. Use `setup` to start closer to the violation, or remove the puzzle.'}`,
           ]);
         }
-        await writeWays(root, id, solutions);
+        await writePuzzleSolutions(root, id, solutions);
       }
       finish(missing > 0 ? 1 : 0);
     },

@@ -5,6 +5,7 @@ import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
 
+/** `grade dev starters`: generates the stub files that learners fill in from the reference solutions. */
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'starters [tasks..]',

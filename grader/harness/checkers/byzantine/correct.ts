@@ -2,6 +2,7 @@ import type { NodeId } from '../../node/node.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 
+/** The wrapping checker's state. `inner` is the state of the wrapped checker. */
 interface Memory<Inner> {
   readonly faulty: readonly NodeId[];
   readonly inner: Inner;
@@ -11,7 +12,7 @@ interface Memory<Inner> {
 export function ofCorrect<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> {
   return {
     ...checker,
-    // The `begin` event lists the faulty nodes, so always subscribe to it.
+    // `hears` lists the event kinds that a checker receives. Add `begin`, which identifies the faulty nodes.
     ...(checker.hears && { hears: ['begin', ...checker.hears] }),
     start: { faulty: [], inner: checker.start },
     step(memory, event) {

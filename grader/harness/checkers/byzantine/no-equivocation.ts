@@ -24,9 +24,11 @@ export function noEquivocation(
     id: 'NO-EQUIV',
     name: 'No correct node contradicts itself',
     source,
+    // This checker reads emitted effects, never node states.
     ofEffects: true,
     start: {},
     step(memory, event) {
+      // A `leave` event records that a node emitted an effect (`departure`).
       if (event.kind !== 'leave' || event.departure.kind !== 'send') return memory;
       const { node } = event;
       const vote = voteOf(event.departure.message, node);

@@ -14,9 +14,11 @@ export const oneValueLearned: Checker<Memory> = {
   id: 'AGREE',
   name: 'Only a single value is learned',
   source: 'Paxos Made Simple §2.1',
+  // This checker reads emitted effects, never node states.
   ofEffects: true,
   start: { learned: null },
   step(memory, event) {
+    // A `leave` event records that a node emitted an effect (`departure`).
     if (event.kind !== 'leave' || event.departure.kind !== 'decide') return memory;
     const { node } = event;
     const value = event.departure.value as Plain;

@@ -13,9 +13,11 @@ export const unforged: Checker<Memory> = {
   id: 'UNFORGED',
   name: 'Signatures can’t be forged',
   source: 'Castro & Liskov 1999, §2',
+  // This checker never reads node states.
   ofEffects: true,
   start: {},
   step(memory, event) {
+    // A `leave` event records that a node emitted an effect (`departure`).
     if (event.kind === 'leave' && event.departure.kind === 'send')
       return checkSignatures(memory, event.node, event.departure.message);
     // Injected messages have no send event, so check on delivery too.

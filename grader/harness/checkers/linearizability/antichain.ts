@@ -1,7 +1,10 @@
 import { COVERED, DONE, dominates, resultSetOf, type Configuration } from './configuration.ts';
 import type { ResultSets } from './result-sets.ts';
 
-/** A measure that is monotone in dominance: a configuration weighs more than any different one that it dominates. */
+/**
+ * Counts the options that a configuration leaves open, so that it weighs more than any different one that it dominates.
+ * See `Configuration` for the fields and flags.
+ */
 function weightOf({ statuses, spare }: Configuration, sets: ResultSets): number {
   let weight = 0;
   for (const count of spare) weight += count;
@@ -10,7 +13,10 @@ function weightOf({ statuses, spare }: Configuration, sets: ResultSets): number 
   return weight;
 }
 
-/** A set of configurations in which none dominates another, in insertion order. */
+/**
+ * A set of configurations (states of the linearizability search) in which none dominates another, in insertion order. A
+ * configuration dominates another if it allows every continuation that the other allows.
+ */
 export class Antichain {
   readonly #sets: ResultSets;
   /** Indexed by state and then by weight, which avoids most of the expensive dominance checks. */

@@ -15,7 +15,7 @@ export type Verdict =
       /** The results that it could legally have returned. */
       readonly possible: readonly Plain[];
     }
-  /** The search exceeded its configuration limit. */
+  /** The search exceeded its limit on configurations (partial linearizations). */
   | { readonly verdict: 'undecided'; readonly key: string };
 
 export interface CheckOptions {
@@ -134,8 +134,9 @@ function search(history: readonly Operation[], transitions: TransitionTable, con
 }
 
 /**
- * Removes indefinite blind operations whose resulting state no non-blind operation can have observed. Only another
- * blind operation could follow one in a linearization, so omitting it changes nothing.
+ * Removes blind operations (writes that ignore the previous state) that never returned and whose resulting state no
+ * other operation can have observed. Only another blind operation could follow one in a linearization, so omitting it
+ * changes nothing.
  */
 function dropIrrelevant(history: readonly Operation[], transitions: TransitionTable): readonly Operation[] {
   const lastWitnesses = new Map<CallKind, number>();
@@ -179,7 +180,7 @@ function findFirstViolation(
   return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
 }
 
-/** Returns the history up to the return of `last`. Operations still pending at that point become indefinite. */
+/** Returns the history up to the return of `last`. Operations still pending then are treated as never returning. */
 export function historyUntil(timeline: readonly TimelineEvent[], last: Operation): readonly Operation[] {
   const end = timeline.findIndex(({ isReturn, operation }) => isReturn && operation === last);
   const returned = new Set(

@@ -33,6 +33,7 @@ export function withResultSet(status: number, set: number): number {
   return (set << SET_SHIFT) | (status & (DONE | COVERED));
 }
 
+/** Returns the status of a linearized operation, given the id of its result set. */
 export function doneWith(set: number): number {
   return (set << SET_SHIFT) | DONE;
 }
@@ -72,8 +73,8 @@ export function incrementAt(spare: readonly number[], index: number, amount: num
 }
 
 /**
- * Uses up one indefinite operation of the kind at `index`: a covered one if `isCovered`, otherwise an uncovered one
- * where available.
+ * Uses up one indefinite operation (one that never returns) of the kind at `index`: a covered one if `isCovered`,
+ * otherwise an uncovered one where available.
  */
 export function consumeSpare(spare: readonly number[], index: number, isCovered: boolean): number[] {
   const copy = spare.slice();

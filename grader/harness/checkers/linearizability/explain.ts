@@ -50,7 +50,7 @@ export interface Explanation {
 }
 
 const MAX_SHRINK_ATTEMPTS = 600;
-/** Configuration limit for checking one shrink candidate. Harder candidates are discarded. */
+/** Search limit for checking one shrink candidate. Candidates that exceed it are discarded. */
 const MAX_SHRINK_CONFIGURATIONS = 1000;
 
 /**
@@ -105,6 +105,7 @@ async function findConflictingOperations(
     },
     judge: (candidate) => (candidate.isViolated ? candidate.kept : null),
     isSpent: () => tries >= MAX_SHRINK_ATTEMPTS,
+    // Try one candidate at a time.
     width: 1,
   });
 }

@@ -12,9 +12,10 @@ import { formatAlternatives, callNoun, resultText, resultTexts } from './format.
 import { registerSpecification, type Specification } from './specification.ts';
 
 /**
- * The checker's memory for one key: pending operations, indefinite operations that may still take effect, and all
- * possible configurations. Completed operations are not stored. Pending ones are identified by client and indefinite
- * ones by call, so the model checker can merge histories that allow the same continuations.
+ * The checker's state for one key: pending operations (`open`), operations with an unknown outcome that may still take
+ * effect (`indefinite`), and all possible partial linearizations (`configurations`). Completed operations are not
+ * stored. Pending ones are identified by client and indefinite ones by call, so the model checker can merge histories
+ * that allow the same continuations.
  */
 interface KeyMemory {
   readonly open: Readonly<Record<NodeId, Plain>>;
@@ -29,7 +30,10 @@ interface StoredConfiguration {
   readonly state: Plain;
   /** One per pending operation, sorted by client. */
   readonly statuses: readonly StoredStatus[];
-  /** Two numbers per indefinite call: how many have not taken effect, and how many of those are covered. */
+  /**
+   * Two numbers per indefinite call: how many have not taken effect, and how many of those are covered (could have
+   * taken effect just before the last write).
+   */
   readonly spare: readonly number[];
 }
 
@@ -57,11 +61,12 @@ export function linearizability({
   specification = registerSpecification,
   configurationsMax = CONFIGURATIONS_MAX,
 }: FoldOptions = {}): Checker<LinearizabilityMemory> {
-  const store = new Store(specification, configurationsMax);
+  const codec = new FrontierCodec(specification, configurationsMax);
   return {
     id: 'LIN',
     name: 'Linearizability',
     source: 'Herlihy & Wing 1990 §2; Wing & Gong 1993',
+    // The event kinds to receive. `leave` is an emitted effect, such as a client's response.
     hears: ['step', 'crash', 'leave'],
     start: { keys: {}, at: {} },
     step(memory, event) {
@@ -73,25 +78,25 @@ export function linearizability({
         // If the client still has a pending operation, that operation becomes indefinite.
         const withoutPending =
           client in memory.at
-            ? endOperation(memory, client, store, (frontier, slot) => frontier.markIndefinite(slot))
+            ? endOperation(memory, client, codec, (frontier, slot) => frontier.markIndefinite(slot))
             : memory;
         return {
-          keys: { ...withoutPending.keys, [key]: store.invoke(withoutPending.keys[key], client, clientEvent.call) },
+          keys: { ...withoutPending.keys, [key]: codec.invoke(withoutPending.keys[key], client, clientEvent.call) },
           at: { ...withoutPending.at, [client]: key },
         };
       }
       if (!(client in memory.at)) return memory;
       let broken: Broken | undefined;
-      const next = endOperation(memory, client, store, (frontier, slot) => {
+      const next = endOperation(memory, client, codec, (frontier, slot) => {
         const before = frontier.copy();
         if (clientEvent.kind === 'return')
-          frontier.completeWith(slot, store.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
+          frontier.completeWith(slot, codec.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
         else if (clientEvent.kind === 'fail') frontier.fail(slot);
         else frontier.markIndefinite(slot);
         if (frontier.configurations.length > 0 || frontier.isCut) return;
         broken =
           clientEvent.kind === 'return'
-            ? wrongResultViolation(client, before, slot, clientEvent.result, store.transitions)
+            ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions)
             : falseFailureViolation(client, callAt(before, slot));
       });
       return broken ?? next;
@@ -103,7 +108,7 @@ export function linearizability({
 function endOperation(
   memory: LinearizabilityMemory,
   client: NodeId,
-  store: Store,
+  codec: FrontierCodec,
   end: (frontier: Frontier, slot: number) => void,
 ): LinearizabilityMemory {
   const { [client]: key = '', ...at } = memory.at;
@@ -111,12 +116,12 @@ function endOperation(
   if (!stored) return { ...memory, at };
   const { [client]: _ended, ...open } = stored.open;
   const clients = Object.keys(stored.open).sort();
-  const frontier = store.deserialize(stored, clients);
+  const frontier = codec.deserialize(stored, clients);
   end(frontier, clients.indexOf(client));
   return {
     keys: {
       ...memory.keys,
-      [key]: store.serialize(
+      [key]: codec.serialize(
         frontier,
         clients.filter((one) => one !== client),
         open,
@@ -159,7 +164,7 @@ function falseFailureViolation(client: NodeId, call: Plain): Broken {
 /**
  * Converts between plain-data memories and frontiers. Its tables are only caches and don't affect a memory's contents.
  */
-class Store {
+class FrontierCodec {
   readonly transitions: TransitionTable;
   readonly #sets = new ResultSets();
   readonly #max: number;

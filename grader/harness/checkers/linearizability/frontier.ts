@@ -32,21 +32,21 @@ export interface Slot {
 }
 
 /**
- * All possible configurations of one key's history so far, updated event by event. If none remains, the history is not
- * linearizable. The search is breadth-first so that this is detected at the event that causes it. A *blind* operation,
- * such as a write, ignores the previous state; an *indefinite* one never returns.
+ * All possible configurations (partial linearizations) of one key's history so far, updated event by event. If none
+ * remains, the history is not linearizable. The search is breadth-first so that this is detected at the event that
+ * causes it. A *blind* operation, such as a write, ignores the previous state; an *indefinite* one never returns.
  *
  * Operations are linearized just in time (Lowe 2017, §4): when one returns, it is linearized after only those
  * operations that must precede it. Deferring loses nothing, because until an operation returns it doesn't have to
  * precede any other. Three more rules keep the set small:
  *
  * - If a pending operation would leave the current state unchanged, its result is recorded as possible and it stays
- *   pending (`#observeState`). A read then never has to be linearized anywhere else. An update may: a write of 1 over 1
- *   can be needed later to restore the 1.
- * - A blind operation hides state changes just before it (`#cover`). Any subset of the pending blind operations may
- *   have taken effect there, and other pending operations may have observed them. The choice is deferred until one
- *   returns.
- * - Dominated configurations are dropped.
+ *   pending. A read then never has to be linearized anywhere else. An update may: a write of 1 over 1 can be needed
+ *   later to restore the 1.
+ * - A blind operation hides state changes just before it, and *covers* the operations pending at that time. Any subset
+ *   of the pending blind operations may have taken effect there, and other pending operations may have observed them.
+ *   The choice is deferred until one returns.
+ * - A configuration is dropped if another allows all of its continuations.
  *
  * So only operations that are neither blind nor reads (cas) are tried speculatively in different orders, and fifty
  * writers on one key cost one configuration per value rather than one per subset.
@@ -54,7 +54,7 @@ export interface Slot {
 export class Frontier {
   readonly #transitions: TransitionTable;
   readonly #sets: ResultSets;
-  readonly #max: number;
+  readonly #configurationsMax: number;
   readonly slots: (Slot | undefined)[] = [];
   /** Kinds of the indefinite operations that may still take effect. */
   readonly spare: CallKind[] = [];
@@ -66,11 +66,11 @@ export class Frontier {
   constructor(transitions: TransitionTable, sets: ResultSets, configurationsMax: number) {
     this.#transitions = transitions;
     this.#sets = sets;
-    this.#max = configurationsMax;
+    this.#configurationsMax = configurationsMax;
   }
 
   copy(): Frontier {
-    const copy = new Frontier(this.#transitions, this.#sets, this.#max);
+    const copy = new Frontier(this.#transitions, this.#sets, this.#configurationsMax);
     copy.slots.push(...this.slots);
     copy.spare.push(...this.spare);
     copy.configurations = this.configurations;
@@ -106,7 +106,7 @@ export class Frontier {
     const { call } = (this.slots[slot] as Slot).kind;
     const kind = this.#transitions.kindOf(call);
     const index = kind.isRead ? -1 : this.#ensureSpareIndex(kind);
-    this.#close(slot, ({ spare }, status) => {
+    this.#freeSlot(slot, ({ spare }, status) => {
       if (index < 0 || (status & DONE) !== 0) return spare;
       const counted = incrementAt(spare, 2 * index, 1);
       return (status & COVERED) === 0 ? counted : incrementAt(counted, 2 * index + 1, 1);
@@ -116,7 +116,7 @@ export class Frontier {
   /** Ends a pending operation that definitely had no effect. */
   fail(slot: number): void {
     this.configurations = this.configurations.filter(({ statuses }) => ((statuses[slot] as number) & DONE) === 0);
-    this.#close(slot, ({ spare }) => spare);
+    this.#freeSlot(slot, ({ spare }) => spare);
   }
 
   /** Completes an operation whose result was unknown at invocation. `kind` carries the result. */
@@ -174,7 +174,7 @@ export class Frontier {
       const base = todo[i] as Configuration;
       const isUnobserved = unobserved.has(base);
       if (!isUnobserved && !bases.has(base)) continue;
-      if (survivors.size + todo.length > this.#max) {
+      if (survivors.size + todo.length > this.#configurationsMax) {
         this.isCut = true;
         return;
       }
@@ -193,7 +193,8 @@ export class Frontier {
 
   /**
    * Returns the ways to linearize one operation next: directly or, unless it is blind, after one of the blind
-   * `enablers`. Without `allowNoOp` it must change the state, because `#observeState` already handles the other case.
+   * `enablers`. Without `allowNoOp` it must change the state, because otherwise its result is already recorded as
+   * possible.
    */
   #placementsOf(base: Configuration, operationId: number, enablers: readonly number[], allowNoOp: boolean): Step[] {
     const kind = this.#kindOf(operationId);
@@ -275,7 +276,7 @@ export class Frontier {
       statuses[operationId] = doneWith(this.#sets.plus(0, this.#transitions.resultIn(kind, base.state)));
     else spare = consumeSpare(spare, operationId - SPARE_ID_OFFSET, false);
     if (kind.isBlind) spare = this.#cover(statuses, spare);
-    this.#see(statuses, state);
+    this.#recordPossibleResults(statuses, state);
     return { state, statuses, spare };
   }
 
@@ -299,7 +300,7 @@ export class Frontier {
    * Records a possible result for each pending operation that would leave `state` unchanged. With `isCovered`, only for
    * covered operations.
    */
-  #see(statuses: number[], state: number, isCovered = false): void {
+  #recordPossibleResults(statuses: number[], state: number, isCovered = false): void {
     for (const [i, slot] of this.slots.entries()) {
       const status = statuses[i] as number;
       if (slot && (status & DONE) === 0 && (!isCovered || (status & COVERED) !== 0))
@@ -321,7 +322,7 @@ export class Frontier {
     const status = configuration.statuses[slot] as number;
     const statuses = withStatus(configuration.statuses, slot, 0);
     if (kind.isBlind && (status & DONE) === 0 && (status & COVERED) !== 0)
-      this.#see(statuses, this.#transitions.blindState(kind), true);
+      this.#recordPossibleResults(statuses, this.#transitions.blindState(kind), true);
     statuses[slot] = 0;
     return { ...configuration, statuses };
   }
@@ -338,7 +339,7 @@ export class Frontier {
       const statuses = withStatus(configuration.statuses, slot, 0);
       if (operationId < SPARE_ID_OFFSET)
         statuses[operationId] = doneWith(this.#sets.plus(0, this.#transitions.resultIn(other, INITIAL)));
-      this.#see(statuses, state, true);
+      this.#recordPossibleResults(statuses, state, true);
       statuses[slot] = 0;
       found.push({
         state: configuration.state,
@@ -362,7 +363,7 @@ export class Frontier {
     return this.spare.push(kind) - 1;
   }
 
-  #close(slot: number, spareOf: (configuration: Configuration, status: number) => readonly number[]): void {
+  #freeSlot(slot: number, spareOf: (configuration: Configuration, status: number) => readonly number[]): void {
     const remaining = new Antichain(this.#sets);
     for (const configuration of this.configurations) {
       remaining.add({

@@ -14,8 +14,8 @@ export type HistoryEvent =
   | { readonly kind: 'lose'; readonly client: NodeId };
 
 /**
- * Converts a trace event, or returns undefined if it neither starts nor ends a client operation. A malformed response
- * counts as an unknown outcome, like `info`.
+ * Converts a trace event, or returns undefined if it neither starts nor ends a client operation. A response that is
+ * neither `ok` nor `fail` counts as an unknown outcome.
  */
 export function toHistoryEvent(event: TraceEvent): HistoryEvent | undefined {
   if (!('node' in event) || !isClient(event.node)) return undefined;
@@ -23,6 +23,7 @@ export function toHistoryEvent(event: TraceEvent): HistoryEvent | undefined {
   if (event.kind === 'step' && event.event.kind === 'client')
     return { kind: 'invoke', client, call: event.event.message as Plain };
   if (event.kind === 'crash') return { kind: 'lose', client };
+  // An operation ends when the client node emits (`leave`) an `answer` effect.
   if (event.kind !== 'leave' || event.departure.kind !== 'answer') return undefined;
   const outcome = event.departure.reply as KvOutcome | null | undefined;
   if (outcome?.type === 'ok') return { kind: 'return', client, result: outcome.result as unknown as Plain };

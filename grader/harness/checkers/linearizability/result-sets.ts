@@ -1,13 +1,17 @@
-/** Interns sets of result ids, so that equal sets have equal ids. The empty set is 0. */
+/**
+ * Interns sets of operation results for the linearizability search, so that equal sets have equal ids. Results are
+ * given by their ids too. The empty set is 0.
+ */
 export class ResultSets {
   readonly #sets: (readonly number[])[] = [[]];
   readonly #ids = new Map<string, number>([['', 0]]);
   /** Cache for `plus`, indexed by set id and then by result id. */
-  readonly #sums: number[][] = [[]];
+  readonly #plusCache: number[][] = [[]];
 
+  /** Returns the id of the set with `result` added. */
   plus(set: number, result: number): number {
-    const sums = this.#sums[set] as number[];
-    return (sums[result] ??= this.of([...this.items(set), result]));
+    const cache = this.#plusCache[set] as number[];
+    return (cache[result] ??= this.of([...this.items(set), result]));
   }
 
   /** Whether `set` is a superset of `other`. */
@@ -19,6 +23,7 @@ export class ResultSets {
     return this.#sets[set] as readonly number[];
   }
 
+  /** Returns the id of the set of these results. */
   of(results: readonly number[]): number {
     const sorted = [...new Set(results)].sort((a, b) => a - b);
     const text = sorted.join();
@@ -26,7 +31,7 @@ export class ResultSets {
     if (id === undefined) {
       id = this.#sets.push(sorted) - 1;
       this.#ids.set(text, id);
-      this.#sums.push([]);
+      this.#plusCache.push([]);
     }
     return id;
   }

@@ -9,6 +9,7 @@ export interface CallKind {
   readonly recorded?: { readonly result: Plain };
   /** Whether the call, with this result, never changes the state. */
   readonly isRead: boolean;
+  /** Whether the call ignores the current state, as a write does. */
   readonly isBlind: boolean;
   /** The next state id for each state id, or -1 if the recorded result is impossible in that state. */
   readonly next: number[];

@@ -7,9 +7,9 @@ import type { ReportedAction } from '../outcome.ts';
 const LINES_MAX = 9;
 
 /**
- * Lists a call's actions if their order may be the bug: it wrote or sent before changing the state, sent before
- * writing, or changed the state after other handlers did during its wait. Otherwise returns undefined. Private fields
- * are ignored.
+ * Lists the actions of a call to a learner's function if their order may be the bug: it persisted (`write`) or sent
+ * (`leave`) before changing the state, sent before persisting, or changed the state after other handlers did during its
+ * wait (`meanwhile`). Otherwise returns undefined. Implementation-defined fields (`freeFields`) are ignored.
  */
 export function describeSuspiciousOrder(
   actions: readonly CallAction[],

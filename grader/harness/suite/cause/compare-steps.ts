@@ -15,7 +15,10 @@ import { eventKeyOf } from '../../trace/event-key.ts';
 import { toBoundedJson } from '../mismatch.ts';
 import type { Cause, Deviation } from '../outcome.ts';
 
-/** The step at which two runs diverge, and what each did there. */
+/**
+ * The step at which two runs diverge, and what each did there. Typically one run uses the submission, and the other
+ * replaces some of its calls with the reference solution's.
+ */
 export interface StepDifference
   extends Pick<StepRecord, 'node' | 'event' | 'function' | 'of'>, Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
   /** The actual behaviour; `should` is the other run's. Both are absent if correct solutions may differ here. */
@@ -28,8 +31,9 @@ export interface StepDifference
 }
 
 /**
- * Converts a trace to step records. A completed write gets its own record, because it may have captured the state too
- * early.
+ * Converts a trace to step records, collecting each step's emitted effects (`leave` events) in `departures`. A
+ * completed write gets its own record, because it may have captured the state too early. `of` marks disk steps: the
+ * write itself, and the node's notification of it (`its end`).
  */
 export function toStepRecords(events: readonly TraceEvent[]): readonly StepRecord[] {
   const steps: (StepRecord & { readonly departures: EmittedEffect[] })[] = [];
@@ -110,6 +114,7 @@ export function firstDifference(
   return undefined;
 }
 
+/** Whether the step receives or sends a message that the reference solution never uses, such as a pre-vote. */
 function hasForeignMessage({ before, message, departures }: StepRecord): boolean {
   const { isForeign } = formatterOf(before);
   return (
@@ -118,7 +123,11 @@ function hasForeignMessage({ before, message, departures }: StepRecord): boolean
   );
 }
 
-/** Narrows a difference to the part on which all correct solutions must agree. */
+/**
+ * Narrows a difference to the behaviour on which all correct solutions must agree. A request that was forwarded
+ * (`mayBeHandedOn`) is not compared, and for one that can be served in several ways (`isServedFreely`) only the replies
+ * are.
+ */
 function narrowToComparable(step: StepRecord, other: StepRecord, difference: Mismatch): Mismatch | undefined {
   const { before, message, departures } = step;
   if (message === undefined) return difference;
@@ -265,6 +274,7 @@ function diffStates({ before, after }: StepRecord, { after: expected }: StepReco
   const { freeFields, value: formatField } = formatterOf({ ...before, ...after });
   return Object.keys({ ...after, ...expected }).flatMap((field): Mismatch[] => {
     const [previous, got, should] = [before[field], after[field], expected[field]];
+    // `freeFields` have implementation-defined contents.
     if (freeFields.includes(field) || isEqual(got, should)) return [];
     // Two solutions may represent the same ballot differently.
     const formatted = formatField?.(field, got);

@@ -5,8 +5,9 @@ import { buildCause } from './describe-cause.ts';
 import { runTrial, type Reproducer } from './trials.ts';
 
 /**
- * Compares the submission's last step in a run with what the reference does there. A step may call several functions;
- * returns the first that behaves differently, or null if none does.
+ * Compares the submission's last step in a run with the reference solution's behaviour. A step may call several
+ * functions, so the run is repeated (a "trial") with each call in turn delegated to the reference. Returns the first
+ * call that behaves differently, or null if none does.
  */
 export async function compareWithReference(host: CodeHost, reproduce: Reproducer): Promise<Cause | null> {
   const { attempt, calls } = await runTrial(host, reproduce, {});

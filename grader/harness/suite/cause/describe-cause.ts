@@ -11,7 +11,7 @@ export interface CauseSearchResult extends Pick<Failure, 'stopBefore'> {
   readonly cause: Cause;
 }
 
-/** Describes the faulty call, given a trial that recorded its actions. */
+/** Describes the call that caused a failure, given a rerun (`attempt`) that recorded the call's actions (`doings`). */
 export function describeFaultyCall(
   call: TrialCall,
   { attempt, doings }: TrialResult,
@@ -30,7 +30,7 @@ export function buildCause(
   difference: StepDifference | undefined,
 ): Cause {
   const event = during && formatTrigger(during.node, during.event);
-  // Calls on a fixture match no trace event, so they get no node or event.
+  // Calls in a table-driven test match no trace event, so they get no node or event.
   if (!difference)
     return {
       ...(during &&
@@ -48,6 +48,7 @@ export function buildCause(
   };
 }
 
+/** Drops the fields that only the search for the faulty call needs. */
 export function toCauseFields({
   of: _of,
   isIdle: _isIdle,

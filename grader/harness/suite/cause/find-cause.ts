@@ -15,19 +15,21 @@ import {
 import type { TrialCall, ExtraHandlerCall } from './trial-code-host.ts';
 
 interface CauseSearchOptions {
-  /** Groups of functions that must be replaced with the reference as a whole. */
+  /** Groups of functions that must be replaced with the reference solution's as a whole. */
   readonly together?: readonly FunctionGroup[] | undefined;
   /** Other runs of the same scenario, which may show the same failure. */
   readonly elsewhere?: readonly Reproducer[];
 }
 
 /**
- * Finds the call that makes a run or row fail, by rerunning it with some of the submission replaced by the reference.
+ * Finds the call that makes a run or table-test row fail, by trials: reruns with some of the submission replaced by the
+ * reference solution.
  * 1. Find the function that causes the same failure when all others are the reference's.
- * 2. Find the call of that function whose replacement fixes the failure. If several do, take the last, since a later
- * call can compensate for an earlier one.
- * Returns undefined if the result is inconclusive, because a wrong hint is worse than none. Limitation: if one function
- * writes bad private data and another reads it, either may be blamed.
+ * 2. Find the last call of that function whose replacement fixes the failure.
+ *
+ * The last is chosen because a later call can compensate for an earlier one. Returns undefined if the result is
+ * inconclusive, because a wrong hint is worse than none. Limitation: if one function writes bad private data and
+ * another reads it, either may be blamed.
  */
 export async function findCause(
   host: CodeHost,
@@ -56,8 +58,8 @@ export async function findCause(
 }
 
 /**
- * Whether replacing the suspect also stops calls to a handler that the reference lacks, such as `onTimer`. If so, the
- * bug could equally be in that handler.
+ * Whether replacing the suspect also stops calls to a handler that the reference lacks (`ownCalls`), such as `onTimer`.
+ * If so, the bug could equally be in that handler.
  */
 async function triggersExtraHandler(
   trials: Trials,
@@ -94,7 +96,7 @@ async function findFaultyCall(
   const alone = await trials.runWithOnly(groups);
   const suspects = (await findInnermostGroups(trials, groups)).flat();
   const [only, ...rest] = suspects;
-  // Several suspects share private data. In a row, blame the first whose visible behaviour differs from the
+  // Several suspects share private data. In a table test, blame the first whose visible behaviour differs from the
   // reference's.
   const { attempt: reference } = await trials.runWithOnly([]);
   const divergence = rest.length > 0 ? findFirstDivergentCall(failed, reference, suspects) : undefined;
@@ -238,7 +240,7 @@ async function findInnermostGroups(
   return inner.length > 0 ? inner : groups;
 }
 
-/** Returns the first call in a row that differs from the reference's, if it is a call of a suspect. */
+/** Returns the first call of a table-test row that differs from the reference's, if it is a call of a suspect. */
 function findFirstDivergentCall(
   { attempt }: TrialResult,
   reference: RerunOutcome,
@@ -267,6 +269,7 @@ async function findFixingFunction(
 
 interface CallSearch {
   readonly functions: readonly string[];
+  /** The functions that keep the submission's code. Defaults to all. */
   readonly own?: readonly string[];
   /** Whether each function causes the failure on its own. */
   readonly areSure: boolean;

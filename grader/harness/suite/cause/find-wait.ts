@@ -4,9 +4,9 @@ import { CALLS_MAX, type Reproducer, type TrialResult, type Trials } from './tri
 import type { TrialCall } from './trial-code-host.ts';
 
 /**
- * Finds a call that fails because it awaits a write: the run passes if the call continues immediately. Substituting the
- * reference can't show this, because its different writes invalidate the schedule and it can't read the submission's
- * private data. `otherRuns` are unshrunk runs of the same scenario.
+ * Finds a call that fails because it awaits a disk write: a rerun passes if the call continues immediately (`hurried`).
+ * Substituting the reference solution can't show this, because its different writes invalidate the schedule and it
+ * can't read the submission's private data. `otherRuns` are unshrunk runs of the same scenario.
  */
 export async function findHarmfulWait(
   trials: Trials,
@@ -38,6 +38,7 @@ async function findLastFixingCall(
   for (const call of latestFirst) {
     const { attempt: patched } = await trials.run({ hurried: call });
     if (patched.failure !== undefined) continue;
+    // Rerun the original failure to record this call's actions.
     const watched = await trials.run({ watched: call });
     const found = describeFaultyCall(call, watched, firstDifference(watched.attempt.steps, patched.steps));
     return {

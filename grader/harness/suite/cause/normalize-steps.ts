@@ -2,7 +2,10 @@ import { isEqual } from '../../kernel/plain.ts';
 import type { EmittedEffect } from '../../trace/events.ts';
 import type { StepRecord } from './step-record.ts';
 
-/* Normalizes step records before they are compared, to hide differences allowed between correct solutions. */
+/*
+ * Normalizes the steps of two runs before they are compared, to hide differences allowed between correct solutions. A
+ * step's `departures` are its emitted effects, and `of` is set on the two steps that complete a disk write.
+ */
 
 /**
  * Waiting for a write before sending is always safe, so this moves such sends back to the step at which the other run

@@ -8,7 +8,8 @@ import type { Reproducer } from './trials.ts';
 import { isRecord } from '../../kernel/plain.ts';
 
 /**
- * Returns a reproducer for a failing row. `run` must append each call's outcome to `calls` and throw if the row fails.
+ * Returns a function that reruns a failing table-test row, for the search for the faulty function. `run` must append
+ * each call's outcome to `calls` and throw if the row fails.
  */
 export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) => Promise<void>): Reproducer {
   return async (host) => {
@@ -19,7 +20,8 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
     } catch (thrown) {
       if (!(thrown instanceof TestFailure)) throw thrown;
       // Errors are identified by the failing call, since their messages vary. Wrong outcomes must match exactly: a
-      // correct function may fail the row differently when it reads private data that the reference doesn't write.
+      // correct function may fail the row differently when it reads private data that the reference solution doesn't
+      // write.
       const isError = thrown.verdict === 'learner-error';
       const failure = `${thrown.verdict} at call ${calls.length}: ${isError ? '' : (thrown.failure.got ?? '')}`;
       const call = row.calls[calls.length];
@@ -33,7 +35,8 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
 
 function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord[] {
   const states = [row.state ?? {}, ...calls.map(({ state }) => state)] as unknown as readonly StateCopy[];
-  // How far an interrupted call gets depends on the solution, so it is merged with the next call for comparison.
+  // A call with a `timers` limit is interrupted by the next one. How far it gets depends on the solution, so the two
+  // are compared as one step.
   const isInterrupted = (i: number): boolean => row.calls[i]?.timers !== undefined && i + 1 < calls.length;
   return calls.flatMap(({ effects, result }, i): StepRecord[] => {
     if (isInterrupted(i)) return [];
@@ -44,7 +47,7 @@ function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord
         ...identifyCall(row, row.calls[i] ?? { call: '' }),
         before: states[first] ?? {},
         after: states[i + 1] ?? {},
-        // The `answer` effect duplicates `result`.
+        // The emitted effects, except `answer`, which duplicates `result`.
         departures: all.filter(({ kind }) => kind !== 'answer'),
         result,
       },

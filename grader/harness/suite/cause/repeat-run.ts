@@ -4,9 +4,13 @@ import { formatTrigger } from '../../transcript/transcript.ts';
 import { toStepRecords } from './compare-steps.ts';
 import type { Reproducer } from './trials.ts';
 
-/** Returns a reproducer for a failing run. `play` must replay the run on nodes created by `open`. */
+/**
+ * Returns a function that reruns a failing run, for the search for the faulty function. `play` must replay the run on
+ * nodes created by `open`.
+ */
 export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
   return async (host) => {
+    // Instance 0 is the primary copy of the submission's module.
     const run = await play((init) => host.openNode(0, init));
     const failure = failureKeyOf(run);
     return {
@@ -19,8 +23,8 @@ export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
 }
 
 /**
- * Returns a key that is equal for equivalent failures. Errors are identified by node and event, since their messages
- * vary.
+ * Returns a key that is equal for equivalent failures: a violated rule (`broken`), an error or an exceeded limit
+ * (`ceiling`). Errors are identified by node and event, since their messages vary.
  */
 function failureKeyOf({ broken, error, ceiling, trace }: Run): string | undefined {
   if (broken) return broken.rule.id;

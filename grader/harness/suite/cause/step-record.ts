@@ -1,13 +1,13 @@
 import type { NodeId } from '../../node/node.ts';
 import type { EmittedEffect, StateCopy } from '../../trace/events.ts';
 
-/** The observable behaviour of one step: a node handling an event, or one call in a table row. */
+/** The observable behaviour of one step: a node handling an event, or one call in a table-driven test. */
 export interface StepRecord {
   /** Absent for pure functions. */
   readonly node?: NodeId;
   /** A description of the triggering event. */
   readonly event: string;
-  /** From `eventKeyOf`; absent in a table. */
+  /** Identifies the event without its payload. Absent in a table-driven test. */
   readonly eventKey?: string;
   /** The reply that was handled, if any. */
   readonly reply?: unknown;
@@ -18,10 +18,11 @@ export interface StepRecord {
   readonly of?: 'write' | 'its end';
   /** The received message, if any. */
   readonly message?: unknown;
-  /** The function called, if the step is a call in a table row. */
+  /** The function called, if the step is a call in a table-driven test. */
   readonly function?: string;
   readonly before: StateCopy;
   readonly after: StateCopy;
+  /** The effects that the step emitted, in order. */
   readonly departures: readonly EmittedEffect[];
   readonly result?: unknown;
   /** The error message, if the call failed. */

@@ -4,8 +4,8 @@ import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../code-host.ts';
 
 /**
- * A call of the submission. `life` identifies the node incarnation or the row's pure call, and `call` is the 0-based
- * index within it.
+ * A call of a submitted function. `life` identifies the node incarnation, or the top-level pure call, in which it
+ * occurred, and `call` is its 0-based index there.
  */
 export interface TrialCall extends RecordedCall {
   readonly life: string;
@@ -16,7 +16,10 @@ export interface TrialCall extends RecordedCall {
 
 export type ExtraHandlerCall = Pick<TrialCall, 'function' | 'during'>;
 
-/** Specifies a trial. If `own` is given, the reference replaces every function that it doesn't list. */
+/**
+ * Specifies a trial: a rerun that locates a bug by altering selected calls. If `own` is given, the reference solution
+ * replaces every function that it doesn't list.
+ */
 export interface TrialPlan extends Pick<Trial, 'own'> {
   /** A single call that the reference handles regardless of `own`. */
   readonly call?: TrialCall;
@@ -26,9 +29,11 @@ export interface TrialPlan extends Pick<Trial, 'own'> {
   readonly hurried?: string | TrialCall;
 }
 
-/** Wraps a code host to apply a `TrialPlan` and record the calls in order. */
+/** Wraps the host that executes the submission, to apply a `TrialPlan` and record the calls in order. */
 export class TrialCodeHost implements CodeHost {
+  /** The preferred number of concurrent steps. */
   readonly width: number;
+  /** The tasks whose modules can be replaced with their reference solutions. */
   readonly swappable: readonly string[];
   readonly calls: TrialCall[] = [];
   /** Calls of functions that the reference doesn't have. */
@@ -50,7 +55,7 @@ export class TrialCodeHost implements CodeHost {
     this.#spend = spend;
   }
 
-  /** Trials always use instance 0, because they don't check for hidden state. */
+  /** Trials always use copy 0 of the submission's module. The other copies only serve to detect module-level state. */
   load(_instance: Instance): Promise<LoadFault | undefined> {
     return this.#host.load(0);
   }
@@ -59,6 +64,7 @@ export class TrialCodeHost implements CodeHost {
     return this.#open(init, (trialInit) => this.#host.openNode(0, trialInit, swapped));
   }
 
+  /** Creates the single-node fixture of a table-driven test. */
   openBench(_instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode> {
     return this.#open(init, (trialInit) => this.#host.openBench(0, trialInit));
   }

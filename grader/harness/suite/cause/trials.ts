@@ -3,7 +3,7 @@ import type { CodeHost } from '../code-host.ts';
 import type { StepRecord } from './step-record.ts';
 import { TrialCodeHost, type TrialCall, type ExtraHandlerCall, type TrialPlan } from './trial-code-host.ts';
 
-/** The outcome of rerunning a failing run or row. */
+/** The outcome of rerunning a failing simulation or table-test row. */
 export interface RerunOutcome {
   /** A key that is equal for equivalent failures. Absent if the rerun passed. */
   readonly failure?: string;
@@ -14,7 +14,7 @@ export interface RerunOutcome {
   readonly steps: readonly StepRecord[];
 }
 
-/** Reruns a failing run or row on the given code host. */
+/** Reruns a failure, using `host` to execute the code under test. */
 export type Reproducer = (host: CodeHost) => Promise<RerunOutcome>;
 
 /** The budget of calls and effects for all trials together: about one second. Most failing tests need 100 to 250 ms. */
@@ -26,8 +26,8 @@ export const CALLS_MAX = 60;
 export type FunctionGroup = readonly string[];
 
 /**
- * A trial's outcome and calls. `doings` are the watched call's actions; `ownCalls` are calls of functions that the
- * reference lacks.
+ * The outcome and calls of a trial: a rerun in which the reference solution handles selected calls. `doings` are the
+ * actions of the call selected for recording; `ownCalls` are calls of functions that the reference lacks.
  */
 export interface TrialResult {
   readonly attempt: RerunOutcome;
@@ -50,10 +50,7 @@ export async function runTrial(
 
 class BudgetExceeded extends Error {}
 
-/**
- * Runs trials: reruns of a failure in which the reference handles selected calls. Throws `BudgetExceeded` after
- * `WORK_MAX`.
- */
+/** Runs trials of one failure on a shared budget. Throws `BudgetExceeded` after `WORK_MAX`. */
 export class Trials {
   readonly #host: CodeHost;
   readonly #reproduce: Reproducer;

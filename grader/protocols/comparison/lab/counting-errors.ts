@@ -5,9 +5,9 @@ import { countCommands, recount, sumOver, messagesWithin } from './recount.ts';
 
 /** A common way to measure a metric incorrectly. Used to explain a wrong number in a report. */
 interface CountingError {
-  /** Printed next to the wrong number, such as `with heartbeats`. */
-  /** The mismatch kind by which mistakes recognize it. */
+  /** A stable identifier, which diagnosis uses to match the error to a known mistake. */
   readonly kind: string;
+  /** Printed next to the wrong number, such as `with heartbeats`. */
   readonly description: string;
   /** Returns the values that this error could produce, for the metrics it affects. */
   readonly compute: (parsed: ParsedTrace) => Readonly<Partial<Record<MetricName, readonly number[]>>>;
@@ -17,17 +17,17 @@ export const countingErrors: readonly CountingError[] = [
   {
     kind: 'until-elected',
     description: 'up to the moment at which a server led',
-    compute: (parsed) => changeUntil(parsed, electedIn(parsed)[0]),
+    compute: (parsed) => leaderChangeMetricsUntil(parsed, findElectionIndexes(parsed)[0]),
   },
   {
     kind: 'until-elected',
     description: 'up to the moment at which a server led',
-    compute: (parsed) => changeUntil(parsed, electedIn(parsed).at(-1)),
+    compute: (parsed) => leaderChangeMetricsUntil(parsed, findElectionIndexes(parsed).at(-1)),
   },
   {
     kind: 'election-only',
     description: 'messages of the election alone',
-    compute: (parsed) => changeOf(parsed, ({ kind }) => kind === 'election'),
+    compute: (parsed) => leaderChangeMetricsFor(parsed, ({ kind }) => kind === 'election'),
   },
   { kind: 'with-heartbeats', description: 'with heartbeats', compute: (parsed) => computeCosts(parsed, () => true) },
   {
@@ -48,7 +48,7 @@ export const countingErrors: readonly CountingError[] = [
         ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request !== undefined),
       ),
   },
-  { kind: 'without-resends', description: 'without what was sent again', compute: withoutRepetitions },
+  { kind: 'without-resends', description: 'without what was sent again', compute: computeCostsWithoutResends },
   { kind: 'one-message-per-entry', description: 'one message an entry', compute: assumeOneMessagePerEntry },
   {
     kind: 'without-replies',
@@ -58,24 +58,24 @@ export const countingErrors: readonly CountingError[] = [
   {
     kind: 'until-trace-end',
     description: 'up to the end of the trace',
-    compute: (parsed) => changeUntil(parsed, parsed.trace.events.length - 1),
+    compute: (parsed) => leaderChangeMetricsUntil(parsed, parsed.trace.events.length - 1),
   },
 ];
 
 /** Returns the indexes of the `elected` events during the leader change. */
-function electedIn({ trace: { events }, change: { from, to } }: ParsedTrace): readonly number[] {
+function findElectionIndexes({ trace: { events }, change: { from, to } }: ParsedTrace): readonly number[] {
   return events.flatMap((event, index) => (event.kind === 'elected' && index >= from && index < to ? [index] : []));
 }
 
 type ByMetric = ReturnType<CountingError['compute']>;
 
-function changeUntil(parsed: ParsedTrace, index: number | undefined): ByMetric {
+function leaderChangeMetricsUntil(parsed: ParsedTrace, index: number | undefined): ByMetric {
   if (index === undefined) return {};
   const { change } = recount({ ...parsed, change: { from: parsed.change.from, to: index + 1 } });
   return byMetricName(change);
 }
 
-function changeOf(parsed: ParsedTrace, isCounted: (message: ParsedMessage) => boolean): ByMetric {
+function leaderChangeMetricsFor(parsed: ParsedTrace, isCounted: (message: ParsedMessage) => boolean): ByMetric {
   return byMetricName(
     recount({
       ...parsed,
@@ -84,7 +84,7 @@ function changeOf(parsed: ParsedTrace, isCounted: (message: ParsedMessage) => bo
   );
 }
 
-/** Keys the change metrics by their report names. Omits `uncommitted`, which no counting error affects. */
+/** Keys the leader-change metrics by their report names. Omits `uncommitted`, which no counting error affects. */
 function byMetricName(change: Measures['change']): ByMetric {
   return Object.fromEntries(
     Object.entries(change)
@@ -108,7 +108,7 @@ function computeCosts(parsed: ParsedTrace, isCounted: (message: ParsedMessage) =
   };
 }
 
-function withoutRepetitions(parsed: ParsedTrace): ByMetric {
+function computeCostsWithoutResends(parsed: ParsedTrace): ByMetric {
   const seen = new Set<string>();
   const first = parsed.messages.filter(({ sent, kind }) => {
     if (kind === 'heartbeat') return false;
@@ -128,8 +128,8 @@ function assumeOneMessagePerEntry(parsed: ParsedTrace): ByMetric {
   const { n, faults } = parsed.trace.spec;
   const peers = n - 1;
   const { change } = recount(parsed);
-  const changing = messagesWithin(parsed.messages, parsed.change).filter(({ kind }) => kind !== 'heartbeat');
-  const elections = changing.filter(({ kind }) => kind === 'election').length;
+  const changeMessages = messagesWithin(parsed.messages, parsed.change).filter(({ kind }) => kind !== 'heartbeat');
+  const elections = changeMessages.filter(({ kind }) => kind === 'election').length;
   const uncommittedCounts = [change.uncommitted, faults.uncommitted].flatMap((u) => [u, u + 1, u + 2]);
   const formulaResults = uncommittedCounts
     .flatMap((u) => [u * peers, 2 * u * peers])
@@ -137,8 +137,8 @@ function assumeOneMessagePerEntry(parsed: ParsedTrace): ByMetric {
   return {
     'change.messages': [
       ...formulaResults,
-      sumOver(changing, ({ carried }) => Math.max(1, carried.length)),
-      sumOver(changing, ({ carried }) => carried.length),
+      sumOver(changeMessages, ({ carried }) => Math.max(1, carried.length)),
+      sumOver(changeMessages, ({ carried }) => carried.length),
     ],
     'change.entriesCarried': uncommittedCounts.flatMap((u) => [u * peers, u * n]),
   };

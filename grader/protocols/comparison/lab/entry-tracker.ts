@@ -3,14 +3,14 @@ import type { RunSpec } from '../lab.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { requestFor, isOkReply } from './stacks.ts';
 
-/** Generates the client requests of one run and tracks their outcomes. */
+/** Generates the client requests of one simulated run, one per log entry, and tracks their outcomes. */
 export class EntryTracker {
   readonly #spec: RunSpec;
   /** Entry numbers, keyed by the request's canonical text. */
   readonly #numbers = new Map<string, number>();
   readonly #committed = new Set<number>();
   readonly #refused = new Set<number>();
-  /** Number of the first entry submitted after the crash. */
+  /** Number of the first entry submitted after the leader's crash. */
   #firstAfterCrash = Infinity;
 
   constructor(spec: RunSpec) {
@@ -35,12 +35,13 @@ export class EntryTracker {
   /** Records crashes and client replies. Call it for every trace event. */
   onEvent(event: TraceEvent): void {
     if (event.kind === 'crash') this.#firstAfterCrash = this.#numbers.size + 1;
+    // Only replies to clients matter. The trace records each as an emitted effect (`leave`) of kind `answer`.
     if (event.kind !== 'leave' || event.departure.kind !== 'answer') return;
     const number = this.numberOf(event.departure.request);
     if (number !== undefined) (isOkReply(event.departure.reply) ? this.#committed : this.#refused).add(number);
   }
 
-  get areAnswered(): boolean {
+  get areAllAnswered(): boolean {
     return this.#committed.size + this.#refused.size >= this.#numbers.size;
   }
 

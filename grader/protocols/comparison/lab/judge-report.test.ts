@@ -3,7 +3,7 @@ import { runAndObserve } from '../../../testing/harness/stacks.ts';
 import { runComparison } from '../../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import type { Lab } from '../lab.ts';
 import type { ComparisonOptions, Figure, MetricName, Report, StackReport } from '../report.ts';
-import { judgeReport, specKey, relationBetween, type Problem } from './judge-report.ts';
+import { findReportProblems, specKey, relationBetween, type Problem } from './judge-report.ts';
 import type { ParsedTrace } from './parse-trace.ts';
 import { reportLines } from './report-lines.ts';
 import { findShapeError } from './report-shape.ts';
@@ -40,7 +40,7 @@ const figureWith = (name: MetricName, change: (figure: Figure) => Partial<Figure
   raftWith(({ metrics }) => ({ metrics: { ...metrics, [name]: { ...metrics[name], ...change(metrics[name]) } } }));
 
 const problemsIn = (report: Report): readonly Pick<Problem, 'aspect' | 'name' | 'got'>[] =>
-  judgeReport(report, options, completedRuns).map(({ aspect, name, got }) => ({ aspect, name, got }));
+  findReportProblems(report, options, completedRuns).map(({ aspect, name, got }) => ({ aspect, name, got }));
 
 const samplesOf = (name: MetricName, measure: (parsed: ParsedTrace) => number): Report => {
   const samples = correctReport.stacks.raft.runs.map((run) => measure(completedRuns.get(specKey(run)) as ParsedTrace));

@@ -37,8 +37,11 @@ export type CompletedRuns = ReadonlyMap<string, ParsedTrace>;
 
 export const specKey = (spec: unknown): string => canonicalText(spec);
 
-/** Returns every problem in a report. The report must have passed `findShapeError`. */
-export function judgeReport(
+/**
+ * Returns every problem in a submitted report that compares the two stacks, Raft and Multi-Paxos. The report must have
+ * passed `findShapeError`.
+ */
+export function findReportProblems(
   report: Report,
   options: ComparisonOptions,
   completedRuns: CompletedRuns,
@@ -102,7 +105,7 @@ function checkRuns(
       );
     }
   }
-  const at = raft.runs.findIndex((run, i) => !isEqual(conditions(run), conditions(multiPaxos.runs[i])));
+  const at = raft.runs.findIndex((run, i) => !isEqual(conditionsOf(run), conditionsOf(multiPaxos.runs[i])));
   if (at >= 0) {
     const because = 'If the conditions differ, nobody knows whether the stack or the conditions made the difference.';
     add(
@@ -119,7 +122,7 @@ function checkRuns(
 }
 
 /** Returns the spec without its `stack` field. */
-function conditions(run: RunSpec | undefined): unknown {
+function conditionsOf(run: RunSpec | undefined): unknown {
   if (!run) return undefined;
   const { stack: _stack, ...rest } = run;
   return rest;
@@ -277,6 +280,7 @@ function medianOf(samples: readonly number[]): number {
     : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2;
 }
 
+/** Checks the proxy metrics: indirect measures of understandability, such as the number of message types. */
 function checkProxies({ stacks: byStack }: Report, stack: Stack, completedRuns: CompletedRuns): readonly Problem[] {
   const { runs, proxies } = byStack[stack];
   const parsedTraces = runs.flatMap((run) => completedRuns.get(specKey(run)) ?? []);

@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { EntryTracker } from './entry-tracker.ts';
 import { isLeader, isOkReply } from './stacks.ts';
 
-/** Converts a simulator trace to the trace that `lab.run` returns, which omits node states. */
+/** Converts a simulator trace to the simplified trace that task 15's solution measures, which omits node states. */
 export function toLabTrace(
   spec: RunSpec,
   servers: readonly NodeId[],
@@ -28,8 +28,10 @@ function toLabEvents(event: TraceEvent, spec: RunSpec, entries: EntryTracker): L
   switch (event.kind) {
     case 'step':
       return stepEvents(event, spec, entries);
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     case 'leave':
       return effectEvents(event, entries);
+    // Links are cut only to stop the leader from receiving messages. Each cut link is a [from, to] pair.
     case 'links':
       return event.cut.length === 0 ? [] : [{ kind: 'deafened', at: event.at, node: event.cut[0]?.[1] ?? '' }];
     case 'crash':

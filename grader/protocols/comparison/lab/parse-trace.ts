@@ -10,7 +10,9 @@ const adapters: Readonly<Record<Stack, ReplicatedLog>> = { raft: raftClassifier,
 export interface ParsedMessage {
   readonly sent: Sent;
   readonly kind: MessageKind;
+  /** The log entries in the message. */
   readonly carried: readonly Carried[];
+  /** The term or ballot, if the message requests votes or promises. */
   readonly attempt: unknown;
   /** Index in the trace's events. */
   readonly index: number;
@@ -22,7 +24,7 @@ export interface EventRange {
   readonly to: number;
 }
 
-/** A lab trace with its messages classified and its two phases located. */
+/** A run's trace with its messages classified and its two phases located: steady state and leader change. */
 export interface ParsedTrace {
   readonly trace: RunTrace;
   readonly messages: readonly ParsedMessage[];

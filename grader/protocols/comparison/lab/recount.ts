@@ -5,19 +5,22 @@ import type { ParsedMessage, EventRange, ParsedTrace } from './parse-trace.ts';
 
 const cache = new WeakMap<ParsedTrace, Measures>();
 
-/** Computes every metric of a run. The submission's numbers are checked against these. */
+/**
+ * Computes every metric of a run, for the steady phase and for the leader change. The submission's numbers are checked
+ * against these.
+ */
 export function recount(parsed: ParsedTrace): Measures {
-  const measures = cache.get(parsed) ?? count(parsed);
+  const measures = cache.get(parsed) ?? computeMetrics(parsed);
   cache.set(parsed, measures);
   return measures;
 }
 
-function count(parsed: ParsedTrace): Measures {
+function computeMetrics(parsed: ParsedTrace): Measures {
   const { steady, change, trace } = parsed;
   const inSteady = messagesWithin(parsed.messages, steady);
   const replication = inSteady.filter(({ kind }) => kind === 'replication');
   const commands = countCommands(parsed);
-  const changing = messagesWithin(parsed.messages, change).filter(({ kind }) => kind !== 'heartbeat');
+  const changeMessages = messagesWithin(parsed.messages, change).filter(({ kind }) => kind !== 'heartbeat');
   return {
     steady: {
       messagesPerCommand: replication.length / commands,
@@ -27,12 +30,12 @@ function count(parsed: ParsedTrace): Measures {
     },
     change: {
       uncommitted: countUncommitted(parsed, change.from),
-      messages: changing.length,
-      entriesCarried: sumOver(changing, ({ carried }) => carried.length),
-      entriesInElections: sumOver(changing, ({ kind, carried }) => (kind === 'election' ? carried.length : 0)),
+      messages: changeMessages.length,
+      entriesCarried: sumOver(changeMessages, ({ carried }) => carried.length),
+      entriesInElections: sumOver(changeMessages, ({ kind, carried }) => (kind === 'election' ? carried.length : 0)),
       entriesRestamped: countRestamped(parsed, change),
       electionsTried: new Set(
-        changing.flatMap(({ sent, attempt }) =>
+        changeMessages.flatMap(({ sent, attempt }) =>
           attempt === undefined ? [] : [`${sent.from} ${canonicalText(attempt)}`],
         ),
       ).size,
@@ -42,7 +45,7 @@ function count(parsed: ParsedTrace): Measures {
 }
 
 export function messagesWithin(messages: readonly ParsedMessage[], { from, to }: EventRange): readonly ParsedMessage[] {
-  return messages.filter(({ index: place }) => place >= from && place < to);
+  return messages.filter(({ index: eventIndex }) => eventIndex >= from && eventIndex < to);
 }
 
 export function sumOver(messages: readonly ParsedMessage[], select: (message: ParsedMessage) => number): number {
@@ -74,23 +77,24 @@ export function meanOf(numbers: readonly number[]): number {
 }
 
 /** Counts the entries submitted but not acknowledged as committed before the given event index. */
-function countUncommitted({ trace: { events } }: ParsedTrace, place: number): number {
-  const open = new Set<number>();
-  for (const event of events.slice(0, place)) {
-    if (event.kind === 'asked') open.add(event.entry);
-    if (event.kind === 'answered' && event.ok) open.delete(event.entry);
+function countUncommitted({ trace: { events } }: ParsedTrace, eventIndex: number): number {
+  const uncommitted = new Set<number>();
+  for (const event of events.slice(0, eventIndex)) {
+    if (event.kind === 'asked') uncommitted.add(event.entry);
+    if (event.kind === 'answered' && event.ok) uncommitted.delete(event.entry);
   }
-  return open.size;
+  return uncommitted.size;
 }
 
 /**
- * Counts the log positions whose command was sent before `range` and is resent within it under a new term or ballot.
+ * Counts the log positions whose command was sent before `range` and is resent within it under a new term or ballot
+ * (its `stamp`).
  */
 function countRestamped({ messages }: ParsedTrace, range: EventRange): number {
   const before = new Map<string, Set<string>>();
   const keyOf = ({ at, command }: ParsedMessage['carried'][number]): string => `${at} ${canonicalText(command)}`;
-  for (const { index: place, carried } of messages) {
-    if (place >= range.from) break;
+  for (const { index: eventIndex, carried } of messages) {
+    if (eventIndex >= range.from) break;
     for (const entry of carried)
       if (entry.stamp !== null)
         before.set(keyOf(entry), (before.get(keyOf(entry)) ?? new Set()).add(canonicalText(entry.stamp)));
@@ -103,7 +107,7 @@ function countRestamped({ messages }: ParsedTrace, range: EventRange): number {
   return new Set(restamped.map(({ at }) => at)).size;
 }
 
-/** Computes the understandability proxies over all runs of a stack. */
+/** Computes indirect measures of how hard a protocol is to understand, over all its runs. */
 export function recountProxies(traces: readonly RunTrace[]): Readonly<Record<ProxyMetric, number>> {
   const types = new Set<string>();
   const handlers = new Set<string>();

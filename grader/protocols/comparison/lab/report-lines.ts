@@ -3,7 +3,10 @@ import { metricNames, proxyMetrics, type Figure, type MetricName, type Report } 
 import { specKey, metricOf, formatMetric, stackNames, type CompletedRuns } from './judge-report.ts';
 import { recountProxies } from './recount.ts';
 
-/** Formats a report as a table of reported and recounted figures, followed by its claims. */
+/**
+ * Formats a submitted comparison of Raft and Multi-Paxos as a table, with the grader's own measurement (the "recount")
+ * next to each figure. The report's claims follow the table.
+ */
 export function reportLines({ stacks: byStack, claims }: Report, completedRuns: CompletedRuns): readonly string[] {
   const rows = [
     ['', ...stacks.flatMap((stack) => [stackNames[stack], 'recount'])],
@@ -64,6 +67,7 @@ function recountText({ runs, metrics }: StackSection, name: MetricName, complete
   return figureText({ by, value, samples });
 }
 
+/** Formats the grader's value for a proxy metric, an indirect measure of understandability. */
 function proxyText({ runs }: StackSection, name: (typeof proxyMetrics)[number], completedRuns: CompletedRuns): string {
   return formatMetric(recountProxies(runs.flatMap((run) => completedRuns.get(specKey(run))?.trace ?? []))[name]);
 }

@@ -3,7 +3,10 @@ import { stacks } from '../lab.ts';
 import { metricNames, proxyMetrics, type Relation } from '../report.ts';
 import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** Describes the first way in which a value doesn't match the `Report` type, or returns undefined. */
+/**
+ * Validates the structure of a submitted report that compares Raft with Multi-Paxos. Describes the first way in which
+ * it doesn't match the `Report` type, or returns undefined.
+ */
 export function findShapeError(report: unknown): string | undefined {
   if (!isRecord(report)) return 'the report is no object';
   const { stacks: byStack, claims } = report;

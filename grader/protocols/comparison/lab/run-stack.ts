@@ -9,9 +9,9 @@ import type { RunSpec, RunTrace } from '../lab.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import { EntryTracker } from './entry-tracker.ts';
 import { toLabTrace } from './lab-trace.ts';
-import { leaderIn } from './stacks.ts';
+import { leaderFinders } from './stacks.ts';
 
-/** Virtual time to wait for a leader or a commit. Scaled by `tuning.patience`. */
+/** Virtual time to wait for a leader or a commit. Scaled by `tuning.patience`, the multiplier for all timeouts. */
 const PROGRESS_TIMEOUT_MS = 20_000;
 /** Time to wait for replies after the last request of the steady phase. */
 const REPLY_TIMEOUT_MS = 2000;
@@ -30,11 +30,12 @@ export interface StackRun {
   readonly stuck?: string;
 }
 
-/** Simulates one stack as `spec` describes. `open` creates each node. */
+/** Simulates one stack (a Raft or Multi-Paxos cluster) as `spec` describes. `open` creates each node. */
 export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun> {
   const { n, faults, tuning, seed } = spec;
   const { patience, delayMs, writeMs } = tuning;
-  const judge = new Judge([]);
+  // With no invariants to check, this only records the trace.
+  const recorder = new Judge([]);
   const entries = new EntryTracker(spec);
   const servers = serversOf({ servers: n });
   const cluster = await startCluster({
@@ -50,20 +51,24 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
       loss: faults.loss,
     },
     disk: { writeMsMin: 0, writeMsMax: writeMs },
+    // Computation takes no virtual time.
     machine: fastMachine,
     manualTimers: [],
     exchangeStates: false,
     ceilings: defaultRunLimits,
     onEvent: (event) => {
       entries.onEvent(event);
-      return judge.onEvent(event);
+      return recorder.onEvent(event);
     },
   });
   const stuck = await new StackRunner(spec, cluster, entries).run();
+  // Shut down all nodes.
   cluster.fleet.close();
-  const run = runOf(seed, judge, cluster.fleet, cluster.ceiling);
+  const run = runOf(seed, recorder, cluster.fleet, cluster.ceiling);
   if (hasFailed(run)) return { run };
-  return stuck === undefined ? { run, trace: toLabTrace(spec, servers, judge.trace.events, entries) } : { run, stuck };
+  return stuck === undefined
+    ? { run, trace: toLabTrace(spec, servers, recorder.trace.events, entries) }
+    : { run, stuck };
 }
 
 class StackRunner {
@@ -77,7 +82,10 @@ class StackRunner {
     this.#entries = entries;
   }
 
-  /** Drives the cluster through both phases. Returns the reason if it gets stuck, otherwise undefined. */
+  /**
+   * Drives the cluster through a steady phase and then a leader crash. Returns the reason if it gets stuck, otherwise
+   * undefined.
+   */
   async run(): Promise<string | undefined> {
     const { faults, workload, tuning } = this.#spec;
     const cluster = this.#cluster;
@@ -88,7 +96,7 @@ class StackRunner {
       await this.#submitToLeader();
       await this.#wait(workload.everyMs);
     }
-    await this.#runUntil(() => this.#entries.areAnswered, REPLY_TIMEOUT_MS);
+    await this.#runUntil(() => this.#entries.areAllAnswered, REPLY_TIMEOUT_MS);
     // A deposed leader may have lost every entry so far.
     if (!(await this.#submitUntil(() => this.#entries.isSomeCommitted)))
       return 'none of the first entries was committed';
@@ -98,6 +106,7 @@ class StackRunner {
       return 'no server led when all entries had been asked for';
     const leader = this.#leader();
     if (leader === undefined) return undefined;
+    // Cut the links to the leader, so that it can replicate the next entries but never commit them.
     cluster.cut(cluster.fleet.servers.filter((id) => id !== leader).map((from) => [from, leader] as const));
     for (let i = 0; i < faults.uncommitted; i++) await this.#submit(leader);
     await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + CRASH_DELAY_MS * tuning.patience);
@@ -120,7 +129,7 @@ class StackRunner {
   }
 
   #leader(): NodeId | undefined {
-    return leaderIn[this.#spec.stack](this.#cluster.fleet.states());
+    return leaderFinders[this.#spec.stack](this.#cluster.fleet.states());
   }
 
   async #submitToLeader(): Promise<void> {

@@ -23,7 +23,10 @@ const ranges: Readonly<Record<string, Range>> = {
   seed: whole(0, Number.MAX_SAFE_INTEGER),
 };
 
-/** Validates a run request and fills in defaults. Returns an error message if it is invalid. */
+/**
+ * Validates the submission's request for a simulation run and fills in defaults. Returns an error message if it is
+ * invalid.
+ */
 export function readSpec(request: unknown): RunSpec | string {
   if (!isRecord(request)) return 'a run is asked for by an object { stack, n, workload, faults, seed, tuning? }';
   const withDefaults = {

@@ -5,8 +5,8 @@ import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Stack } from '../lab.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 
-/** For each stack, the function that finds its current leader. */
-export const leaderIn: Readonly<Record<Stack, ProtocolView['leader']>> = {
+/** For each stack (a protocol being compared), the function that finds the current leader from the servers' states. */
+export const leaderFinders: Readonly<Record<Stack, ProtocolView['leader']>> = {
   raft: (raftView as unknown as ProtocolView).leader,
   'multi-paxos': (multiPaxosView as unknown as ProtocolView).leader,
 };

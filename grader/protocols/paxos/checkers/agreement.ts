@@ -6,7 +6,7 @@ import type { AcceptorState } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
-interface Memory {
+interface CheckerState {
   /** Number of acceptors. */
   readonly servers: number;
   /** For each ballot, its value and every acceptor that has ever accepted it. */
@@ -19,21 +19,23 @@ interface Memory {
  * Checks that at most one value is chosen and that only this value is learned. Uses the whole history, not just the
  * final disks.
  */
-export const agreement: Checker<Memory> = {
+export const agreement: Checker<CheckerState> = {
   id: 'AGREE',
   name: 'Only a single value is chosen, and only a chosen value is learned',
   source: 'Paxos Made Simple §2.1',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { servers: 0, votes: {}, chosen: null },
   step(memory, event) {
     if (event.kind === 'begin')
-      return Object.entries(event.disks).reduce<Memory | Broken>(
+      return Object.entries(event.disks).reduce<CheckerState | Broken>(
         (current, [node, disk]) =>
           current instanceof Broken ? current : recordVote(current, node, disk as unknown as AcceptorState),
         { ...memory, servers: Object.keys(event.disks).length },
       );
     if (event.kind === 'written' && !isClient(event.node))
       return recordVote(memory, event.node, event.disk as unknown as AcceptorState);
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
     if (departure.kind === 'decide') return checkLearned(memory, node, departure.value as Plain);
@@ -52,11 +54,11 @@ function voteInReply(request: Message, reply: unknown): Vote | undefined {
   return { acceptedN: n, acceptedV: v };
 }
 
-function recordVote(memory: Memory, node: NodeId, { acceptedN, acceptedV }: Vote): Memory | Broken {
+function recordVote(memory: CheckerState, node: NodeId, { acceptedN, acceptedV }: Vote): CheckerState | Broken {
   if (acceptedN === null) return memory;
   const key = canonicalText(acceptedN);
   const before = memory.votes[key] ?? { v: acceptedV, by: [] };
-  // ONE-VALUE reports two values under one ballot.
+  // Ignore a repeated vote. Also ignore a second value under one ballot, which the ONE-VALUE checker reports.
   if (before.by.includes(node) || !isEqual(before.v, acceptedV)) return memory;
   const voters = [...before.by, node].sort();
   const votes = { ...memory.votes, [key]: { v: acceptedV, by: voters } };
@@ -72,7 +74,7 @@ function recordVote(memory: Memory, node: NodeId, { acceptedN, acceptedV }: Vote
   });
 }
 
-function checkLearned(memory: Memory, node: NodeId, value: Plain): Memory | Broken {
+function checkLearned(memory: CheckerState, node: NodeId, value: Plain): CheckerState | Broken {
   const { chosen } = memory;
   if (chosen !== null && isEqual(chosen.v, value)) return memory;
   return new Broken({

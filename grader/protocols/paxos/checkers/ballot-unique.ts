@@ -5,7 +5,7 @@ import { ballotText } from '../ballots.ts';
 import type { Ballot } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
-interface Memory {
+interface CheckerState {
   /** Number of crashes of each proposer since its first ballot. */
   readonly lives: Readonly<Record<NodeId, number>>;
   /** For each ballot, the proposer that first used it (`by`) and its crash count at the time (`life`). */
@@ -13,10 +13,11 @@ interface Memory {
 }
 
 /** Checks that no ballot is used by two proposers, or reused after a crash. */
-export const ballotUnique: Checker<Memory> = {
+export const ballotUnique: Checker<CheckerState> = {
   id: 'BALLOT-UNIQUE',
   name: 'Each ballot is used by one proposer, once',
   source: 'Paxos Made Simple §2.2, §2.5',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { lives: {}, begun: {} },
   step(memory, event) {
@@ -24,6 +25,7 @@ export const ballotUnique: Checker<Memory> = {
       return hasUsedBallot(memory, event.node)
         ? { ...memory, lives: { ...memory.lives, [event.node]: (memory.lives[event.node] ?? 0) + 1 } }
         : memory;
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     const n = event.kind === 'leave' && event.departure.kind === 'send' ? ballotOf(event.departure.message) : undefined;
     if (n === undefined || event.kind !== 'leave') return memory;
     const { node } = event;
@@ -48,7 +50,7 @@ export const ballotUnique: Checker<Memory> = {
   },
 };
 
-function hasUsedBallot({ begun }: Memory, node: NodeId): boolean {
+function hasUsedBallot({ begun }: CheckerState, node: NodeId): boolean {
   return Object.values(begun).some(({ by }) => by === node);
 }
 

@@ -12,11 +12,13 @@ export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
   id: 'DUR',
   name: 'Promises and acceptances are on disk before the reply leaves',
   source: 'Paxos Made Simple §2.5',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: {},
   step(disks, event) {
     if (event.kind === 'begin') return event.disks as unknown as Readonly<Record<NodeId, Disk>>;
     if (event.kind === 'written') return { ...disks, [event.node]: event.disk as unknown as Disk };
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || event.departure.kind !== 'reply') return disks;
     const disk = disks[event.node];
     const { reply, request, to } = event.departure;

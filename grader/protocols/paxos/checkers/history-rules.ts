@@ -26,12 +26,12 @@ export function findHistoryViolations({ acceptors, events }: PaxosTrace): readon
       case 'promise':
         return [];
       case 'accept': {
-        const isSecond = history.before.some(
+        const isSecondValue = history.before.some(
           (other) => other.type === 'accept' && other.n === event.n && other.v !== event.v,
         );
         const interpretations = [isSafeByPromises(history, event.n, event.v), isSafeByVotes(history, event.n, event.v)];
         return [
-          ...violationIf('ONE-VALUE', step, isSecond, true),
+          ...violationIf('ONE-VALUE', step, isSecondValue, true),
           ...violationIf('P2C', step, interpretations.includes(false), !interpretations.includes(true)),
         ];
       }
@@ -39,7 +39,7 @@ export function findHistoryViolations({ acceptors, events }: PaxosTrace): readon
         return [
           ...checkPromiseKept(history, event, step),
           ...violationIf('P2C', step, !isSafeByVotes(history, event.n, event.v), false),
-          ...violationIf('AGREE', step, isSecondChoice(history, event), true),
+          ...violationIf('AGREE', step, choosesSecondValue(history, event), true),
         ];
     }
   });
@@ -80,7 +80,7 @@ function checkPromiseKept({ before }: History, { from, n }: VoteCast, step: numb
   );
 }
 
-function isSecondChoice({ acceptors, before }: History, vote: VoteCast): boolean {
+function choosesSecondValue({ acceptors, before }: History, vote: VoteCast): boolean {
   const events = [...before, vote];
   const isChosen = isMajority(
     acceptors,

@@ -5,16 +5,18 @@ import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 /** For each ballot, the value that was proposed under it. */
-type Memory = Readonly<Record<string, { readonly v: Plain }>>;
+type CheckerState = Readonly<Record<string, { readonly v: Plain }>>;
 
 /** Checks that at most one value is proposed under each ballot. */
-export const oneValue: Checker<Memory> = {
+export const oneValue: Checker<CheckerState> = {
   id: 'ONE-VALUE',
   name: 'One value per ballot',
   source: 'Paxos Made Simple §2.2',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: {},
   step(memory, event) {
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || event.departure.kind !== 'send' || event.departure.message.type !== 'accept')
       return memory;
     const { n, v } = event.departure.message as Accept;

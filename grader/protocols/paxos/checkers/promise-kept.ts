@@ -5,7 +5,7 @@ import { ballotText, isBelow, orderOf } from '../ballots.ts';
 import type { AcceptorState, Ballot } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
-interface Memory {
+interface CheckerState {
   /** For each acceptor, the highest ballot for which it has sent a promise or an acceptance. Survives restarts. */
   readonly given: Readonly<Record<NodeId, Ballot>>;
   /** For each acceptor, the accepted ballot on its disk. */
@@ -19,10 +19,11 @@ type Disk = Pick<AcceptorState, 'promised' | 'acceptedN'>;
  * Reply order is not checked, because an earlier write may be acknowledged later. Answering a lower prepare is allowed
  * if the stored promise does not decrease.
  */
-export const promiseKept: Checker<Memory> = {
+export const promiseKept: Checker<CheckerState> = {
   id: 'PROMISE-MONO',
   name: 'A promise is kept',
   source: 'Paxos Made Simple §2.2 (P1a)',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { given: {}, accepted: {} },
   step(memory, event) {
@@ -35,6 +36,7 @@ export const promiseKept: Checker<Memory> = {
       };
     if (event.kind === 'written' && !isClient(event.node))
       return checkWrite(memory, event.node, event.disk as unknown as Disk);
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || event.departure.kind !== 'reply') return memory;
     const { node, departure } = event;
     const n = ballotPromisedBy(departure.request, departure.reply);
@@ -52,7 +54,7 @@ function ballotPromisedBy(request: Message, reply: unknown): Ballot | undefined 
   return request.type === 'accept' && type === 'accepted' ? (request as Accept).n : undefined;
 }
 
-function checkWrite(memory: Memory, node: NodeId, { promised, acceptedN }: Disk): Memory | Broken {
+function checkWrite(memory: CheckerState, node: NodeId, { promised, acceptedN }: Disk): CheckerState | Broken {
   const highestSent = memory.given[node];
   const before = memory.accepted[node] ?? null;
   const isNew = acceptedN !== null && (before === null || orderOf(acceptedN, before) !== 0);

@@ -9,7 +9,7 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 /** The vote reported in a promise; null if the acceptor had accepted nothing. */
 type ReportedVote = { readonly n: Ballot; readonly v: Plain } | null;
 
-interface Memory {
+interface CheckerState {
   /** Number of acceptors. */
   readonly servers: number;
   /**
@@ -23,14 +23,16 @@ interface Memory {
  * Checks P2c: for each proposal, some majority of promises either reports no vote, or has the proposed value as its
  * highest-ballot vote. Only a ballot's first proposal is checked; ONE-VALUE covers the rest.
  */
-export const safeProposals: Checker<Memory> = {
+export const safeProposals: Checker<CheckerState> = {
   id: 'P2C',
   name: 'Each proposal has the promises of a majority that make its value safe',
   source: 'Paxos Made Simple §2.2 (P2c)',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { servers: 0, promises: {} },
   step(memory, event) {
     if (event.kind === 'begin') return { ...memory, servers: Object.keys(event.disks).length };
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
     if (departure.kind === 'send' && departure.message.type === 'accept')
@@ -40,7 +42,7 @@ export const safeProposals: Checker<Memory> = {
   },
 };
 
-function recordPromise(memory: Memory, node: NodeId, { n }: Prepare, reply: unknown): Memory {
+function recordPromise(memory: CheckerState, node: NodeId, { n }: Prepare, reply: unknown): CheckerState {
   if (!isRecord(reply) || reply['type'] !== 'promise') return memory;
   const key = canonicalText(n);
   const known = memory.promises[key] === undefined ? {} : memory.promises[key];
@@ -51,7 +53,7 @@ function recordPromise(memory: Memory, node: NodeId, { n }: Prepare, reply: unkn
   return { ...memory, promises: { ...memory.promises, [key]: { ...known, [node]: reported } } };
 }
 
-function checkProposal(memory: Memory, node: NodeId, accept: Accept): Memory | Broken {
+function checkProposal(memory: CheckerState, node: NodeId, accept: Accept): CheckerState | Broken {
   const key = canonicalText(accept.n);
   const promises = memory.promises[key] === undefined ? {} : memory.promises[key];
   if (promises === null) return memory;

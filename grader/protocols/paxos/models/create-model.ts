@@ -5,15 +5,18 @@ import { createTransitionListModel, type TransitionListSpec } from './transition
 import { NodeModel, type NodeModelSpec } from './node-model.ts';
 import { VariantModel, type VariantSpec } from './variant-model.ts';
 
-/** A serializable description of a model. The code host builds the model from it, next to the code under test. */
+/**
+ * Describes a Paxos state machine for task 13's solution to explore. It is serializable, because the model is built in
+ * the process that runs the submission.
+ */
 export type PaxosModelSpec = VariantSpec | TransitionListSpec | NodeModelSpec;
 
-/** Builds the model that `spec` describes. `program` is used only by models that run real node code. */
+/** Builds the model that `spec` describes. `program` is used only by models that run real node code (kind `noded`). */
 export function createPaxosModel(spec: PaxosModelSpec, program: NodeProgram<object>, onStep: () => void): PaxosModel {
   return spec.kind === 'noded' ? memoizeModel(new NodeModel(spec, program), onStep) : createAbstractModel(spec, onStep);
 }
 
-/** Builds a model that needs no node code. */
+/** Builds a model that needs no node code, from a list of transitions (kind `listed`) or a Paxos variant. */
 export function createAbstractModel(
   spec: VariantSpec | TransitionListSpec,
   onStep: () => void = () => undefined,

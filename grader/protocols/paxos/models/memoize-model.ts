@@ -2,7 +2,10 @@ import { canonicalText, frozenCopy } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { ModelEvent, ModelState, ModelStep, PaxosEvent, PaxosModel } from '../safety.ts';
 
-/** A model implementation before memoization. Its results need not be frozen. */
+/**
+ * An explorable Paxos state machine before memoization. Its results need not be frozen. `happened` lists the events
+ * that a step appends to the run's history.
+ */
 export interface PlainModel<State extends object, Event extends Pick<ModelEvent, 'n'>> {
   readonly acceptors: readonly NodeId[];
   readonly start: State;

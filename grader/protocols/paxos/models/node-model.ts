@@ -43,6 +43,7 @@ interface State {
   readonly begun: Readonly<Record<NodeId, number>>;
 }
 
+/** The delivery of a message, or the start of ballot `n` by the proposer named in `begins`. */
 type Event = (InFlightMessage & { readonly n: BallotNumber }) | { readonly n: BallotNumber; readonly begins: NodeId };
 
 /** A node's state, disk and sent messages after one step. */
@@ -260,7 +261,7 @@ export class NodeModel implements PlainModel<State, Event> {
     return this.#ballotNumber((message as unknown as { readonly n: Ballot }).n);
   }
 
-  /** Numbers ballots from 1, by round and then by proposer id. Assumes the format of task 11's reference. */
+  /** Numbers ballots from 1, by round and then by proposer id. Assumes the format of task 11's reference solution. */
   #ballotNumber(ballot: Ballot): BallotNumber {
     const { round, id } = ballot as { readonly round: number; readonly id: NodeId };
     const ids = this.#proposers.map((item) => item.id).sort();

@@ -10,6 +10,7 @@ import type { Value } from '../safety.ts';
 export interface VariantTemplate {
   /** Number of acceptors. Defaults to 3. */
   readonly acceptors?: number;
+  /** The ways in which the variant deviates from correct Paxos. */
   readonly habits?: readonly Deviation[];
   /** The 1-based number of the acceptor that has the deviations listed in `habits`. Defaults to 1. */
   readonly at?: number;
@@ -17,7 +18,7 @@ export interface VariantTemplate {
   readonly asks: readonly (readonly number[])[];
 }
 
-/** More ballots than any test's scope, so that a search that ignores its scope faces far more states. */
+/** More ballots than any test asks to explore, so that a search that ignores its ballot limit faces far more states. */
 const BALLOT_COUNT = 6;
 
 const values: readonly Value[] = [
@@ -42,6 +43,7 @@ const values: readonly Value[] = [
   null,
 ];
 
+/** Fills a template with random acceptor names and values. `purpose` names the random stream derived from `seed`. */
 export function drawnProtocol(
   { acceptors = 3, habits = [], at = 1, asks }: VariantTemplate,
   seed: number,
@@ -54,6 +56,7 @@ export function drawnProtocol(
   );
   const nameOf = (number: number): NodeId => names[number - 1] ?? '';
   return {
+    // Marks a model that is defined by the rules of Paxos plus deviations.
     kind: 'ruled',
     acceptors: [...names].sort(),
     asks: Array.from({ length: BALLOT_COUNT }, (_, i) => (asks[i % asks.length] ?? []).map(nameOf)),

@@ -6,13 +6,13 @@ import { Placeholder, type Row } from '../../../harness/suite/row.ts';
 import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
 
 /**
- * Table rows for task 13. Several answers may be correct, so the rows verify the submission's answer: they look up a
- * reported violation in the history, and replay a counterexample.
+ * Table-test rows for task 13. Several answers may be correct, so each row's `judge` callback verifies the submission's
+ * answer: it looks up a reported violation in the history, or replays a counterexample.
  */
 
 /**
- * Returns a placeholder argument that the code host replaces with the model. A search is stopped after `stepsMax`
- * steps.
+ * Returns a placeholder argument that is replaced with the real model when the submission is called. A search is
+ * stopped after `stepsMax` steps.
  */
 export function modelled(protocol: PaxosModelSpec, stepsMax: number): PaxosModel {
   return new Placeholder({ kind: 'model', model: protocol, stepsMax }, 'the protocol') as unknown as PaxosModel;
@@ -151,6 +151,7 @@ function isRelevant(rule: PaxosRule, event: PaxosEvent, last: PaxosEvent): boole
 /** The expected search result: no violation (`safe`), a violation (`broken`), or no value ever chosen (`idle`). */
 export type ExpectedSearchOutcome = 'safe' | 'broken' | 'idle';
 
+/** A test case for the submission's `explore`. `truth` is the expected outcome; `because` is shown on failure. */
 export interface Searched {
   readonly name: string;
   readonly protocol: PaxosModelSpec;
@@ -224,8 +225,8 @@ function checkCounterexample(
   ballots: number,
   { violated, events }: NonNullable<ReportedSearch['counterexample']>,
 ): string | undefined {
-  // Node code runs only in the code host, so it cannot be replayed here. It is the reference, so any counterexample is
-  // wrong.
+  // A `noded` model runs real node code, which isn't loaded here, so it cannot be replayed. That code is the reference
+  // solution, so any counterexample is wrong.
   if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
   const model = createAbstractModel(protocol);
   const history: PaxosEvent[] = [];

@@ -2,7 +2,10 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import type { BallotNumber, PaxosEvent } from '../safety.ts';
 import type { PlainModel } from './memoize-model.ts';
 
-/** A model given as a list of transitions between named states. It starts in the first transition's `from` state. */
+/**
+ * A Paxos model for task 13's solution to explore, given as a list of transitions between named states. It starts in
+ * the first transition's `from` state.
+ */
 export interface TransitionListSpec {
   readonly kind: 'listed';
   readonly acceptors: readonly NodeId[];
@@ -11,10 +14,12 @@ export interface TransitionListSpec {
 
 export interface ListedTransition {
   readonly from: string;
+  /** The events that this transition appends to the run's history. */
   readonly happened: readonly PaxosEvent[];
   readonly to: string;
 }
 
+/** Builds the model. A state holds its name (`at`); an event holds a ballot (`n`) and a transition's index (`step`). */
 export function createTransitionListModel({
   acceptors,
   steps,

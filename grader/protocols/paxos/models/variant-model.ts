@@ -48,6 +48,7 @@ export type Deviation = (typeof deviations)[number];
 
 /** A serializable description of a Paxos variant. `habits` lists its deviations from Paxos. */
 export interface VariantSpec {
+  /** Marks a model defined by rules, as opposed to listed transitions or real node code. */
   readonly kind: 'ruled';
   readonly acceptors: readonly NodeId[];
   /** For each ballot, from 1, the acceptors that must all promise before it proposes. */
@@ -116,8 +117,8 @@ export class VariantModel implements PlainModel<State, Event> {
     const { acceptors, asks } = this.#spec;
     const ballots = asks.map((asked, i) => ({ n: i + 1, asked }));
     return [
-      // List the crash both first and last, so that either search order first reaches the crashed state without the
-      // lost promise.
+      // Two paths lead to the same crashed state: with and without a lost promise. List the plain crash both first and
+      // last, so that a search in either order takes it first, and misses the promise unless it tracks history.
       ...(this.#hasDeviation('loses-promise') ? this.#crashEvents(state) : []),
       ...ballots.flatMap(({ n, asked }) =>
         asked.filter((at) => this.#canPromise(state, n, at)).map((at): Event => ({ n, do: 'promise', at })),

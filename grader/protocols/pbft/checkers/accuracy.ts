@@ -6,16 +6,17 @@ import { simulatedSigner } from '../../../harness/signing/simulated.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 /** The faulty nodes. */
-type Memory = readonly NodeId[];
+type CheckerState = readonly NodeId[];
 
-/** Verification doesn't depend on the signer's identity. */
+/** Any signer can verify any signature, so the name is arbitrary. */
 const { verify } = simulatedSigner('nobody');
 
 /**
- * Checks that correct nodes report only valid evidence. Valid evidence against a correct node means that it
- * equivocated, which `NO-EQUIV` detects.
+ * Checks that correct nodes report only valid evidence: two conflicting ballots (pre-prepares, prepares or commits)
+ * from one signer. Valid evidence against a correct node means that it equivocated, which the `NO-EQUIV` checker
+ * detects.
  */
-export const accuracy: Checker<Memory> = {
+export const accuracy: Checker<CheckerState> = {
   id: 'ACCURACY',
   name: 'Only a replica that has contradicted itself is accused, with evidence that anybody can check',
   source: 'Haeberlen, Kouznetsov & Druschel 2007',

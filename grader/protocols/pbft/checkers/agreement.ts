@@ -8,16 +8,18 @@ import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 /**
  * For each sequence number, the first request executed: its canonical text, its display name (`told`) and the replica.
  */
-type Memory = Readonly<Record<number, { readonly request: string; readonly told: string; readonly by: NodeId }>>;
+type CheckerState = Readonly<Record<number, { readonly request: string; readonly told: string; readonly by: NodeId }>>;
 
-/** Correct replicas execute the same request at a sequence number. */
-export const pbftAgreement = ofCorrect<Memory>({
+/** Checks that replicas execute the same request at each sequence number. `ofCorrect` excludes Byzantine nodes. */
+export const pbftAgreement = ofCorrect<CheckerState>({
   id: 'BFT-AGREE',
   name: 'Correct replicas agree on the request of each sequence number',
   source: 'Castro & Liskov 1999, §3, §4.2',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: {},
   step(memory, event) {
+    // A `leave` event means that a node emitted an effect (its `departure`); `apply` is the execution of a command.
     if (event.kind !== 'leave' || event.departure.kind !== 'apply') return memory;
     const { node, departure } = event;
     const entry = departure.entry as PbftRequest;
@@ -32,4 +34,4 @@ export const pbftAgreement = ofCorrect<Memory>({
       nodes: [...new Set([first.by, node])],
     });
   },
-} satisfies Checker<Memory>);
+} satisfies Checker<CheckerState>);

@@ -5,7 +5,7 @@ import { requestKey } from '../accessors.ts';
 import { Broken, type Violation } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
-interface Memory {
+interface CheckerState {
   /**
    * The longest execution order so far; each correct replica must have executed a prefix of it. `told` is a request's
    * display name.
@@ -21,29 +21,31 @@ interface Memory {
 }
 
 /** Checks that correct replicas execute the same requests in sequence-number order, each at most once. */
-export const execution = ofCorrect<Memory>({
+export const execution = ofCorrect<CheckerState>({
   id: 'EXECUTION',
   name: 'Requests are executed in the order of their sequence numbers, each once',
   source: 'Castro & Liskov 1999, §4.1, §4.2',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { order: [], at: {} },
   step(memory, event) {
+    // A `leave` event means that a node emitted an effect (its `departure`); `apply` is the execution of a command.
     if (event.kind !== 'leave' || event.departure.kind !== 'apply') return memory;
     const { node, departure } = event;
     const entry = departure.entry as PbftRequest;
     const { client, timestamp, op } = entry;
     const { count, seq, timestamps } = memory.at[node] ?? { count: 0, seq: 0, timestamps: {} };
-    const broken = (violation: Omit<Violation, 'nodes'>, ...nodes: readonly NodeId[]): Broken =>
+    const createViolation = (violation: Omit<Violation, 'nodes'>, ...nodes: readonly NodeId[]): Broken =>
       new Broken({ ...violation, nodes: [...new Set([node, ...nodes])] });
     if (departure.index <= seq)
-      return broken({
+      return createViolation({
         summary: `${node} executes sequence number ${departure.index} after ${seq}`,
         got: `${departure.index}`,
         expected: `a number above ${seq}`,
       });
     const last = timestamps[client] ?? 0;
     if (timestamp <= last)
-      return broken({
+      return createViolation({
         summary: `${node} executes ${requestKey(entry)} at sequence number ${departure.index}, after it had executed request ${last} of ${client}`,
         got: `timestamp ${timestamp}`,
         expected: `a timestamp above ${last}, or else no execution`,
@@ -51,7 +53,7 @@ export const execution = ofCorrect<Memory>({
     const request = canonicalText([client, timestamp, op]);
     const expectedEntry = memory.order[count];
     if (expectedEntry && expectedEntry.request !== request)
-      return broken(
+      return createViolation(
         {
           summary: `${node} executes ${requestKey(entry)} as its number ${count + 1}, where ${expectedEntry.by} had executed ${expectedEntry.told}`,
           got: requestKey(entry),

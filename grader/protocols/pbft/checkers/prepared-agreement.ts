@@ -4,31 +4,33 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
 /** For each view and sequence number, the first digest prepared and the replica that prepared it. */
-type Memory = Readonly<Record<string, { readonly digest: string; readonly by: NodeId }>>;
+type CheckerState = Readonly<Record<string, { readonly digest: string; readonly by: NodeId }>>;
 
 /**
  * Checks that correct replicas never prepare different digests for one view and sequence number. Sending a commit shows
  * that a replica is prepared. This is stricter than agreement, because neither digest has to be committed.
  */
-export const preparedAgreement = ofCorrect<Memory>({
+export const preparedAgreement = ofCorrect<CheckerState>({
   id: 'PREP-AGREE',
   name: 'One digest is prepared for a view and sequence number',
   source: 'Castro & Liskov 1999, §4.2',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: {},
   step(memory, event) {
-    const ballot =
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
+    const vote =
       event.kind === 'leave' && event.departure.kind === 'send'
         ? ownBallot(event.departure.message, event.node)
         : undefined;
-    if (event.kind !== 'leave' || ballot?.type !== 'commit') return memory;
-    const slot = formatSlot(ballot);
+    if (event.kind !== 'leave' || vote?.type !== 'commit') return memory;
+    const slot = formatSlot(vote);
     const { node } = event;
     const first = memory[slot];
-    if (first === undefined) return { ...memory, [slot]: { digest: ballot.digest, by: node } };
-    if (first.digest === ballot.digest) return memory;
+    if (first === undefined) return { ...memory, [slot]: { digest: vote.digest, by: node } };
+    if (first.digest === vote.digest) return memory;
     return new Broken({
-      summary: `${node} has ${digestText(ballot.digest)} prepared for ${formatSlot(ballot)}, and ${first.by} has ${digestText(first.digest)}`,
+      summary: `${node} has ${digestText(vote.digest)} prepared for ${formatSlot(vote)}, and ${first.by} has ${digestText(first.digest)}`,
       got: 'two digests prepared for one place',
       expected: 'certificates of 2f + 1 replicas, of which any two share a correct one',
       nodes: [...new Set([first.by, node])],

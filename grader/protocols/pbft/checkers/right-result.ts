@@ -5,7 +5,7 @@ import { requestKey } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
-interface Memory {
+interface CheckerState {
   /** For each request, the results computed by correct replicas. */
   readonly results: Readonly<Record<string, readonly string[]>>;
   /** For each client, its pending request. */
@@ -13,13 +13,15 @@ interface Memory {
 }
 
 /** Checks that a client accepts only a result that a correct replica computed. */
-export const rightResult = ofCorrect<Memory>({
+export const rightResult = ofCorrect<CheckerState>({
   id: 'BFT-RESULT',
   name: 'A client’s result is one that a correct replica has computed',
   source: 'Castro & Liskov 1999, §4.1',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { results: {}, asked: {} },
   step(memory, event) {
+    // A `leave` event means that a node emitted an effect (its `departure`); `apply` is the execution of a command.
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
     if (departure.kind === 'apply')
@@ -27,6 +29,7 @@ export const rightResult = ofCorrect<Memory>({
     if (!isClient(node)) return memory;
     if (departure.kind === 'send' && isPbftMessage(departure.message) && departure.message.type === 'request')
       return { ...memory, asked: { ...memory.asked, [node]: requestKey(departure.message) } };
+    // A client emits an `answer` when it accepts a result.
     if (departure.kind !== 'answer') return memory;
     const pending = memory.asked[node] ?? 'nothing';
     const got = canonicalText(isRecord(departure.reply) ? departure.reply['result'] : departure.reply);
@@ -42,7 +45,7 @@ export const rightResult = ofCorrect<Memory>({
   },
 });
 
-function withResult(memory: Memory, key: string, result: string): Memory {
+function withResult(memory: CheckerState, key: string, result: string): CheckerState {
   const known = memory.results[key] ?? [];
   return known.includes(result) ? memory : { ...memory, results: { ...memory.results, [key]: [...known, result] } };
 }

@@ -3,8 +3,8 @@ import { digestText, ownBallot, formatSlot } from '../accessors.ts';
 import type { SlotStatement } from '../../../harness/checkers/byzantine/no-equivocation.ts';
 
 /**
- * Extracts a replica's own ballot for the equivocation checker. A replica may sign one digest per phase, view and
- * sequence number.
+ * Describes a replica's own pre-prepare, prepare or commit for the equivocation checker. A replica may sign only one
+ * digest (`says`) per phase, view and sequence number (`place`).
  */
 export function pbftStatementOf(message: Message, node: NodeId): SlotStatement | undefined {
   const ballot = ownBallot(message, node);

@@ -45,8 +45,8 @@ export interface AttackStep {
  */
 export interface Attack {
   /**
-   * `agreement`: two correct replicas execute different requests at number 1. `progress`: the primary is correct, everything that
-   * correct replicas send has arrived, and none of them has executed anything.
+   * `agreement`: two correct replicas execute different requests at sequence number 1. `progress`: the primary is
+   * correct, everything that correct replicas send has arrived, and none of them has executed anything.
    */
   readonly breaks: 'agreement' | 'progress';
   /** At most f replicas. They run no code of their own. */
@@ -56,7 +56,10 @@ export interface Attack {
 
 /** A system's timing and authentication assumptions. */
 export interface SystemModel {
-  /** True if messages arrive within a known time. False means partial synchrony: they do so only from some unknown moment on. */
+  /**
+   * True if messages arrive within a known time. False means partial synchrony: the bound holds only after some unknown
+   * point in time.
+   */
   readonly isSynchronous: boolean;
   /** Messages are signed, and nobody can sign for another. */
   readonly isSigned: boolean;
@@ -71,6 +74,7 @@ export interface ThresholdPart {
   quorumRange(n: number, f: number): QuorumRange | null;
   verify(n: number, f: number, quorum: number): QuorumVerdict;
   findAttack(n: number, f: number, quorum: number): Attack | null;
+  /** Whether tolerating f Byzantine replicas requires n ≥ 3f + 1 under these assumptions. */
   needsThirds(model: SystemModel): boolean;
 }
 

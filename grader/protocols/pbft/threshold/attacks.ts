@@ -19,12 +19,13 @@ export interface AttackedSizes extends Sizes {
   readonly because: string;
 }
 
+/** A test of the submission's `findAttack`: the test cases (`rows`) and the rule to cite if one fails. */
 export interface Attacked {
   readonly rule: Rule;
   readonly rows: readonly AttackedSizes[];
 }
 
-/** Maximum number of schedule lines shown for a replayed attack. */
+/** Maximum number of lines in the summary of a replayed attack. */
 const SHOWN_LINES = 60;
 
 /**
@@ -33,11 +34,13 @@ const SHOWN_LINES = 60;
  */
 export function defineAttacks(session: Session) {
   return async function attacks({ rule, rows }: Attacked): Promise<void> {
+    // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.holding([0, 1]);
     const failures: FailedCheck[] = [];
     for (const [i, row] of rows.entries()) {
+      // Report progress, so that the test doesn't time out.
       session.alive(i, rows.length);
-      const failed = await new AttackCheck(session, host, row, rule).judge();
+      const failed = await new AttackCheck(session, host, row, rule).check();
       if (failed) failures.push(failed);
     }
     const [first] = failures;
@@ -67,7 +70,7 @@ class AttackCheck {
   }
 
   /** Returns the failure, or undefined if the result is correct. */
-  async judge(): Promise<FailedCheck | undefined> {
+  async check(): Promise<FailedCheck | undefined> {
     const claim = await this.#callFindAttack(0);
     if (!isEqual(claim, await this.#callFindAttack(1))) {
       throw new TestFailure('learner-error', {
@@ -83,6 +86,7 @@ class AttackCheck {
     const run = await this.#run(scenarioOf(attack, this.#sizes, this.#name));
     const outcome = attackOutcomeOf(run, attack);
     const runLabel = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
+    // Emit a transcript if the user asked for those of all runs (`whole`) or of failing runs (`shown`).
     this.#session.tell(run, runLabel, 'whole');
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
     if (failed) this.#session.tell(run, runLabel, 'shown');
@@ -119,6 +123,7 @@ class AttackCheck {
 
   #recordRun(run: Run, outcome: string): void {
     this.#session.count(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
+    // Add this result to the test's reproducibility hash.
     this.#session.seal(digestOf(canonicalText([this.#name, run.trace.hash()])));
   }
 }

@@ -16,6 +16,7 @@ const UNTIL_QUIET_MS = 300;
 const kinds: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
 
 const operations = { x: put('k', 'x'), y: put('k', 'y') } as const;
+/** Message builders for the two client requests that compete for sequence number 1. */
 const contested = {
   x: ballots(requestOf('C1', 1, operations.x)),
   y: ballots(requestOf('C2', 1, operations.y)),
@@ -27,9 +28,9 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
     return `its answer is ${canonicalText(claim)}, which is neither null nor an attack`;
   const { breaks, faulty, steps } = claim as Readonly<Record<string, unknown>> & Pick<Attack, 'breaks'>;
   const replicas = replicasOf(n);
-  const isGroup = (value: unknown): value is readonly NodeId[] =>
+  const isReplicaList = (value: unknown): value is readonly NodeId[] =>
     Array.isArray(value) && value.every((id) => replicas.includes(id as NodeId));
-  if (!isGroup(faulty))
+  if (!isReplicaList(faulty))
     return `the faulty of its attack are ${canonicalText(faulty)}, and should be some of S1 to S${n}`;
   const faultyIds = [...new Set(faulty)];
   if (faultyIds.length > f) return `in its attack ${faultyIds.join(', ')} are faulty, and only ${f} may be`;
@@ -42,7 +43,7 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
       !isRecord(step) ||
       !kinds.includes(step['says']) ||
       (step['request'] !== 'x' && step['request'] !== 'y') ||
-      !isGroup(step['to']),
+      !isReplicaList(step['to']),
   );
   if (invalidStep !== undefined) return `a step of its attack is ${canonicalText(invalidStep)}, which nobody can take`;
   const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
@@ -51,7 +52,10 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
   return { breaks, faulty: faultyIds, steps: steps as readonly AttackStep[] };
 }
 
-/** Builds the scenario that replays an attack on task 17's nodes. */
+/**
+ * Builds the scenario that replays an attack on task 17's PBFT nodes. The faulty replicas are puppets: they run no code
+ * and send only the messages in `steps`.
+ */
 export function scenarioOf({ faulty, steps }: Pick<Attack, 'faulty' | 'steps'>, sizes: Sizes, name: string): Scenario {
   const injections = steps.flatMap(({ liar, says, request, to }): readonly ScriptStep[] => {
     const builders = contested[request];
@@ -92,6 +96,7 @@ export type AttackOutcome = 'agreement' | 'progress' | 'none';
 export function attackOutcomeOf({ broken, trace }: Run, { faulty }: Pick<Attack, 'faulty'>): AttackOutcome {
   if (broken) return 'agreement';
   return trace.events.some(
+    // A `leave` event means that a node emitted an effect (its `departure`); `apply` is the execution of a command.
     (event) => event.kind === 'leave' && event.departure.kind === 'apply' && !faulty.includes(event.node),
   )
     ? 'none'
@@ -120,13 +125,13 @@ export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, s
     progress: 'nothing is executed at all',
     none: 'requests are executed, and all agree on them',
   }[outcome];
-  const isFine = isSafe(sizes) && isLive(sizes);
-  const belief = breaks === 'agreement' ? 'unsafe' : 'not live';
-  const conclusion = isFine ? `, so it ${describeMisjudgment([sizes.quorum], belief)}` : '';
+  const isSafeAndLive = isSafe(sizes) && isLive(sizes);
+  const claimedProperty = breaks === 'agreement' ? 'unsafe' : 'not live';
+  const conclusion = isSafeAndLive ? `, so it ${describeMisjudgment([sizes.quorum], claimedProperty)}` : '';
   return mismatch('failed-attack', `it says that ${breaks} is broken; replayed, ${replayed}${conclusion}`, {
     breaks,
     isSafe: isSafe(sizes),
     isLive: isLive(sizes),
-    ...(isFine && { [belief]: [sizes.quorum] }),
+    ...(isSafeAndLive && { [claimedProperty]: [sizes.quorum] }),
   });
 }

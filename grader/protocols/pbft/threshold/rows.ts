@@ -5,7 +5,9 @@ import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-prope
 import type { Row } from '../../../harness/suite/row.ts';
 import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** Rows of task 19. A `misjudged-quorums` mismatch lists, for each `ClaimedProperty`, the sizes of which it is wrongly held. */
+/**
+ * Options for task 19's table-test rows: `n` replicas, up to `f` of them faulty, and the explanation shown on failure.
+ */
 
 interface SizeRowOptions {
   readonly n: number;
@@ -17,7 +19,10 @@ function sizesText({ n, f }: Pick<SizeRowOptions, 'n' | 'f'>): string {
   return `n = ${n}, f = ${f}`;
 }
 
-/** Builds a row that requires `quorumRange` to return exactly the safe and live sizes. */
+/**
+ * Builds a row that requires `quorumRange` to return exactly the safe and live sizes. On failure, the
+ * `misjudged-quorums` mismatch lists the sizes for which each property was wrongly claimed.
+ */
 export function rangeRow({ n, f, because }: SizeRowOptions): Row {
   return {
     name: sizesText({ n, f }),
@@ -46,17 +51,17 @@ function checkRange(n: number, f: number, result: unknown): string | undefined {
     return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${expectedText}`;
   if (least === first && most === validSizes.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
-  const beliefs = {
+  const wrongClaims = {
     'safe': claimed.filter((quorum) => !isSafe({ n, f, quorum })),
     'live': claimed.filter((quorum) => !isLive({ n, f, quorum })),
     'unsafe': validSizes.filter((quorum) => quorum < least),
     'not live': validSizes.filter((quorum) => quorum > most),
   };
-  const problems = describeMisjudgments(beliefs);
+  const problems = describeMisjudgments(wrongClaims);
   return mismatch(
     'misjudged-quorums',
     `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
-    beliefs,
+    wrongClaims,
   );
 }
 
@@ -84,7 +89,10 @@ function isRange(value: unknown): value is QuorumRange {
   return isRecord(value) && Number.isSafeInteger(value['least']) && Number.isSafeInteger(value['most']);
 }
 
-/** Builds a row that calls `verify` for each size and checks either safety or liveness, including the witness. */
+/**
+ * Builds a row that calls `verify` for each size and checks the property selected by `looksAt`, including the returned
+ * counterexample (the witness).
+ */
 export function verdictsRow({
   n,
   f,
@@ -104,15 +112,15 @@ export function verdictsRow({
       if (malformedIndex >= 0)
         return `its answer for quorums of ${String(quorums[malformedIndex])} is ${canonicalText(verdicts[malformedIndex])}, which doesn’t say whether they are ${looksAt}`;
       const claimAt = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
-      const isTrue = looksAt === 'safe' ? isSafe : isLive;
-      const wrong = (claim: boolean): readonly number[] =>
-        quorums.filter((quorum, i) => claimAt(i) === claim && isTrue({ n, f, quorum }) !== claim);
-      const beliefs = {
-        [looksAt]: wrong(true),
-        [looksAt === 'safe' ? 'unsafe' : 'not live']: wrong(false),
+      const hasProperty = looksAt === 'safe' ? isSafe : isLive;
+      const sizesWronglyClaimed = (claim: boolean): readonly number[] =>
+        quorums.filter((quorum, i) => claimAt(i) === claim && hasProperty({ n, f, quorum }) !== claim);
+      const wrongClaims = {
+        [looksAt]: sizesWronglyClaimed(true),
+        [looksAt === 'safe' ? 'unsafe' : 'not live']: sizesWronglyClaimed(false),
       };
-      const problems = describeMisjudgments(beliefs);
-      if (problems.length > 0) return mismatch('misjudged-quorums', `it ${problems.join(', and ')}`, beliefs);
+      const problems = describeMisjudgments(wrongClaims);
+      if (problems.length > 0) return mismatch('misjudged-quorums', `it ${problems.join(', and ')}`, wrongClaims);
       return quorums
         .map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
         .find((text) => text !== undefined);
@@ -137,7 +145,7 @@ function checkWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict):
 function checkSplitWitness({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
   const { quorums, faulty } = isRecord(witness) ? witness : {};
   const [one, other, more] = Array.isArray(quorums) ? (quorums as readonly unknown[]) : [];
-  if (!isGroup(one, n) || !isGroup(other, n) || more !== undefined || !isGroup(faulty, n))
+  if (!isReplicaSet(one, n) || !isReplicaSet(other, n) || more !== undefined || !isReplicaSet(faulty, n))
     return `two \`quorums\` and the \`faulty\` are wanted, lists of S1 to S${n}, each once`;
   if (one.length !== quorum || other.length !== quorum) return `a quorum has ${quorum} replicas`;
   if (faulty.length > f) return `only ${f} may be faulty`;
@@ -146,12 +154,12 @@ function checkSplitWitness({ n, f, quorum }: Sizes, witness: unknown): string | 
 }
 
 function checkSilentWitness({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
-  if (!isGroup(witness, n)) return `a list of S1 to S${n} is wanted, each once`;
+  if (!isReplicaSet(witness, n)) return `a list of S1 to S${n} is wanted, each once`;
   if (witness.length > f) return `only ${f} may be faulty`;
   return n - witness.length < quorum ? undefined : 'without these there is a quorum left';
 }
 
-function isGroup(value: unknown, n: number): value is readonly NodeId[] {
+function isReplicaSet(value: unknown, n: number): value is readonly NodeId[] {
   if (!Array.isArray(value)) return false;
   const replicas = replicasOf(n);
   return new Set(value).size === value.length && value.every((id) => replicas.includes(id as NodeId));

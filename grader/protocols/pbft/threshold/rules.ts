@@ -1,6 +1,6 @@
 import type { Rule } from '../../../harness/trace/checker.ts';
 
-/** The rules that task 19's failures cite. */
+/** The rules that failure reports cite in task 19 (quorum sizes and the fault threshold). */
 export const thresholdRules = {
   threshold: {
     id: 'THRESHOLD',

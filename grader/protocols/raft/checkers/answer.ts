@@ -21,6 +21,7 @@ export const clientReplyChecker: Checker<CommittedHistory> = {
   id: 'ANSWER',
   name: 'A client gets the result of its own command, and only once that is committed',
   source: 'Raft §5.3, §8',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['begin', 'step', 'leave'],
   start: emptyHistory,
   step(history, event) {
@@ -32,7 +33,7 @@ export const clientReplyChecker: Checker<CommittedHistory> = {
     } = event;
     const command = (request as { readonly command?: Command } | null | undefined)?.command;
     if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return updated;
-    // No match proves nothing if the history has gaps: a snapshot may contain the command.
+    // A missing match is no violation if the history has gaps, because a snapshot may contain the command.
     const executions = updated.executed.filter((executed) => isEqual(executed.command, command));
     if (
       executions.some(({ outcome }) => matchesOutcome(reply, outcome)) ||

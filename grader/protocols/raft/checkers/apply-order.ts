@@ -29,6 +29,7 @@ export const applyOrder: Checker<ProgressByNode> = {
   id: 'APPLY-ORDER',
   name: 'Committed entries are applied in order, each once',
   source: 'Raft §5.3, Fig. 2 (all servers)',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['begin', 'restart', 'crash', 'written', 'step', 'leave'],
   start: {},
   step(byNode, event) {

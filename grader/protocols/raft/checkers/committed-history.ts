@@ -55,6 +55,7 @@ export function recordCommitted(history: CommittedHistory, event: TraceEvent): C
     const covered = Object.values(event.states).map((state) => snapshotIndexOf(state as unknown as RaftCopy));
     return { ...history, hiddenThrough: Math.max(history.hiddenThrough, ...covered) };
   }
+  // `departure` holds the effect that the node emitted.
   if (isEffectEvent(event, 'apply')) return withEntry(history, event.departure.index, toEntry(event.departure.entry));
   const step = asRaftStep(event);
   if (!step || step.after.commitIndex <= step.before.commitIndex) return history;

@@ -7,13 +7,14 @@ export const compactionMonotonic: Checker<null> = {
   id: 'CUT-MONO',
   name: 'What was cut off the log stays cut off',
   source: 'Raft §7, Fig. 12',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: null,
-  step(memory, event) {
+  step(noState, event) {
     const step = asRaftStep(event);
-    if (!step) return memory;
+    if (!step) return noState;
     const [before, after] = [offsetOf(step.before), offsetOf(step.after)];
-    if (after >= before) return memory;
+    if (after >= before) return noState;
     return new Broken({
       summary: `${step.node} had cut off its log up to entry ${before}, and now says that it begins after entry ${after}; the entries in between are gone, so those that follow get their indices`,
       got: `lastDiscardedIndex ${before} → ${after}`,

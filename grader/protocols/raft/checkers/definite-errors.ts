@@ -25,6 +25,7 @@ export const definiteErrors: Checker<StatusByRequest> = {
   id: 'DEFINITE',
   name: 'A request that gets a definite error never takes effect',
   source: 'Raft §8; Maelstrom, protocol.md',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['step', 'leave'],
   start: {},
   step(statuses, event) {

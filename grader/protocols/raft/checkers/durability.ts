@@ -18,6 +18,7 @@ export const durability: Checker<Disks> = {
   id: 'DUR',
   name: 'Persistent state is on disk before a reply leaves',
   source: 'Raft §5.1, Fig. 2 (persistent state)',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['begin', 'written', 'leave'],
   start: {},
   step(disks, event) {

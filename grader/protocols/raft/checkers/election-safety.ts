@@ -7,6 +7,7 @@ export const electionSafety: Checker<Readonly<Record<Term, string>>> = {
   id: 'ES',
   name: 'Election Safety',
   source: 'Raft §5.2, Fig. 3',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: {},
   step(leaders, event) {

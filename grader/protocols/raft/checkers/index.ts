@@ -64,7 +64,7 @@ export const raftCheckers = {
   ...clientCheckers,
 } as unknown as Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>>;
 
-function ignoreClients<Memory>(checker: Checker<Memory>): Checker<Memory> {
+function ignoreClients<CheckerState>(checker: Checker<CheckerState>): Checker<CheckerState> {
   return {
     ...checker,
     step: (memory, event) =>

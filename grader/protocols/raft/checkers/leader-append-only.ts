@@ -7,15 +7,16 @@ export const leaderAppendOnly: Checker<null> = {
   id: 'LAO',
   name: 'Leader Append-Only',
   source: 'Raft §5.3, Fig. 3',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: null,
-  step(memory, event) {
+  step(noState, event) {
     const step = asRaftStep(event);
-    if (!step?.changed.includes('log')) return memory;
+    if (!step?.changed.includes('log')) return noState;
     const { node, before, after } = step;
-    if (before.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm) return memory;
+    if (before.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm) return noState;
     const index = firstDifference(before, after);
-    if (index > lastIndexOf(before)) return memory;
+    if (index > lastIndexOf(before)) return noState;
     return new Broken({
       summary: `${node}, leader of term ${after.currentTerm}, changed or deleted entry ${index} of its own log`,
       got: `its log now ends at ${lastIndexOf(after)}`,

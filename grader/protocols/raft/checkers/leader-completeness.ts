@@ -19,16 +19,17 @@ interface ElectedLeader {
   readonly terms: readonly Term[];
 }
 
-interface Memory {
+interface CheckerState {
   readonly committed: readonly CommittedEntry[];
   readonly elected: readonly ElectedLeader[];
 }
 
 /** If an entry is committed in a given term, it is present in the logs of the leaders of all higher terms. */
-export const leaderCompleteness: Checker<Memory> = {
+export const leaderCompleteness: Checker<CheckerState> = {
   id: 'LC',
   name: 'Leader Completeness',
   source: 'Raft §5.4, Fig. 3',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: { committed: [], elected: [] },
   step(memory, event) {
@@ -39,7 +40,7 @@ export const leaderCompleteness: Checker<Memory> = {
   },
 };
 
-function recordElection(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
+function recordElection(memory: CheckerState, { node, before, after }: RaftStep): CheckerState | Broken {
   if (before.role === 'leader' && before.currentTerm === after.currentTerm) return memory;
   const elected: ElectedLeader = {
     term: after.currentTerm,
@@ -52,7 +53,7 @@ function recordElection(memory: Memory, { node, before, after }: RaftStep): Memo
 }
 
 /** Records the entries that a leader commits in this step, and checks them against known leaders of later terms. */
-function recordCommits(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
+function recordCommits(memory: CheckerState, { node, before, after }: RaftStep): CheckerState | Broken {
   // This includes entries committed in the step that elects the leader.
   const committed: CommittedEntry[] = [];
   for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {

@@ -5,7 +5,7 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { asRaftStep } from './raft-events.ts';
 
-interface Memory {
+interface CheckerState {
   /** The commands from the initial logs and from clients, as sorted, distinct canonical texts. */
   readonly asked: readonly string[];
   /** For each term, the index of its leader's no-op. */
@@ -16,10 +16,11 @@ interface Memory {
  * Checks that only a leader appends entries that no client requested: at most one per term, in its current term, and it
  * must be a no-op that opens no session.
  */
-export const leaderNoOp: Checker<Memory> = {
+export const leaderNoOp: Checker<CheckerState> = {
   id: 'NO-OP',
   name: 'A new leader adds one entry of its own, a no-op',
   source: 'Raft §5.4.2, §8',
+  // The kinds of trace event passed to `step`.
   hears: ['begin', 'step'],
   start: { asked: [], own: {} },
   step(memory, event) {
@@ -54,7 +55,7 @@ export const leaderNoOp: Checker<Memory> = {
   },
 };
 
-function recordCommands(memory: Memory, commands: readonly unknown[]): Memory {
+function recordCommands(memory: CheckerState, commands: readonly unknown[]): CheckerState {
   const texts = commands.map(canonicalText).filter((text) => !memory.asked.includes(text));
   return texts.length === 0 ? memory : { ...memory, asked: [...new Set([...memory.asked, ...texts])].sort() };
 }
@@ -83,7 +84,7 @@ function checkNoOp(
   { term, command }: LogEntry,
   currentTerm: Term,
   index: Index,
-  noOpIndexByTerm: Memory['own'],
+  noOpIndexByTerm: CheckerState['own'],
 ): Problem | undefined {
   const { op, clientId, seq } = (command as Partial<Command> | undefined) ?? {};
   const got = `entry ${index} of term ${term}: ${canonicalText(command)}`;

@@ -17,17 +17,18 @@ export const logMatching: Checker<SeenEntries> = {
   id: 'LM',
   name: 'Log Matching',
   source: 'Raft §5.3, Fig. 3',
+  // The kinds of trace event passed to `step`.
   hears: ['begin', 'step'],
   start: {},
   step(seen, event) {
     if (event.kind === 'begin') {
-      let memory: SeenEntries | Broken = seen;
+      let updated: SeenEntries | Broken = seen;
       for (const [node, state] of Object.entries(event.states)) {
         const copy = state as unknown as RaftCopy;
-        memory = checkEntries(memory, node, copy, offsetOf(copy) + 1);
-        if (memory instanceof Broken) return memory;
+        updated = checkEntries(updated, node, copy, offsetOf(copy) + 1);
+        if (updated instanceof Broken) return updated;
       }
-      return memory;
+      return updated;
     }
     const step = asRaftStep(event);
     if (!step?.changed.includes('log')) return seen;
@@ -36,16 +37,16 @@ export const logMatching: Checker<SeenEntries> = {
 };
 
 function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: number): SeenEntries | Broken {
-  let memory = seen;
+  let updated = seen;
   for (let index = from; index <= lastIndexOf(state); index++) {
     const entry = entryOf(state, index);
     if (!entry) continue;
     const key = `${index}:${entry.term}`;
     const command = canonicalText(entry.command);
     const prevTerm = termOf(state, index - 1);
-    const known = memory[key];
+    const known = updated[key];
     if (!known) {
-      memory = { ...memory, [key]: { command, prevTerm, node } };
+      updated = { ...updated, [key]: { command, prevTerm, node } };
     } else if (known.command !== command) {
       return new Broken({
         summary: `${known.node} and ${node} have different commands in entry ${index} of term ${entry.term}`,
@@ -62,5 +63,5 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: nu
       });
     }
   }
-  return memory;
+  return updated;
 }

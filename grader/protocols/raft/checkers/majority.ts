@@ -13,6 +13,7 @@ export const commitMajority: Checker<Disks> = {
   id: 'MAJORITY',
   name: 'A committed entry is on the disks of a majority',
   source: 'Raft §5.3, §5.4.2, thesis §10.2.1',
+  // The kinds of trace event passed to `step`.
   hears: ['begin', 'written', 'step'],
   start: {},
   step(disks, event) {

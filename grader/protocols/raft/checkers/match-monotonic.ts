@@ -6,11 +6,12 @@ export const matchMonotonic: Checker<null> = {
   id: 'MATCH-MONO',
   name: 'matchIndex increases monotonically',
   source: 'Raft Fig. 2 (matchIndex[])',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: null,
-  step(memory, event) {
+  step(noState, event) {
     const step = asRaftStep(event);
-    if (step?.after.role !== 'leader' || !step.changed.includes('matchIndex')) return memory;
+    if (step?.after.role !== 'leader' || !step.changed.includes('matchIndex')) return noState;
     const { node, before, after } = step;
     const isSameTerm = before.role === 'leader' && before.currentTerm === after.currentTerm;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
@@ -24,6 +25,6 @@ export const matchMonotonic: Checker<null> = {
         });
       }
     }
-    return memory;
+    return noState;
   },
 };

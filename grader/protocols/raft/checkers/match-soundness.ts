@@ -5,7 +5,7 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { diskChanges, type RaftStep } from './raft-events.ts';
 
 /** Each server's disk and current term, and each leader's log and matchIndex. */
-interface Memory {
+interface CheckerState {
   readonly disks: Readonly<Record<NodeId, RaftDisk>>;
   readonly terms: Readonly<Record<NodeId, Term>>;
   readonly leaders: Readonly<Record<NodeId, LeaderState>>;
@@ -17,10 +17,11 @@ type LeaderState = Pick<RaftCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' |
  * Checks that while a peer is in the leader's term, its disk matches the leader's log through matchIndex. A stale
  * leader may keep an old matchIndex after a newer leader has overwritten the peer's log.
  */
-export const matchSoundness: Checker<Memory> = {
+export const matchSoundness: Checker<CheckerState> = {
   id: 'MATCH-SOUND',
   name: 'matchIndex is known to be replicated',
   source: 'Raft §5.3, Fig. 2',
+  // The kinds of trace event passed to `step`.
   hears: ['begin', 'written', 'crash', 'restart', 'step'],
   start: { disks: {}, terms: {}, leaders: {} },
   step(memory, event) {
@@ -47,7 +48,7 @@ export const matchSoundness: Checker<Memory> = {
 /** The state fields that this checker depends on. */
 const watchedFields: readonly string[] = ['role', 'currentTerm', 'log', 'lastDiscardedIndex', 'snapshot', 'matchIndex'];
 
-function onStep(memory: Memory, { node, after, changed }: RaftStep): Memory | Broken {
+function onStep(memory: CheckerState, { node, after, changed }: RaftStep): CheckerState | Broken {
   if (node in memory.terms && !changed.some((field) => watchedFields.includes(field))) return memory;
   const next = {
     ...memory,
@@ -63,23 +64,23 @@ function onStep(memory: Memory, { node, after, changed }: RaftStep): Memory | Br
   return next;
 }
 
-function withTerm(terms: Memory['terms'], node: NodeId, term: Term): Memory['terms'] {
+function withTerm(terms: CheckerState['terms'], node: NodeId, term: Term): CheckerState['terms'] {
   return terms[node] === term ? terms : { ...terms, [node]: term };
 }
 
 function withLeader(
-  leaders: Memory['leaders'],
+  leaders: CheckerState['leaders'],
   node: NodeId,
   { role, currentTerm, log, lastDiscardedIndex, snapshot, matchIndex }: RaftCopy,
-): Memory['leaders'] {
+): CheckerState['leaders'] {
   return role === 'leader'
     ? { ...leaders, [node]: { currentTerm, log, lastDiscardedIndex, snapshot, matchIndex } }
     : withoutLeader(leaders, node);
 }
 
 /** Checks that a peer's write preserves the entries it has acknowledged. */
-function onWrite(memory: Memory, peer: NodeId, disk: RaftDisk): Memory | Broken {
-  const next: Memory = { ...memory, disks: { ...memory.disks, [peer]: disk } };
+function onWrite(memory: CheckerState, peer: NodeId, disk: RaftDisk): CheckerState | Broken {
+  const next: CheckerState = { ...memory, disks: { ...memory.disks, [peer]: disk } };
   for (const [leader, leaderState] of Object.entries(memory.leaders)) {
     const persistedThrough = findOverstatedMatch(leaderState, peer, next);
     if (persistedThrough !== undefined) return matchViolation(leader, peer, leaderState, persistedThrough);
@@ -88,7 +89,7 @@ function onWrite(memory: Memory, peer: NodeId, disk: RaftDisk): Memory | Broken 
 }
 
 /** Returns the peer's true match index if the leader's matchIndex exceeds it; otherwise undefined. */
-function findOverstatedMatch(leader: LeaderState, peer: NodeId, { disks, terms }: Memory): Index | undefined {
+function findOverstatedMatch(leader: LeaderState, peer: NodeId, { disks, terms }: CheckerState): Index | undefined {
   const disk = disks[peer];
   if (!disk || terms[peer] !== leader.currentTerm) return undefined;
   const persistedThrough = commonPrefix(leader, disk);
@@ -105,7 +106,7 @@ function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderStat
   });
 }
 
-function withoutLeader(leaders: Memory['leaders'], node: NodeId): Memory['leaders'] {
+function withoutLeader(leaders: CheckerState['leaders'], node: NodeId): CheckerState['leaders'] {
   if (!(node in leaders)) return leaders;
   const { [node]: _removed, ...rest } = leaders;
   return rest;

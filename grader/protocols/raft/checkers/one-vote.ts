@@ -18,6 +18,7 @@ export const oneVote: Checker<Votes> = {
   id: 'ONE-VOTE',
   name: 'One vote per server and term',
   source: 'Raft §5.2',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['crash', 'step', 'leave'],
   start: {},
   step(votes, event) {

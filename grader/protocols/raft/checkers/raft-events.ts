@@ -50,7 +50,10 @@ export function diskChanges(event: TraceEvent): readonly (readonly [NodeId, Raft
   return [];
 }
 
-/** A trace event in which a node emits an effect of the given kind. */
+/**
+ * A trace event in which a node emits an effect of the given kind. Traces call such an event `leave`, and the effect
+ * its `departure`.
+ */
 type EffectEventOf<Kind extends EmittedEffect['kind']> = Extract<TraceEvent, { kind: 'leave' }> & {
   readonly departure: Extract<EmittedEffect, { kind: Kind }>;
 };

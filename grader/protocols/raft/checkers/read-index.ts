@@ -10,7 +10,7 @@ interface PendingRead {
   readonly inTerm: Term;
 }
 
-interface Memory {
+interface CheckerState {
   /** For each term, its leader's highest commit index. */
   readonly committed: Readonly<Record<Term, { readonly index: Index; readonly by: NodeId }>>;
   /** Each server's pending reads, oldest first. */
@@ -21,10 +21,11 @@ interface Memory {
  * Checks that a read index covers everything committed in the leader's term or earlier when the read arrived. Later
  * terms are excluded: confirming leadership is a separate step of the read (Raft thesis §6.4).
  */
-export const readIndex: Checker<Memory> = {
+export const readIndex: Checker<CheckerState> = {
   id: 'READ-INDEX',
   name: 'A read sees all that was committed before it',
   source: 'Raft §8, thesis §6.4',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['crash', 'step', 'leave'],
   start: { committed: {}, reads: {} },
   step(memory, event) {
@@ -49,7 +50,7 @@ export const readIndex: Checker<Memory> = {
   },
 };
 
-function onStep(memory: Memory, { node, before, after }: RaftStep, isReadRequest: boolean): Memory {
+function onStep(memory: CheckerState, { node, before, after }: RaftStep, isReadRequest: boolean): CheckerState {
   const updated = isReadRequest
     ? withReads(memory, node, [
         ...(memory.reads[node] ?? []),
@@ -64,7 +65,7 @@ function onStep(memory: Memory, { node, before, after }: RaftStep, isReadRequest
 }
 
 /** Returns the highest commit by a leader of `term` or an earlier term. */
-function highestCommit({ committed }: Memory, node: NodeId, term: Term): PendingRead {
+function highestCommit({ committed }: CheckerState, node: NodeId, term: Term): PendingRead {
   let read: PendingRead = { index: 0, by: node, inTerm: 0 };
   for (const [key, { index, by }] of Object.entries(committed)) {
     if (Number(key) <= term && index > read.index) read = { index, by, inTerm: Number(key) };
@@ -73,7 +74,7 @@ function highestCommit({ committed }: Memory, node: NodeId, term: Term): Pending
 }
 
 /** Sets a server's pending reads, removing its key if there are none. */
-function withReads(memory: Memory, node: NodeId, pending: readonly PendingRead[]): Memory {
+function withReads(memory: CheckerState, node: NodeId, pending: readonly PendingRead[]): CheckerState {
   if (pending.length === 0 && !(node in memory.reads)) return memory;
   const { [node]: _before, ...others } = memory.reads;
   return { ...memory, reads: pending.length === 0 ? others : { ...others, [node]: pending } };

@@ -16,6 +16,7 @@ export const replicaConsistency: Checker<StatesByIndex> = {
   id: 'REPLICAS',
   name: 'The same log makes the same machine and sessions',
   source: 'Raft §2, §7, §8',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: {},
   step(seen, event) {

@@ -10,14 +10,15 @@ export const replicationProgress: Checker<null> = {
   id: 'PROGRESS',
   name: 'What is known to be replicated stays known',
   source: 'Raft §5.3, Fig. 2 (nextIndex[], matchIndex[])',
+  // The kinds of trace event passed to `step`.
   hears: ['step'],
   start: null,
-  step(memory, event) {
+  step(noState, event) {
     const step = asRaftStep(event);
-    if (step?.after.role !== 'leader') return memory;
+    if (step?.after.role !== 'leader') return noState;
     const { node, after, changed } = step;
-    if (!changed.includes('matchIndex') && !changed.includes('nextIndex')) return memory;
-    const lowered = matchMonotonic.step(memory, event);
+    if (!changed.includes('matchIndex') && !changed.includes('nextIndex')) return noState;
+    const lowered = matchMonotonic.step(noState, event);
     if (lowered) return lowered;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
       const nextIndex = after.nextIndex[peer];
@@ -38,7 +39,7 @@ export const replicationProgress: Checker<null> = {
         );
       }
     }
-    return memory;
+    return noState;
   },
 };
 

@@ -15,6 +15,7 @@ export const replyShape: Checker<null> = {
   id: 'REPLIES',
   name: 'Each message gets the reply that it asks for',
   source: 'Raft Fig. 2 (results), Fig. 13 (results)',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['leave'],
   start: null,
   step(_memory, event) {

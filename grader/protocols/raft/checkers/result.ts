@@ -19,6 +19,7 @@ export const applyResultChecker: Checker<CommittedHistory> = {
   id: 'RESULT',
   name: 'Every server executes the same log, each command once',
   source: 'Raft §2, §5.3, §8',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['begin', 'step', 'leave'],
   start: emptyHistory,
   step(history, event) {

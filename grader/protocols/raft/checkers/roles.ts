@@ -20,6 +20,7 @@ export const roles: Checker<Elections> = {
   id: 'ROLES',
   name: 'Terms only rise, and a server leads only a term that it has won',
   source: 'Raft §5.1, §5.2, Fig. 2, Fig. 4',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['begin', 'step', 'leave'],
   start: { servers: 0, voters: {} },
   step(elections, event) {

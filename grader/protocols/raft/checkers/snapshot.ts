@@ -7,9 +7,10 @@ export const snapshotCoverage: Checker<null> = {
   id: 'SNAPSHOT',
   name: 'What was cut off the log is in a snapshot on disk',
   source: 'Raft §7, Fig. 12',
+  // The kinds of trace event passed to `step`.
   hears: ['begin', 'written'],
   start: null,
-  step(memory, event) {
+  step(noState, event) {
     for (const [node, disk] of diskChanges(event)) {
       const firstUncovered = snapshotIndexOf(disk) + 1;
       if (firstUncovered > offsetOf(disk)) continue;
@@ -23,6 +24,6 @@ export const snapshotCoverage: Checker<null> = {
         nodes: [node],
       });
     }
-    return memory;
+    return noState;
   },
 };

@@ -17,6 +17,7 @@ export const stateMachineSafety: Checker<CommittedEntries> = {
   id: 'SMS',
   name: 'State Machine Safety',
   source: 'Raft §5.4.3, Fig. 3',
+  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
   hears: ['step', 'leave'],
   start: {},
   step(committed, event) {
@@ -39,13 +40,13 @@ export const stateMachineSafety: Checker<CommittedEntries> = {
         nodes: [node],
       });
     }
-    let memory: CommittedEntries | Broken = committed;
+    let updated: CommittedEntries | Broken = committed;
     for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
       const entry = entryOf(after, index);
-      if (entry) memory = recordEntry(memory, node, index, entry, 'committed');
-      if (memory instanceof Broken) return memory;
+      if (entry) updated = recordEntry(updated, node, index, entry, 'committed');
+      if (updated instanceof Broken) return updated;
     }
-    return memory;
+    return updated;
   },
 };
 

@@ -88,6 +88,7 @@ class ApplyChannelObserver extends TraceReader implements ApplyChannelObservatio
         return this.#readWrite(event.node, event.disk);
       case 'step':
         return this.#readStep(event);
+      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
       case 'leave':
         return this.#readEffect(event);
       default:

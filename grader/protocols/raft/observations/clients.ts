@@ -75,6 +75,7 @@ interface PendingRequest {
 type MutableOperation = { -readonly [Field in keyof ObservedOperation]: ObservedOperation[Field] } & {
   readonly attempts: Attempt[];
 };
+/** A trace event in which a node emits an effect (its `departure`), such as a sent message. */
 type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
 
 class ClientObserver extends TraceReader implements ClientObservations {
@@ -187,6 +188,7 @@ class ClientObserver extends TraceReader implements ClientObservations {
 
   #readReply(node: NodeId, served: PendingRequest, reply: KvReply, at: Milliseconds): void {
     const { request } = served;
+    // Error 20 means that the key does not exist, which is a valid result of a read.
     const isResult = reply.type !== 'error' || reply.code === 20;
     if (request.type === 'read' && isResult) {
       const confirmedMs = this.#confirmations.lastConfirmedAt(node);

@@ -5,6 +5,7 @@ import { observeReplication, type ReplicationObservations } from './live.ts';
 import { observeLogs, type LogObservations } from './logs.ts';
 import { observeVotes, observeWrongVotes, type VoteObservations, type WrongVote } from './votes.ts';
 
+/** Facts extracted from failed Raft tests, which diagnosis matches against known mistakes. */
 export interface RaftObservations extends LogObservations {
   /** Votes and election wins. */
   readonly votes: VoteObservations;
@@ -14,7 +15,7 @@ export interface RaftObservations extends LogObservations {
   readonly channel: ApplyChannelObservations;
   /** Client operations and how servers handled them. */
   readonly clients: ClientObservations;
-  /** Wrong up-to-date decisions in failed table rows. */
+  /** Wrong decisions, in failed table tests, on whether a candidate's log is up to date. */
   readonly wrongVotes: readonly WrongVote[];
 }
 

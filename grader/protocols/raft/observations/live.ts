@@ -27,7 +27,7 @@ export interface ReplicationObservations {
   readonly earlyOks: readonly ObservationSite[];
   /** For commands not appended on arrival, the delay until the append or the end of the run. */
   readonly lateAppends: readonly ObservedInterval[];
-  /** A request was added to `waiting` in a later step than the one that appended its entry. */
+  /** A client's request was added to `state.waiting` in a later step than the one that appended its entry. */
   readonly lateWaits: readonly ObservationSite[];
   /** A non-leader advanced commitIndex without receiving a message from the leader. */
   readonly ownCommits: readonly ObservationSite[];
@@ -52,6 +52,7 @@ const SLOW_WRITE_MS = 10;
 /** A leader's silence up to this duration is normal. */
 const HEARTBEAT_INTERVAL_MS = 50;
 
+/** A trace event in which a node emits an effect (its `departure`), such as a sent message. */
 type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
 
 /** A leader's activity during one term. */

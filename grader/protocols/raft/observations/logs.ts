@@ -130,6 +130,7 @@ class LogObserver extends TraceReader implements LogObservations {
       case 'step':
         this.#readStep(event);
         break;
+      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
       case 'leave':
         this.#readEffect(event);
         break;

@@ -54,7 +54,10 @@ export function observeVotes(traces: readonly TestTrace[]): VoteObservations {
   return readAll<VoteObservations>(traces, VoteObserver);
 }
 
-/** Reads the failed rows whose inputs compare the ends of two logs. */
+/**
+ * Extracts wrong votes from the failed table-test rows that compare the ends of two logs. `value` is a row's actual
+ * result and `should` the expected one.
+ */
 export function observeWrongVotes(rows: readonly WrongRow[]): readonly WrongVote[] {
   return rows.flatMap(({ inputs: { byTerm, byLength }, value, should }) => {
     if (typeof byTerm !== 'number' || typeof byLength !== 'number') return [];
@@ -88,6 +91,7 @@ class VoteObserver extends TraceReader implements VoteObservations {
       case 'step':
         this.#readStep(event);
         break;
+      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
       case 'leave':
         this.#readEffect(event);
         break;

@@ -6,16 +6,18 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
 /** For each height, the first value decided and the validator that decided it. */
-type Memory = Readonly<Record<number, { readonly value: string; readonly by: NodeId }>>;
+type CheckerState = Readonly<Record<number, { readonly value: string; readonly by: NodeId }>>;
 
 /** Checks that correct validators decide the same valid value at each height. */
-export const tendermintAgreement = ofCorrect<Memory>({
+export const tendermintAgreement = ofCorrect<CheckerState>({
   id: 'AGREE',
   name: 'Correct validators decide the same value at each height, and a valid one',
   source: 'Buchman, Kwon & Milosevic 2018, §2.2',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: {},
   step(memory, event) {
+    // A `leave` event means that a node emitted an effect (its `departure`). Only decisions matter here.
     if (event.kind !== 'leave' || event.departure.kind !== 'decide') return memory;
     const { node } = event;
     const { height, value } = event.departure.value as { readonly height: number; readonly value: Plain };
@@ -38,4 +40,4 @@ export const tendermintAgreement = ofCorrect<Memory>({
       nodes: [...new Set([first.by, node])],
     });
   },
-} satisfies Checker<Memory>);
+} satisfies Checker<CheckerState>);

@@ -9,7 +9,7 @@ interface Lock {
   readonly id: string;
 }
 
-interface Memory extends ValidatorSet {
+interface CheckerState extends ValidatorSet {
   /** The latest non-nil precommit, keyed by validator and height. */
   readonly locks: Readonly<Record<string, Lock>>;
   /** The correct validators that prevoted, keyed by height, round and value id. */
@@ -17,21 +17,24 @@ interface Memory extends ValidatorSet {
 }
 
 /**
- * Checks that a correct validator that precommitted a value prevotes a different one only if a quorum may have prevoted
- * something else in the locked round or between it and the current round. Faulty validators count towards any quorum.
+ * Checks the locking rule. After a correct validator precommits a value, it may prevote a different one only if a
+ * quorum may have prevoted something other than the locked value, in the locked round or between it and the current
+ * round. Faulty validators count towards any quorum.
  *
- * Both versions of the unlock rule satisfy this: the paper's requires prevotes for the new value, while the older one
- * accepts any other value or nil. An unsafe mix of the two also passes; only `TM-AGREE` over three rounds, or a table
- * row, detects it.
+ * Both versions of the unlock rule satisfy this: the paper's requires prevotes for the new value, while older
+ * Tendermint accepts any other value or nil. An unsafe mix of the two also passes; only the agreement checker over
+ * three rounds, or a table test, detects it.
  */
-export const lock: Checker<Memory> = {
+export const lock: Checker<CheckerState> = {
   id: 'LOCK',
   name: 'A validator that has precommitted a value prevotes another one only with proof that it may',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 22, 28, Lemma 3',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { ...emptyValidatorSet, locks: {}, prevotes: {} },
   step(memory, event) {
     if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || event.departure.kind !== 'send' || memory.faulty.includes(event.node)) return memory;
     const message = ownMessage(event.departure.message, event.node);
     if (!message || message.type === 'proposal') return memory;
@@ -41,14 +44,14 @@ export const lock: Checker<Memory> = {
   },
 };
 
-function recordPrecommit(memory: Memory, node: NodeId, { height, round, id }: TendermintVote): Memory {
+function recordPrecommit(memory: CheckerState, node: NodeId, { height, round, id }: TendermintVote): CheckerState {
   const key = `${node} ${height}`;
   const known = memory.locks[key];
   if (id === null || (known && known.round >= round)) return memory;
   return { ...memory, locks: { ...memory.locks, [key]: { round, id } } };
 }
 
-function checkPrevote(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
+function checkPrevote(memory: CheckerState, node: NodeId, vote: TendermintVote): CheckerState | Broken {
   const { height, round, id } = vote;
   const key = `${height}/${round}/${id ?? 'nil'}`;
   const known = memory.prevotes[key] ?? [];
@@ -71,7 +74,7 @@ function checkPrevote(memory: Memory, node: NodeId, vote: TendermintVote): Memor
   return { ...memory, prevotes: { ...memory.prevotes, [key]: [...known, node] } };
 }
 
-function mayHaveUnlocked(memory: Memory, height: number, currentLock: Lock, before: number): boolean {
+function mayHaveUnlocked(memory: CheckerState, height: number, currentLock: Lock, before: number): boolean {
   return Object.entries(memory.prevotes).some(([key, voters]) => {
     const [voteHeight, round, id] = key.split('/');
     return (

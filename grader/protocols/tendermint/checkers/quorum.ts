@@ -6,7 +6,7 @@ import { idText, formatRound } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
 
-interface Memory extends ValidatorSet {
+interface CheckerState extends ValidatorSet {
   /** The correct validators that cast each vote, keyed by type, height, round and value id. */
   readonly votes: Readonly<Record<string, readonly NodeId[]>>;
 }
@@ -16,14 +16,16 @@ interface Memory extends ValidatorSet {
  * it only if a quorum may have precommitted it in a single round. Faulty validators count towards any quorum. A
  * validator's own vote counts once signed, which can be long before it is sent.
  */
-export const quorum: Checker<Memory> = {
+export const quorum: Checker<CheckerState> = {
   id: 'QUORUM',
   name: 'A value is precommitted or decided only with the votes of more than two thirds in one round',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',
+  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
   ofEffects: true,
   start: { ...emptyValidatorSet, votes: {} },
   step(memory, event) {
     if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
+    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
     if (event.kind !== 'leave' || memory.faulty.includes(event.node)) return memory;
     const { node, departure } = event;
     if (departure.kind === 'decide')
@@ -37,7 +39,7 @@ export const quorum: Checker<Memory> = {
   },
 };
 
-function checkVote(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
+function checkVote(memory: CheckerState, node: NodeId, vote: TendermintVote): CheckerState | Broken {
   const voters = votersFor(memory, vote);
   if (voters.includes(node)) return memory;
   const prevote: TendermintVote = { ...vote, type: 'prevote' };
@@ -53,10 +55,10 @@ function checkVote(memory: Memory, node: NodeId, vote: TendermintVote): Memory |
 }
 
 function checkDecision(
-  memory: Memory,
+  memory: CheckerState,
   node: NodeId,
   { height, value, id }: { readonly height: number; readonly value: Plain; readonly id: string },
-): Memory | Broken {
+): CheckerState | Broken {
   // Any round with a vote for this value could be the deciding round.
   const rounds = [
     ...new Set(
@@ -82,7 +84,7 @@ function checkDecision(
  * Whether `node` could have counted a quorum for `vote`. Includes its own unsent vote if it was entitled to cast it and
  * has sent no other.
  */
-function mayHaveCounted(memory: Memory, node: NodeId, vote: TendermintVote): boolean {
+function mayHaveCounted(memory: CheckerState, node: NodeId, vote: TendermintVote): boolean {
   const voters = votersFor(memory, vote);
   if (mayBeQuorum(memory, voters)) return true;
   const { type, height, round } = vote;
@@ -96,7 +98,7 @@ function mayHaveCounted(memory: Memory, node: NodeId, vote: TendermintVote): boo
   );
 }
 
-function votersFor({ votes }: Memory, vote: TendermintVote): readonly NodeId[] {
+function votersFor({ votes }: CheckerState, vote: TendermintVote): readonly NodeId[] {
   return votes[keyOf(vote)] ?? [];
 }
 
@@ -104,6 +106,6 @@ function keyOf({ type, height, round, id }: TendermintVote): string {
   return `${type}/${height}/${round}/${id ?? 'nil'}`;
 }
 
-function faultySuffix({ faulty }: Memory): string {
+function faultySuffix({ faulty }: CheckerState): string {
   return faulty.length === 0 ? '' : `, and perhaps of ${faulty.join(', ')}`;
 }

@@ -5,8 +5,8 @@ import { idText, formatRound } from '../accessors.ts';
 import type { SlotStatement } from '../../../harness/checkers/byzantine/no-equivocation.ts';
 
 /**
- * Extracts a validator's own message for the equivocation checker. A validator may sign one proposal, one prevote and
- * one precommit per round.
+ * Describes a validator's own message for the equivocation checker. A validator may sign only one value (`says`) per
+ * message type, height and round (`place`).
  */
 export function tendermintStatementOf(message: Message, node: NodeId): SlotStatement | undefined {
   const signed = ownMessage(message, node);

@@ -7,16 +7,19 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 import { nodeOf, fresh, type RingPart, type RingState, type Token } from './node.ts';
 
-/** A minimal protocol for testing that a new protocol needs only its own folder. Servers pass a token around a ring. */
+/** The state fields that survive a crash. */
 
 const durable = ['holds', 'turn'];
 
 const ringFactory: NodeFactory = {
   tasks: { ring: 'task-77-token-ring' },
+  // A node consists of a single task module ("part").
   partsWith: (part) => [part],
   programOf: ({ ring }) => nodeOf(ring as unknown as RingPart, durable),
+  // Builds the single-node fixture for unit tests.
   benchOf: (module, parts) =>
     fixtureProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
+  // How the simulator finds the leader and tracks client requests. The ring has neither, so these are stubs.
   view: {
     leader: () => undefined,
     holds: () => true,
@@ -52,6 +55,7 @@ const isToken = (message: unknown): message is Token => isRecord(message) && mes
 
 const holds = (state: StateCopy): boolean => state['holds'] === true;
 
+/** A minimal protocol for testing that a new protocol needs only its own folder. Servers pass a token around a ring. */
 export const tokenRing = {
   name: 'Token ring',
   factories: [ringFactory],
@@ -59,7 +63,9 @@ export const tokenRing = {
   presentation: {
     recognizes: (state) => 'holds' in state && 'turn' in state,
     formatter: {
+      // The fields that `changes` reports.
       toldFields: ['holds'],
+      // Fields to ignore when two solutions are compared.
       freeFields: [],
       disk: (state) => (holds(state) ? 'the token' : 'no token'),
       changes: ({ node, after, changed }) =>
@@ -70,6 +76,7 @@ export const tokenRing = {
     },
     diagram: {
       fields: ({ turn }) => ({ turn: String(turn) }),
+      // A node's status in the diagram. `era` selects its colour.
       standing: (state, eraOf) => ({
         era: eraOf(`turn ${String(state['turn'])}`),
         role: holds(state) ? 'leads' : 'follows',
