@@ -12,7 +12,7 @@ export interface Deadline {
   readonly isZoneExplicit: boolean;
   /** Percent of the points lost per started day; null if late work is not graded. */
   readonly latePenalty: number | null;
-  /** Later due times that were granted with `--only`, by submission id. */
+  /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
   readonly extensions: readonly { readonly submission: string; readonly due: string }[];
 }
 

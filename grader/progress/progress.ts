@@ -27,7 +27,7 @@ export async function saveProgress(
 }
 
 /** Makes an unfinished task the current one, unless any task is partly solved. */
-export async function setCurrentTaskIfIdle(root: string, tasks: readonly Task[], task: Task): Promise<void> {
+export async function selectTaskIfNoneInProgress(root: string, tasks: readonly Task[], task: Task): Promise<void> {
   const progress = await readProgress(root);
   const unfinished = taskStatuses(tasks, progress).filter(({ isDone }) => !isDone);
   if (

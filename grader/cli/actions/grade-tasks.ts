@@ -1,5 +1,5 @@
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
-import { setCurrentTaskIfIdle } from '../../progress/progress.ts';
+import { selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { screenLines } from '../../report/terminal/screen-lines.ts';
@@ -30,7 +30,8 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     const tasks = await resolveTasks(session, args.tasks);
     // The command that starts a separate process for the learner's code; undefined without `--isolated`.
     const host = await resolveIsolation(session, args);
-    if (tasks[0] && tasks.length === 1) await setCurrentTaskIfIdle(root, (await session.loadTasks()).tasks, tasks[0]);
+    if (tasks[0] && tasks.length === 1)
+      await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const startedAt = performance.now();

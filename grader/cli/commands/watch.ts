@@ -1,5 +1,5 @@
 import type { Task } from '../../results/model.ts';
-import { readProgress, setCurrentTaskIfIdle } from '../../progress/progress.ts';
+import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -54,6 +54,6 @@ async function selectTaskToWatch(session: Session, selectors: readonly string[])
   }
   const [task, ...more] = await resolveTasks(session, selectors);
   if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');
-  await setCurrentTaskIfIdle(session.root, (await session.loadTasks()).tasks, task);
+  await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, task);
   return task;
 }

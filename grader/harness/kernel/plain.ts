@@ -70,10 +70,10 @@ function describeNotPlain(value: unknown, depth: number): string {
   if (typeof value !== 'object' || value === null) return '';
   if (depth > DEPTH_MAX) return `a value nested more than ${DEPTH_MAX} deep, or one that contains itself`;
   if (Array.isArray(value) || value instanceof Map || value instanceof Set) return '';
-  return isPlain(value) ? '' : `an instance of ${nameOfClass(value)}`;
+  return isPlainObject(value) ? '' : `an instance of ${nameOfClass(value)}`;
 }
 
-function isPlain(value: object): boolean {
+function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }
@@ -176,7 +176,7 @@ function copyFields(
     }
     if (!hasChanged && equalCount === countFields(before)) return before;
   }
-  if (!isPlain(live)) return notPlain;
+  if (!isPlainObject(live)) return notPlain;
   const copy = emptyLike(live);
   let index = 0;
   for (const key in live) {

@@ -46,6 +46,7 @@ export interface ManualPlaySetup {
   readonly servers: number;
   /** The number of client nodes. Omitted if requests are injected directly into servers. */
   readonly clients?: number;
+  /** Returns the client requests that the player can send, given how many were sent before. */
   readonly requests: RequestsAfter;
   /** Names of the checkers that every correct solution satisfies, most specific first. */
   readonly checkers: readonly string[];

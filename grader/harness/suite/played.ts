@@ -17,6 +17,7 @@ export function definePlayed(session: Session) {
     const during = 'as it was played';
     // Load the primary copy (instance 0) of the submission.
     const host = await session.holding([0]);
+    // Names the run in the report of a hang.
     host.during = during;
     const play = async (open: OpenNode): Promise<Run> =>
       (await playManualRun(session.binding.part, schedule, open, stage)).run;

@@ -43,22 +43,23 @@ function messageText(message: Signed<PbftMessage>): string {
 function describeMessage(message: Message): string | undefined {
   if (!isPbftMessage(message)) return describeRelayed(message);
   const claimed = 'replica' in message ? message.replica : message.type === 'request' ? message.client : message.signer;
+  // In PBFT's types, a `Ballot` is a signed vote (pre-prepare, prepare or commit), not a round number as in Paxos.
   const embeds = isBallot(message) && message.type !== 'pre-prepare' ? (message.embeds ?? []) : [];
-  const carries = embeds.length === 0 ? '' : `, with ${embeds.map(ballotText).join(' and ')}`;
+  const carries = embeds.length === 0 ? '' : `, with ${embeds.map(voteText).join(' and ')}`;
   return `${messageText(message)}${claimed === message.signer ? '' : `, signed by ${message.signer}`}${carries}`;
 }
 
 /** Formats a pre-prepare, prepare or commit, such as `S1's prepare(view 0, seq 1, 1f2e3d)`. */
-function ballotText({ signer, type, view, seq, digest }: Signed<Ballot>): string {
+function voteText({ signer, type, view, seq, digest }: Signed<Ballot>): string {
   return `${signer}'s ${type}(view ${view}, seq ${seq}, ${digestText(digest)})`;
 }
 
 /** Formats task 18's gossip and evidence messages. */
 function describeRelayed(message: Message): string | undefined {
   if (!isPbftOrEvidenceMessage(message)) return undefined;
-  if (message.type === 'gossip') return `gossip(${message.ballots.map(ballotText).join(', ')})`;
+  if (message.type === 'gossip') return `gossip(${message.ballots.map(voteText).join(', ')})`;
   return message.type === 'evidence'
-    ? `evidence(${[message.evidence.first, message.evidence.second].map(ballotText).join(' against ')})`
+    ? `evidence(${[message.evidence.first, message.evidence.second].map(voteText).join(' against ')})`
     : undefined;
 }
 
@@ -67,7 +68,7 @@ function describeAccusations(state: StateCopy): readonly string[] {
   return Array.isArray(reported)
     ? reported
         .filter(isEvidence)
-        .map(({ first, second }) => `${first.signer}, by ${[first, second].map(ballotText).join(' against ')}`)
+        .map(({ first, second }) => `${first.signer}, by ${[first, second].map(voteText).join(' against ')}`)
     : [];
 }
 
@@ -120,6 +121,7 @@ export const pbftFormatter: TraceFormatter = {
   changes: describeChanges,
   isTurningPoint: ({ changed }) => ['lastExecuted', 'seq', 'reported'].some((field) => changed.includes(field)),
   reached: coverageLabels,
+  // Coverage labels for sent messages.
   sent: ({ type }) => (type === 'commit' ? ['commits sent'] : type === 'reply' ? ['replies sent'] : []),
   message: describeMessage,
   request: describeRequest,

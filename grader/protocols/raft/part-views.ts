@@ -223,7 +223,8 @@ class SharedState {
   get log(): LogEntry[] {
     if (this.#padded && !hasSuffixAt(this.#paddingLength, this.#padded, this.#lastSyncedLog)) {
       // If both arrays changed, the padded one was modified through a stale reference and is dropped.
-      const isStale = this.#paddingLength !== this.state.lastDiscardedIndex || !hasSuffixAt(0, this.#log, this.#lastSyncedLog);
+      const isStale =
+        this.#paddingLength !== this.state.lastDiscardedIndex || !hasSuffixAt(0, this.#log, this.#lastSyncedLog);
       if (isStale) this.#padded = undefined;
       else this.#lastSyncedLog = [...(this.#log = this.#padded.slice(this.#paddingLength))];
     }

@@ -40,6 +40,6 @@ export function specOf(request: Partial<RunRequest> = {}): RunSpec {
 export async function runAndObserve(request: Partial<RunRequest>, replica?: ReplicaPart): Promise<ParsedTrace> {
   const spec = specOf(request);
   const { trace, stuck, run } = await runStack(spec, stackOf(spec.stack, replica));
-  if (!trace) throw new Error(stuck ?? run.error?.fault.summary ?? 'a ceiling was reached');
+  if (!trace) throw new Error(stuck ?? run.error?.fault.summary ?? 'a limit was reached');
   return parseLabTrace(trace);
 }

@@ -211,7 +211,7 @@ test('gives no expected behaviour for a step that sends or handles a pre-vote', 
     node: 'S1',
     event: 'S2 answers',
     fields: [],
-    isIdle: true,
+    otherDoesLess: true,
   });
   expect(diff(step({}, [{ ...vote('S2'), message } as EmittedEffect]), step({ currentTerm: 2 }, [vote('S2')]))).toEqual(
     [undefined, undefined],
@@ -229,7 +229,7 @@ test('does not compare forwarding a write with rejecting it, since both are corr
     node: 'S1',
     event: 'S2 answers',
     fields: [],
-    isIdle: false,
+    otherDoesLess: false,
   });
   expect(diff(asked(vote('S2')), asked(refuses))).not.toContain(undefined);
 });

@@ -27,7 +27,7 @@ export interface StepDifference
   /** The differing fields of the result, then of the state, plus `disk` if writes or the order of effects differ. */
   readonly fields: readonly string[];
   /** Whether the other run differs only by doing less, or can't be compared at this step. */
-  readonly isIdle: boolean;
+  readonly otherDoesLess: boolean;
 }
 
 /**
@@ -108,7 +108,7 @@ export function firstDifference(
       ...(node !== undefined && { node }),
       ...(called !== undefined && { function: called }),
       ...wording,
-      isIdle: isForeign || isIdle(step, other, difference.fields),
+      otherDoesLess: isForeign || otherDoesLess(step, other, difference.fields),
     };
   }
   return undefined;
@@ -149,7 +149,7 @@ function withRepliesOnly(step: StepRecord): StepRecord {
  * Whether the second step returns nothing, leaves `fields` unchanged and emits nothing extra. Fields without a previous
  * value count as unchanged.
  */
-function isIdle(
+function otherDoesLess(
   { departures }: StepRecord,
   { before, after, result, departures: others }: StepRecord,
   fields: readonly string[],

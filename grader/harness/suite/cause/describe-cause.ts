@@ -20,6 +20,7 @@ export function describeFaultyCall(
   const { after = {} } = attempt.steps.findLast(({ node }) => node === call.during?.node) ?? {};
   const order = describeSuspiciousOrder(doings, formatterOf(after));
   const cause = { ...buildCause(call, attempt, difference), ...(order && { order }) };
+  // Calls are numbered only for `grade debug`, which pauses at exactly this one.
   return { cause, ...(call.number !== undefined && { stopBefore: { call: call.number, isExact: true } }) };
 }
 
@@ -43,6 +44,7 @@ export function buildCause(
     };
   return {
     ...toCauseFields(difference),
+    // The runs differ at a completed write, so report the event whose handler started that write.
     ...(difference.of === 'write' && during && { event, eventKey: eventKeyOf(during.event) }),
     function: name,
   };
@@ -51,8 +53,8 @@ export function buildCause(
 /** Drops the fields that only the search for the faulty call needs. */
 export function toCauseFields({
   of: _of,
-  isIdle: _isIdle,
+  otherDoesLess: _otherDoesLess,
   ...fields
-}: StepDifference): Omit<StepDifference, 'of' | 'isIdle'> {
+}: StepDifference): Omit<StepDifference, 'of' | 'otherDoesLess'> {
   return fields;
 }

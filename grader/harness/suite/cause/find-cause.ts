@@ -294,7 +294,7 @@ async function findLastFixingCall(
     const difference = firstDifference(attempt.steps, patched.steps, {
       exceptOmissions: attempt.breaksInvariant === true,
     });
-    if (!areSure && (difference?.isIdle ?? true)) continue;
+    if (!areSure && (difference?.otherDoesLess ?? true)) continue;
     return describeFaultyCall(call, await trials.run({ watched: call, ...(own && { own }) }), difference);
   }
   return undefined;

@@ -23,7 +23,7 @@ export const agreement: Checker<CheckerState> = {
   id: 'AGREE',
   name: 'Only a single value is chosen, and only a chosen value is learned',
   source: 'Paxos Made Simple §2.1',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { servers: 0, votes: {}, chosen: null },
   step(memory, event) {

@@ -17,7 +17,7 @@ export const ballotUnique: Checker<CheckerState> = {
   id: 'BALLOT-UNIQUE',
   name: 'Each ballot is used by one proposer, once',
   source: 'Paxos Made Simple §2.2, §2.5',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { lives: {}, begun: {} },
   step(memory, event) {

@@ -12,7 +12,7 @@ export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
   id: 'DUR',
   name: 'Promises and acceptances are on disk before the reply leaves',
   source: 'Paxos Made Simple §2.5',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: {},
   step(disks, event) {

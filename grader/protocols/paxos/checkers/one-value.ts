@@ -12,7 +12,7 @@ export const oneValue: Checker<CheckerState> = {
   id: 'ONE-VALUE',
   name: 'One value per ballot',
   source: 'Paxos Made Simple §2.2',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: {},
   step(memory, event) {

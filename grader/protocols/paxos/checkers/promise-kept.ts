@@ -23,7 +23,7 @@ export const promiseKept: Checker<CheckerState> = {
   id: 'PROMISE-MONO',
   name: 'A promise is kept',
   source: 'Paxos Made Simple §2.2 (P1a)',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { given: {}, accepted: {} },
   step(memory, event) {

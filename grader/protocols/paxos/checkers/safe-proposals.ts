@@ -27,7 +27,7 @@ export const safeProposals: Checker<CheckerState> = {
   id: 'P2C',
   name: 'Each proposal has the promises of a majority that make its value safe',
   source: 'Paxos Made Simple §2.2 (P2c)',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { servers: 0, promises: {} },
   step(memory, event) {

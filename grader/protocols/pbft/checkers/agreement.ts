@@ -15,7 +15,7 @@ export const pbftAgreement = ofCorrect<CheckerState>({
   id: 'BFT-AGREE',
   name: 'Correct replicas agree on the request of each sequence number',
   source: 'Castro & Liskov 1999, §3, §4.2',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: {},
   step(memory, event) {

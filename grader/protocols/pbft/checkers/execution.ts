@@ -25,7 +25,7 @@ export const execution = ofCorrect<CheckerState>({
   id: 'EXECUTION',
   name: 'Requests are executed in the order of their sequence numbers, each once',
   source: 'Castro & Liskov 1999, §4.1, §4.2',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { order: [], at: {} },
   step(memory, event) {

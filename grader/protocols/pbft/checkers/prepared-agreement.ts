@@ -14,7 +14,7 @@ export const preparedAgreement = ofCorrect<CheckerState>({
   id: 'PREP-AGREE',
   name: 'One digest is prepared for a view and sequence number',
   source: 'Castro & Liskov 1999, §4.2',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: {},
   step(memory, event) {

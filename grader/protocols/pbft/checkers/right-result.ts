@@ -17,7 +17,7 @@ export const rightResult = ofCorrect<CheckerState>({
   id: 'BFT-RESULT',
   name: 'A client’s result is one that a correct replica has computed',
   source: 'Castro & Liskov 1999, §4.1',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { results: {}, asked: {} },
   step(memory, event) {

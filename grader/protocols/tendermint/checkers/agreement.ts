@@ -13,7 +13,7 @@ export const tendermintAgreement = ofCorrect<CheckerState>({
   id: 'AGREE',
   name: 'Correct validators decide the same value at each height, and a valid one',
   source: 'Buchman, Kwon & Milosevic 2018, §2.2',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: {},
   step(memory, event) {

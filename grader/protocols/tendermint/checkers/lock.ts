@@ -29,7 +29,7 @@ export const lock: Checker<CheckerState> = {
   id: 'LOCK',
   name: 'A validator that has precommitted a value prevotes another one only with proof that it may',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 22, 28, Lemma 3',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { ...emptyValidatorSet, locks: {}, prevotes: {} },
   step(memory, event) {

@@ -20,7 +20,7 @@ export const quorum: Checker<CheckerState> = {
   id: 'QUORUM',
   name: 'A value is precommitted or decided only with the votes of more than two thirds in one round',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',
-  // This checker never reads a node's in-memory state, so exploration may merge states that behave identically.
+  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
   start: { ...emptyValidatorSet, votes: {} },
   step(memory, event) {
