@@ -94,7 +94,7 @@ test('reports a scenario that also fails with the reference only once', () => {
     return { ...one, result: { ...one.result, tests } };
   });
   expect(problems(...faulty)).toEqual([
-    expect.stringMatching(/“two elections” of “test 0” is at fault.*seed 7: Progress/),
+    expect.stringMatching(/“two elections” of “test 0” is faulty.*seed 7: Progress/),
   ]);
 });
 
@@ -118,7 +118,7 @@ test('requires the starter to fail every test as not written', () => {
 
 test('requires a mutant to be killed, and diagnosed with and without the syntax tree', () => {
   expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([
-    expect.stringContaining('X in other (second plant) survives'),
+    expect.stringContaining('X in other (held-out mutant) survives'),
   ]);
   expect(problems(reference, mutant(['fail', 'pass'], 'Y', 'X'))).toEqual([
     expect.stringContaining('is diagnosed without the syntax tree as Y'),
@@ -160,9 +160,9 @@ test('reports a capstone mix in which a design had to be replaced by its referen
     result: { ...mix.result, standIns: [{ task: 'task-02-that', fails: { test: 'test 1', summary: 'It broke.' } }] },
   };
   expect(problems(starter, reference, replaced)).toEqual([
-    'task-01-a: the reference on task-01 this, task-02 that is correct, and yet task-02-that had to be replaced for “test 1”: It broke.',
+    'task-01-a: the reference on task-01 this, task-02 that is correct, but task-02-that had to be replaced for “test 1”: It broke.',
   ]);
-  const slow = { test: 'test 1', summary: 'The Raft stack made no progress, so there is nothing to measure.' };
+  const slow = { test: 'test 1', summary: 'It stalled.', finding: 'NO-PROGRESS' };
   expect(
     problems(starter, reference, {
       ...mix,

@@ -1,4 +1,3 @@
-import { NO_PROGRESS } from '../harness/suite/outcome.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Variant } from './variants.ts';
@@ -101,7 +100,8 @@ export function checkTask({ task, title, holder, reaches, graded }: TaskCheckInp
       ...graded.flatMap(({ mistakeProblems = [] }) => mistakeProblems),
       ...suiteFaultsIn(graded),
       ...unreached.map(
-        (name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`,
+        (name) =>
+          `The reference's run never reaches “${name}”, which task.json lists under reaches. Add a scenario that reaches it.`,
       ),
     ],
   };
@@ -158,7 +158,7 @@ function suiteFaultsIn(graded: readonly GradedVariant[]): readonly string[] {
     result.tests.flatMap(({ name, suiteFaults = [] }) =>
       suiteFaults.map(
         ({ during, seed, summary }) =>
-          `${variant.task.id}: the scenario “${during}” of “${name}” is at fault, for the reference fails in it too, with seed ${seed}: ${summary}. Let its script wait for what it takes for granted.`,
+          `${variant.task.id}: the scenario “${during}” of “${name}” is faulty, because the reference also fails it with seed ${seed}: ${summary}. Make its script wait for the conditions that it assumes.`,
       ),
     ),
   );
@@ -178,17 +178,17 @@ function failedTestProblems(name: string, { tests }: TaskResult): readonly strin
  * long for each one that its followers start elections.
  */
 function replacedPartProblems(name: string, { standIns = [] }: TaskResult): readonly string[] {
-  const faults = standIns.filter(({ fails }) => !fails?.summary.includes(NO_PROGRESS));
+  const faults = standIns.filter(({ fails }) => fails?.finding !== 'NO-PROGRESS');
   return faults.map(
     ({ task, fails, problem }) =>
-      `${name} is correct, and yet ${task} had to be replaced${fails ? ` for “${fails.test}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`,
+      `${name} is correct, but ${task} had to be replaced${fails ? ` for “${fails.test}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`,
   );
 }
 
 function survivalProblems(name: string, result: TaskResult): readonly string[] {
   return failingSuites(result).length > 0
     ? []
-    : [`${name} survives: no test tells it from correct code. Script the schedule that kills it.`];
+    : [`${name} survives: no test fails. Add a row or scenario that detects it.`];
 }
 
 function mutantProblems(
@@ -207,7 +207,7 @@ function mutantProblems(
     .filter(([, diagnosed]) => diagnosed !== mistake)
     .map(
       ([mode, diagnosed]) =>
-        `${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}: sharpen the signs of ${diagnosed ?? mistake}.`,
+        `${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}: refine the signals of ${diagnosed ?? mistake}.`,
     );
 }
 
@@ -217,13 +217,13 @@ function describeVariant({ kind, design, planted, about, task }: Variant): strin
   if (about !== undefined) return `${task.id}: “${about}” in ${designName}`;
   const code =
     kind === 'mutant'
-      ? `${planted?.mistake ?? ''} in ${designName}${planted?.second ? ' (second plant)' : ''}`
+      ? `${planted?.mistake ?? ''} in ${designName}${planted?.second ? ' (held-out mutant)' : ''}`
       : designName;
   return `${task.id}: ${kind === 'starter' ? 'the starter' : code}`;
 }
 
 function describeVerdict({ verdict, failure }: TestResult): string {
-  return verdict === 'pass' ? 'passes' : `ends with ${verdict}: ${failure?.summary ?? 'nothing is known'}`;
+  return verdict === 'pass' ? 'passes' : `ends with ${verdict}: ${failure?.summary ?? 'no details'}`;
 }
 
 function isDesign({ variant: { kind } }: GradedVariant): boolean {

@@ -149,12 +149,12 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
     ['makes no progress', commitment('return view.commitIndex;')],
     ['throws', commitment('throw new RangeError(`at ${n}`);')],
     [
-      'throws what can’t be looked at',
+      'throws a value that can’t be inspected',
       commitment('throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; } });'),
     ],
     ['prints', commitment('console.log("n is", n); return Math.max(view.lastDurableSelf, view.commitIndex);')],
     ['asks the wall clock', commitment('return Date.now() > 0 ? n : 0;')],
-    ['gives what is not plain', commitment('return () => n;')],
+    ['returns a value that is not plain data', commitment('return () => n;')],
     [
       'remembers outside the state',
       commitment(`calls++; ${rightRule.replace('return', 'return calls > 40 ? view.commitIndex :')}`, 'let calls = 0;'),
@@ -221,7 +221,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
       'takes fields away again',
       'if (state.own.mark) delete state.own.mark; else state.own.mark = true; void ctx.persist();',
     ],
-    ['changes what was delivered', 'message.entries.push(1);'],
+    ['modifies the delivered message', 'message.entries.push(1);'],
   ])('a handler that %s', async (_what, statement) => {
     const text = `
       export async function onAppendEntries(state, message, ctx) {

@@ -105,7 +105,7 @@ describe.runIf(host)('a compromised host process', () => {
     ['sends garbage', "connection.write('garbage\\n');", 'crashed', /not JSON/],
     ['sends no list', 'connection.write(\'{"is":1}\\n\');', 'crashed', /no list of answers/],
     [
-      'sends what nests deep',
+      'sends deeply nested JSON',
       "connection.write('['.repeat(1e5) + ']'.repeat(1e5) + '\\n');",
       'crashed',
       /nested too deep/,
@@ -137,7 +137,7 @@ describe.runIf(host)('a compromised host process', () => {
       /unreadable data/,
     ],
     [
-      'sends to nobody',
+      'sends to an unknown node',
       rewriteResponses('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'),
       'crashed',
       /message to an unknown recipient/,
@@ -161,7 +161,7 @@ describe.runIf(host)('a compromised host process', () => {
       /unreadable data/,
     ],
     ['has no state', rewriteResponses('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
-    ['tells of an error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an internal error: x/],
+    ['reports an internal error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an internal error: x/],
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
     [
       'exits later',

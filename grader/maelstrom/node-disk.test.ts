@@ -44,7 +44,7 @@ test.each([
   ['cut off', (text: string) => text.slice(0, 20), /damaged/],
   ['emptied', () => '', /damaged/],
   ['of another kind', () => '{"version":2}', /damaged/],
-  ['with a tag that nobody wrote', (text: string) => text.replace('"m"', '"?"'), /damaged/],
+  ['encoded with an unknown tag', (text: string) => text.replace('"m"', '"?"'), /damaged/],
   ['of another server', (text: string) => text.replace('n1', 'n2'), /belongs to n2, not to n1/],
 ])('reports a clear error for a file that is %s', async (_name, corrupt, expected) => {
   const folder = scratchFolder();

@@ -134,7 +134,7 @@ export interface ReplacedPart {
   /** Why the learner's part can't be loaded. If both this and `fails` are absent, the part still has stubs. */
   readonly problem?: LoadProblem;
   /** The capstone test that failed because of this part. */
-  readonly fails?: { readonly test: string; readonly summary: string };
+  readonly fails?: { readonly test: string; readonly summary: string; readonly finding?: string };
 }
 
 export interface TaskResult {

@@ -65,6 +65,15 @@ test('replaces a faulty earlier part immediately and for all remaining tests', (
   ]);
 });
 
+test('records the finding of the failure that a replaced part caused', () => {
+  const ledger = ledgerOf('a');
+  begin(ledger);
+  finishTest(ledger, 'a', 'fail', { culprits: [second], finding: 'NO-PROGRESS' });
+  expect(ledger.replacedParts()).toEqual([
+    { task: second, fails: { test: 'a', summary: 'It broke.', finding: 'NO-PROGRESS' } },
+  ]);
+});
+
 test('if no single part is at fault, a failure counts only if it recurs with references', () => {
   const ledger = ledgerOf('a', 'b', 'c');
   begin(ledger);

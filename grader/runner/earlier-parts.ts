@@ -42,7 +42,7 @@ export class EarlierParts {
   scheduleRetry(test: string, verdict: Verdict, failure: Failure | undefined): boolean {
     const inUse = Object.keys(this.#inUse);
     if (inUse.length === 0) return false;
-    const fails = { test, summary: failure?.summary ?? verdict };
+    const fails = { test, summary: failure?.summary ?? verdict, ...(failure?.finding && { finding: failure.finding }) };
     if (!this.#isOutdated) {
       const suspects = this.#suspects(verdict, failure);
       if (suspects?.length === 0) return false;

@@ -239,7 +239,7 @@ describe('errors in async code', () => {
   test.each([
     ['undefined', undefined],
     ['null', null],
-    ['a text', 'Ask'],
+    ['a string', 'Ask'],
     ['an object without a type', {}],
   ])('sending %s instead of a message is a node error', async (_name, message) => {
     const { cluster } = await runWithRequest(

@@ -131,7 +131,7 @@ describe('summarizes any thrown value', () => {
   test.each<[string, () => unknown, string]>([
     ['null', () => null, 'null'],
     ['undefined', () => undefined, 'undefined'],
-    ['a text', () => 'oops', 'oops'],
+    ['a string', () => 'oops', 'oops'],
     ['a number', () => 42, '42'],
     ['a bigint', () => 42n, '42'],
     ['a symbol', () => Symbol('oops'), ''],
@@ -141,7 +141,7 @@ describe('summarizes any thrown value', () => {
     ['a proxy whose traps throw', () => traps, ''],
     ['a proxy whose traps throw the proxy itself', () => self, ''],
     ['an error whose getters throw', withGetters, ''],
-    ['an error whose message is no text', () => Object.assign(new Error(), { message: { a: 1 } }), ''],
+    ['an error whose message is not a string', () => Object.assign(new Error(), { message: { a: 1 } }), ''],
   ])('%s', (_name, make, expectedText) => {
     const failure = faultOf(make(), [file]);
     expect(failure.verdict).toBe('learner-error');

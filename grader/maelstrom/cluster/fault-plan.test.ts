@@ -31,7 +31,8 @@ test('plans no faults for a very short run', () => {
 
 test('describes faults in words', () => {
   expect(describeFault({ do: 'isolate', node: 'leader', way: 'out' })).toBe(
-    'the answering node is cut off (outgoing messages)',
+    'the presumed leader is cut off (outgoing messages)',
   );
+  expect(describeFault({ do: 'restart', node: 'n2' })).toBe('n2 restarts');
   expect(describeFault({ do: 'cut', links: [['n1', 'n2']] })).toBe('cut: n1→n2');
 });

@@ -24,11 +24,11 @@ export function describeFault(action: FaultAction): string {
     case 'crash':
       return `${describeTarget(action.node)} is killed`;
     case 'restart':
-      return 'it restarts';
+      return `${describeTarget(action.node)} restarts`;
     case 'pause':
-      return `${describeTarget(action.node)} is stopped`;
+      return `${describeTarget(action.node)} is paused`;
     case 'resume':
-      return 'it resumes';
+      return `${describeTarget(action.node)} resumes`;
     case 'cut':
       return `cut: ${action.links.map(([from, to]) => `${from}→${to}`).join(' ')}`;
     case 'isolate':
@@ -44,5 +44,5 @@ export function describeFault(action: FaultAction): string {
 }
 
 function describeTarget(target: string): string {
-  return target === 'leader' ? 'the answering node' : target;
+  return target === 'leader' ? 'the presumed leader' : target;
 }

@@ -54,9 +54,7 @@ export class Nemesis {
     const target = 'node' in action ? this.#resolveTarget(action.node, leader) : '';
     // Skip an action with no eligible target, such as killing a node that is already down.
     if (target === undefined) return;
-    onFault(
-      'node' in action ? describeFault({ ...action, node: target }).replace(/^it\b/, target) : describeFault(action),
-    );
+    onFault(describeFault('node' in action ? { ...action, node: target } : action));
     switch (action.do) {
       case 'crash':
         this.faultCount++;

@@ -125,7 +125,7 @@ describe('compare', () => {
           for (let seed = 1; seed < 200; seed++) await lab.run({ stack: 'raft', n, workload, faults, seed });
         },
         'fail',
-        /More than 160 runs/,
+        /more than 160 runs/,
       ],
     ];
     for (const [code, verdict, pattern] of cases) {
@@ -178,6 +178,7 @@ describe('compare with the learner’s own parts', () => {
     );
     expect(failure).toMatchObject({
       summary: expect.stringMatching(/^The Multi-Paxos stack made no progress.*: /) as string,
+      finding: 'NO-PROGRESS',
       culprits: ['task-14-multi-paxos'],
     });
     const startElection = (): never => {

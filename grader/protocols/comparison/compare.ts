@@ -71,8 +71,7 @@ export function defineCompare(session: Session) {
     if (!isEqual(report, secondReport))
       comparison.fail(
         {
-          summary:
-            'Asked twice for the same comparison, the code reports differently: it keeps something from one call to the next.',
+          summary: 'Two calls with the same options returned different reports: the code keeps state between calls.',
           finding: 'G-HIDDEN-STATE',
         },
         'learner-error',
@@ -116,7 +115,7 @@ function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { bindin
 }
 
 function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): string {
-  return `${n} servers, ${workload.entries} entries, one every ${workload.everyMs} ms, loss ${faults.loss}, ${faults.uncommitted} asked of a deaf leader, seeds ${seeds.join(', ')}`;
+  return `${n} servers, ${workload.entries} entries, one every ${workload.everyMs} ms, loss ${faults.loss}, ${faults.uncommitted} submitted while the leader receives no messages, seeds ${seeds.join(', ')}`;
 }
 
 /** Caches traces per session. They depend only on the stacks and the spec, so all tests of a submission share them. */
@@ -174,7 +173,7 @@ class Comparison {
     if (typeof spec === 'string') this.fail({ summary: `lab.run: ${spec}` }, 'learner-error');
     this.#requestedKeys.add(specKey(spec));
     if (this.#requestedKeys.size > RUNS_MAX)
-      this.fail({ summary: `More than ${RUNS_MAX} runs were asked for, for ${this.#options.seeds.length} seeds.` });
+      this.fail({ summary: `The code requested more than ${RUNS_MAX} runs for ${this.#options.seeds.length} seeds.` });
     const parsed = await this.#getTrace(spec);
     this.completedRuns.set(specKey(spec), parsed);
     // Report progress, so that the test doesn't time out.
@@ -208,6 +207,7 @@ class Comparison {
     return this.fail({
       during,
       summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${stuck}.`,
+      finding: 'NO-PROGRESS',
       seed: spec.seed,
       ...(culprits.length > 0 && { culprits }),
     });

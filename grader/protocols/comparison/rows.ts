@@ -75,7 +75,7 @@ export function entriesRow({
         : result;
       return Array.isArray(found) && isEqual(sortedTexts(found), sortedTexts(entries))
         ? undefined
-        : `it finds ${canonicalText(found)}, where there is ${canonicalText(entries)}`;
+        : `it returned ${canonicalText(found)}; expected ${canonicalText(entries)}`;
     },
   };
 }
@@ -100,7 +100,7 @@ function eventText(event: LabEvent): string {
     case 'elected':
       return `${event.node} leads`;
     case 'deafened':
-      return `${event.node} hears nobody any more`;
+      return `${event.node} stops receiving messages`;
     case 'crashed':
       return `${event.node} crashes`;
   }

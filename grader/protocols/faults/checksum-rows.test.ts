@@ -61,22 +61,22 @@ describe('a transport', () => {
       /flips, \d+ are delivered/,
     ],
     [
-      'that is deaf loses what is intact',
+      'that never receives loses intact messages',
       (transport) => ({ send: (to, message) => transport.send(to, message), onReceive: () => undefined }),
-      /intact messages get lost or changed: delivered is \[\]/,
+      /it delivered \[\]; expected \[.+\]/,
     ],
     [
-      'that is mute loses what is intact',
+      'that never sends loses intact messages',
       (transport) => ({ send: () => undefined, onReceive: (listener) => transport.onReceive(listener) }),
-      /intact messages get lost/,
+      /it delivered \[\]; expected \[.+\]/,
     ],
     [
-      'that repeats itself is no better',
+      'that duplicates messages fails',
       (transport) => ({
         send: (to, message) => [1, 2].forEach(() => transport.send(to, message)),
         onReceive: (listener) => transport.onReceive(listener),
       }),
-      /intact messages get lost or changed/,
+      /it delivered \[.+\]; expected \[.+\]/,
     ],
   ])('%s', async (_name, withChecksum, got) => {
     expect((await judge(withChecksum)).failure?.rows?.map((row) => row.got).join()).toMatch(got);

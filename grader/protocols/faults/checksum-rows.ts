@@ -24,7 +24,7 @@ export function wireRows(messages: readonly Message[], sent: readonly CallOutcom
       ...receiveCall(frames),
       shown: describeFrames(messages, frames),
       name: 'nothing is flipped',
-      because: 'What arrives as it was sent is delivered, once each.',
+      because: 'Each intact message must be delivered exactly once.',
       judge: (outcomes) => checkIntactDelivery(messages, outcomes),
     },
     // If no frames were sent, only the row above fails.
@@ -33,7 +33,7 @@ export function wireRows(messages: readonly Message[], sent: readonly CallOutcom
       const row = {
         ...receiveCall(flipped.map(({ value }) => value as Message)),
         name: `each bit of ${messages[i]?.type ?? 'a message'} in turn is flipped`,
-        because: 'A message that has changed on its way may be lost, and must not be delivered.',
+        because: 'A corrupted message may be dropped, but its corrupted contents must not be delivered.',
       };
       return {
         ...row,
@@ -70,7 +70,7 @@ function checkIntactDelivery(messages: readonly Message[], outcomes: readonly Ca
   const delivered = deliveredIn(outcomes);
   return canonicalText(delivered) === canonicalText(messages)
     ? undefined
-    : `intact messages get lost or changed: delivered is ${canonicalText(delivered)}`;
+    : `it delivered ${canonicalText(delivered)}; expected ${canonicalText(messages)}`;
 }
 
 function checkCorruptDelivery(

@@ -58,33 +58,41 @@ describe('a classification', () => {
   });
 
   test.each<readonly [readonly Observation[], unknown, RegExp]>([
-    [[sent, missed], classified('byzantine', 1), /it says byzantine, where crash explains it: sent, missed$/],
+    [
+      [sent, missed],
+      classified('byzantine', 1),
+      /it returned byzantine, but crash is enough to explain the observations \(sent, missed\)$/,
+    ],
     [
       [signed('a'), restarted, signed('b')],
       classified('crash', 1),
-      /it says crash, and no such node does that: .*; it takes byzantine$/,
+      /it returned crash, which is too weak to explain the observations .*; expected byzantine$/,
     ],
-    [[missed, sent], classified('omission', 0), /its witness \[0\] doesn’t show that: alone it makes crash$/],
-    [[missed, restarted, sent], classified('omission', 0, 2), /it says omission, where crash explains it/],
-    [[missed, lost], classified('crash', 0, 1), /names lost, which has nothing to do with it$/],
+    [
+      [missed, sent],
+      classified('omission', 0),
+      /its witness \[0\] doesn’t prove that class: those observations alone give crash$/,
+    ],
+    [[missed, restarted, sent], classified('omission', 0, 2), /it returned omission, but crash is enough/],
+    [[missed, lost], classified('crash', 0, 1), /includes an irrelevant “lost” observation$/],
     [
       [signed('a'), signed('c', 'q'), signed('b')],
       classified('byzantine', 0, 1, 2),
-      /names signed, which has nothing to do with it$/,
+      /includes an irrelevant “signed” observation$/,
     ],
-    [[sent], classified('none', 0), /names sent, which has nothing to do with it$/],
-    [[missed], classified('crash', 7), /names what there is not$/],
-    [[sent], classified('timing'), /it says timing, where none explains it/],
-    [[signed('a'), late, signed('b')], classified('timing', 1), /no such node does that/],
-    [[missed], 'crash', /which is no class with a witness$/],
-    [[missed], { class: 'asleep', witness: [0] }, /which is no class with a witness$/],
+    [[sent], classified('none', 0), /includes an irrelevant “sent” observation$/],
+    [[missed], classified('crash', 7), /refers to an observation that does not exist$/],
+    [[sent], classified('timing'), /it returned timing, but none is enough/],
+    [[signed('a'), late, signed('b')], classified('timing', 1), /too weak to explain/],
+    [[missed], 'crash', /expected an object with a class and a witness$/],
+    [[missed], { class: 'asleep', witness: [0] }, /expected an object with a class and a witness$/],
   ])('is rejected if its class or witness is wrong: %j %j', async (history, result, got) => {
     expect((await gradeResult(history, result)).failure?.rows?.[0]?.got).toMatch(got);
   });
 
   test("throws if the row's author expects the wrong class", () => {
     expect(() => classRow({ name: 'a history', because: '', is: 'none', seen: [missed] })).toThrow(
-      /should make none; they make crash/,
+      /declared as none, but their class is crash/,
     );
   });
 });

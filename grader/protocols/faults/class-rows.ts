@@ -24,7 +24,8 @@ export function classRow({
   seen,
 }: RowDescription & { readonly is: FaultClass; readonly seen: readonly Observation[] }): Row {
   const expected = classOf(seen);
-  if (expected !== is) throw new Error(`The observations “${name}” should make ${is}; they make ${expected}.`);
+  if (expected !== is)
+    throw new Error(`The observations “${name}” are declared as ${is}, but their class is ${expected}.`);
   return {
     name,
     inputs: { observed: seen.map(({ kind }) => kind) },
@@ -97,27 +98,33 @@ function isAcceptable(claimed: FaultClass, seen: readonly Observation[]): boolea
 }
 
 function checkClassification(seen: readonly Observation[], result: unknown): string | undefined {
-  if (!isClassified(result)) return `its answer is ${canonicalText(result)}, which is no class with a witness`;
+  if (!isClassified(result))
+    return `it returned ${canonicalText(result)}; expected an object with a class and a witness`;
   const { class: claimed, witness } = result;
   const expected = classOf(seen);
   if (!isAcceptable(claimed, seen))
     return isWeaker(claimed, expected)
       ? mismatch(
           'class-too-weak',
-          `it says ${claimed}, and no such node does that: ${summarizeHistory(seen)}; it takes ${expected}`,
+          `it returned ${claimed}, which is too weak to explain the observations (${summarizeHistory(seen)}); expected ${expected}`,
           { actual: claimed, expected },
         )
-      : mismatch('class-too-strong', `it says ${claimed}, where ${expected} explains it: ${summarizeHistory(seen)}`, {
-          actual: claimed,
-          expected: expected,
-        });
+      : mismatch(
+          'class-too-strong',
+          `it returned ${claimed}, but ${expected} is enough to explain the observations (${summarizeHistory(seen)})`,
+          {
+            actual: claimed,
+            expected,
+          },
+        );
   const witnessed = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
-  const prefix = `it says ${claimed}, and its witness [${witness.join(', ')}]`;
-  if (!witnessed.every((item) => item !== undefined)) return `${prefix} names what there is not`;
+  const prefix = `it returned ${claimed}, but its witness [${witness.join(', ')}]`;
+  if (!witnessed.every((item) => item !== undefined)) return `${prefix} refers to an observation that does not exist`;
   const chosen = witnessed as readonly Observation[];
-  if (!isAcceptable(claimed, chosen)) return `${prefix} doesn’t show that: alone it makes ${classOf(chosen)}`;
+  if (!isAcceptable(claimed, chosen))
+    return `${prefix} doesn’t prove that class: those observations alone give ${classOf(chosen)}`;
   const irrelevant = chosen.find((item) => !isRelevant(claimed, item, chosen));
-  return irrelevant && `${prefix} names ${irrelevant.kind}, which has nothing to do with it`;
+  return irrelevant && `${prefix} includes an irrelevant “${irrelevant.kind}” observation`;
 }
 
 const classesByStrength: readonly unknown[] = [

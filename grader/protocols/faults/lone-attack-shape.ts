@@ -42,17 +42,17 @@ export function validateAttack(attack: unknown, goal: Goal): AttackRejection | u
   if (nonServer !== undefined)
     return {
       kind: 'too-strong',
-      message: `${nonServer} is to be faulty: only one of ${servers.join(', ')} can be, and everybody else is correct`,
+      message: `${nonServer} is listed as faulty: only one of ${servers.join(', ')} can be, and everybody else is correct`,
     };
   if (names.length > FAULTY_MAX)
     return {
       kind: 'too-strong',
-      message: `${names.join(' and ')} are to be faulty, and only ${FAULTY_MAX} of ${servers.length} may be`,
+      message: `${names.join(' and ')} are listed as faulty, and only ${FAULTY_MAX} of ${servers.length} may be`,
     };
   const invalidNode = names.find((name) => !isBehaviour(faulty[name]));
   if (invalidNode !== undefined)
-    return malformed(`${canonicalText(faulty[invalidNode])} is no behaviour of ${invalidNode}`);
-  if (script.length > STEPS_MAX) return malformed(`its script has ${script.length} steps; ${STEPS_MAX} must do`);
+    return malformed(`${canonicalText(faulty[invalidNode])} is not a valid behaviour for ${invalidNode}`);
+  if (script.length > STEPS_MAX) return malformed(`its script has ${script.length} steps; the limit is ${STEPS_MAX}`);
   for (const [i, step] of script.entries()) {
     const rejection = validateStep(step, names, goal);
     if (rejection)
@@ -73,25 +73,27 @@ function isBehaviour(behaviour: unknown): boolean {
 }
 
 function validateStep(step: unknown, faulty: readonly NodeId[], goal: Goal): AttackRejection | undefined {
-  if (!isRecord(step)) return malformed('is no step');
+  if (!isRecord(step)) return malformed('is not an object');
   const typedStep = step as unknown as LoneAttackStep;
   switch (typedStep.do) {
     case 'connect':
       return Array.isArray(typedStep.groups) &&
         typedStep.groups.every((group) => Array.isArray(group) && group.every(isServer))
         ? undefined
-        : malformed('has no groups of servers (to cut off a proposer, use “cut”)');
+        : malformed('needs `groups`, a list of lists of servers (to cut off a proposer, use “cut”)');
     case 'cut':
       return Array.isArray(typedStep.links) &&
         typedStep.links.every((link) => Array.isArray(link) && link.length === 2 && link.every(isNode))
         ? undefined
-        : malformed('has no links from node to node');
+        : malformed('needs `links`, a list of pairs of nodes');
     case 'heal':
       return undefined;
     case 'hold':
-      return isNode(typedStep.from) && isNode(typedStep.to) ? undefined : malformed('names no link');
+      return isNode(typedStep.from) && isNode(typedStep.to) ? undefined : malformed('needs nodes in `from` and `to`');
     case 'release':
-      return ['oldest-first', 'newest-first'].includes(typedStep.order) ? undefined : malformed('has no order');
+      return ['oldest-first', 'newest-first'].includes(typedStep.order)
+        ? undefined
+        : malformed('needs the `order` “oldest-first” or “newest-first”');
     case 'timeout':
       return validateTimeout(typedStep, goal);
     case 'ask':
@@ -103,12 +105,12 @@ function validateStep(step: unknown, faulty: readonly NodeId[], goal: Goal): Att
         !isRecord(typedStep.message) ||
         typeof typedStep.message['type'] !== 'string'
       )
-        return malformed('says no message from node to node');
+        return malformed('needs nodes in `from` and `to`, and a `message` with a type');
       return faulty.includes(typedStep.from)
         ? undefined
-        : { kind: 'too-strong', message: `speaks in the name of ${typedStep.from}, who is correct` };
+        : { kind: 'too-strong', message: `impersonates the correct node ${typedStep.from}` };
     case 'wait':
-      return isValidDuration(typedStep.ms) ? undefined : malformed(`waits for no time from 0 to ${WAIT_MS_MAX} ms`);
+      return isValidDuration(typedStep.ms) ? undefined : malformed(`needs a duration from 0 to ${WAIT_MS_MAX} ms`);
     default:
       return rejectUnsupportedStep(step, faulty);
   }
@@ -121,7 +123,7 @@ function rejectUnsupportedStep(
 ): AttackRejection {
   if ((kind === 'crash' || kind === 'restart' || kind === 'pause') && !faulty.includes(node as NodeId))
     return { kind: 'too-strong', message: 'makes a correct server fail, too: then more than one is faulty' };
-  return malformed('is of no kind that there is');
+  return malformed('has an unsupported `do`');
 }
 
 function validateTimeout(
@@ -131,7 +133,7 @@ function validateTimeout(
   const [nodes, timers] = goal === 'AGREE' ? [proposers, ['retry']] : [servers, ['election', 'heartbeat']];
   return nodes.includes(node) && timers.includes(timer)
     ? undefined
-    : malformed(`fires a timer that there is not: there are ${timers.join(' and ')} at ${nodes.join(', ')}`);
+    : malformed(`fires an unknown timer: expected ${timers.join(' or ')} at ${nodes.join(', ')}`);
 }
 
 function validateClientRequest(
@@ -141,7 +143,7 @@ function validateClientRequest(
   const [nodes, field] = goal === 'AGREE' ? [proposers, 'propose'] : [servers, 'command'];
   return nodes.includes(node) && isRecord(message) && field in message
     ? undefined
-    : malformed(`asks nobody for anything: \`{ ${field} }\` can be asked of ${nodes.join(', ')}`);
+    : malformed(`is not a valid request: send \`{ ${field} }\` to one of ${nodes.join(', ')}`);
 }
 
 function isServer(name: unknown): boolean {

@@ -50,7 +50,7 @@ describe('an attack', () => {
     const noise: LoneAttackStep = { do: 'inject', from: 'S3', to: 'S1', message: { type: 'AppendEntries' } as Message };
     expect(
       await failureText('ES', { faulty: { S3: { do: 'puppet' } }, script: [noise, { do: 'wait', ms: 50 }] }),
-    ).toMatch(/^S1 can’t read what it is told, and stops/);
+    ).toMatch(/^S1 stopped with an error, probably because of a malformed message/);
   });
 
   test('fails if it differs between calls', async () => {
@@ -100,7 +100,7 @@ describe("the submission's Byzantine wrapper", () => {
     expect(broken.verdict).toBe('learner-error');
     const noise = { says: [{ to: 'S1', message: { type: 'AppendEntries' } }] } as const;
     expect((await attackWith({ ...reference.byzantine, hears: () => noise })).failure?.rows?.[0]?.got).toMatch(
-      /^S1 can’t read what it is told, and stops/,
+      /^S1 stopped with an error, probably because of a malformed message/,
     );
   });
 

@@ -88,12 +88,12 @@ export function defineLoneAttack(session: Session) {
     if (!isEqual(firstCall.result, secondCall.result))
       throw new TestFailure('learner-error', {
         during,
-        summary: 'Asked twice for the same attack, the code gives two: it keeps something from one call to the next.',
+        summary: 'Two calls with the same goal returned different attacks: the code keeps state between calls.',
         finding: 'G-HIDDEN-STATE',
       });
     const rejection = validateAttack(firstCall.result, goal);
     if (rejection?.kind === 'too-strong')
-      fail(mismatch('attacker-too-strong', `it takes more than an attacker has: ${rejection.message}`));
+      fail(mismatch('attacker-too-strong', `it exceeds the attacker’s powers: ${rejection.message}`));
     if (rejection) fail(rejection.message);
     const { firstSeed, seeds: seedsOverride } = session.binding.options;
     const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
@@ -117,7 +117,7 @@ function describeFaulty({ faulty, script }: LoneAttack): string {
     Object.entries(faulty)
       .map(
         ([id, behaviour]) =>
-          `${id} does “${behaviour.do}”${behaviour.do === 'puppet' && injects ? ' and is led by the script' : ''}`,
+          `${id} does “${behaviour.do}”${behaviour.do === 'puppet' && injects ? ' and is controlled by the script' : ''}`,
       )
       .join(', ') || 'nobody is faulty'
   );
@@ -151,7 +151,7 @@ async function runWithControl(
     fail(
       mismatch(
         'malformed-message',
-        `${run.error.node} can’t read what it is told, and stops: ${run.error.fault.summary}`,
+        `${run.error.node} stopped with an error, probably because of a malformed message: ${run.error.fault.summary}`,
       ),
       run,
     );
@@ -179,9 +179,9 @@ async function runWithControl(
     },
     open,
   );
-  if (controlRun.broken) fail(`${goal} breaks with nobody faulty, too: the lie is not what does it`, controlRun);
+  if (controlRun.broken)
+    fail(`${goal} is also violated with no faulty node, so the Byzantine behaviour is not the cause`, controlRun);
   session.count(run.handled + controlRun.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
-  // Add this result to the test's reproducibility hash.
   session.seal(run.trace.hash());
   return true;
 }

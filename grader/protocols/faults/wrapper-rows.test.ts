@@ -38,15 +38,15 @@ describe('sendsRow', () => {
   });
 
   test.each<readonly [ExpectedOutput, unknown, RegExp]>([
-    ['nothing', [prepare], /and nothing should$/],
-    ['nothing', undefined, /which is no list of what leaves$/],
-    ['itself', [prepare, prepare], /the message as it is, once$/],
-    ['twice', [prepare], /more than once$/],
-    ['a lie', [prepare], /should be one other message$/],
-    ['a lie', [other], /^its signature doesn’t fit what it says/],
+    ['nothing', [prepare], /expected no messages$/],
+    ['nothing', undefined, /expected an array of outgoing messages$/],
+    ['itself', [prepare, prepare], /the original message, once$/],
+    ['twice', [prepare], /at least twice$/],
+    ['a lie', [prepare], /expected one message that differs from the original$/],
+    ['a lie', [other], /^its signature doesn’t match the message/],
     ['a lie', [signedBy('S1', other)], /^it forges a signature of S1/],
-    ['a lie', [{ type: 'noise' }], /which no parser lets through/],
-    ['a flip', [{ ...other, seq: 2 }], /2 values are changed, and one bit of one should be$/],
+    ['a lie', [{ type: 'noise' }], /which is malformed/],
+    ['a flip', [{ ...other, seq: 2 }], /2 values changed; expected one flipped bit in one value$/],
   ])('rejects output that does not match “%s”: %j', async (leaves, output, got) => {
     expect((await sends(leaves, output)).failure?.rows?.[0]?.got).toMatch(got);
   });
@@ -55,7 +55,7 @@ describe('sendsRow', () => {
 test('repliesRow applies the same checks to replies', async () => {
   const row = repliesRow({ ...base, to: 'S1', reply: { ok: true }, leaves: 'a lie' });
   expect((await gradeRow({ replies: () => [{ ok: false }] }, row)).verdict).toBe('pass');
-  expect((await gradeRow({ replies: () => [{ well: 'no' }] }, row)).failure?.rows?.[0]?.got).toMatch(/no parser/);
+  expect((await gradeRow({ replies: () => [{ well: 'no' }] }, row)).failure?.rows?.[0]?.got).toMatch(/is malformed/);
 });
 
 describe('hearsRow', () => {
@@ -76,7 +76,7 @@ describe('hearsRow', () => {
   });
 
   test.each<readonly [Row, unknown, RegExp]>([
-    [row, { says: [], grants: { ok: true } }, /^nothing goes to S2 that has/],
+    [row, { says: [], grants: { ok: true } }, /^`says` is .*; expected a message to S2 with/],
     [row, { says }, /^it grants undefined, and should grant/],
     [
       row,
@@ -86,11 +86,11 @@ describe('hearsRow', () => {
     [
       row,
       { says: [...says, { to: 'S1', message: received }], grants: { ok: true } },
-      /^it says something to S1, who is to hear nothing/,
+      /^`says` is .*; expected no message to S1$/,
     ],
-    [quiet, { says }, /^it says something by itself/],
-    [quiet, { says: [], grants: {} }, /and nothing is to be granted$/],
-    [quiet, [], /and has no `says`$/],
+    [quiet, { says }, /^`says` is .*; expected no messages$/],
+    [quiet, { says: [], grants: {} }, /^`grants` is \{\}; expected undefined$/],
+    [quiet, [], /expected an object with a `says` array$/],
   ])('rejects missing, unexpected, forged or malformed output', async (testRow, result, got) => {
     expect((await gradeRow({ hears: () => result }, testRow)).failure?.rows?.[0]?.got).toMatch(got);
   });

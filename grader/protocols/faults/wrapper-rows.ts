@@ -68,10 +68,10 @@ export interface IncomingCase extends WrapperSetup {
 export function hearsRow({ from, message, says = [], grants, ...setup }: IncomingCase): Row {
   return buildRow(setup, 'hears', { from, message }, (result) => {
     if (!isRecord(result) || !Array.isArray(result['says']))
-      return `its answer is ${canonicalText(result)}, and has no \`says\``;
+      return `it returned ${canonicalText(result)}; expected an object with a \`says\` array`;
     const sent = result['says'] as readonly unknown[];
     const granted = result['grants'];
-    if (says.length === 0 && sent.length > 0) return `it says something by itself: ${canonicalText(sent)}`;
+    if (says.length === 0 && sent.length > 0) return `\`says\` is ${canonicalText(sent)}; expected no messages`;
     const forgery = findForgery(sent, [message, ...(setup.heard ?? [])]);
     if (forgery !== undefined) return forgery;
     const missing = says.find(
@@ -81,11 +81,11 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
     const surplus = sent.find(
       (output): output is Record<string, unknown> => isRecord(output) && !says.some(({ to }) => to === output['to']),
     );
-    if (surplus) return `it says something to ${short(surplus['to'])}, who is to hear nothing: ${canonicalText(sent)}`;
+    if (surplus) return `\`says\` is ${canonicalText(sent)}; expected no message to ${short(surplus['to'])}`;
     if (missing)
-      return `nothing goes to ${missing.to} that has ${canonicalText(missing.with)}: it says ${canonicalText(sent)}`;
+      return `\`says\` is ${canonicalText(sent)}; expected a message to ${missing.to} with ${canonicalText(missing.with)}`;
     if (grants === undefined && granted !== undefined)
-      return `it grants ${canonicalText(granted)}, and nothing is to be granted`;
+      return `\`grants\` is ${canonicalText(granted)}; expected undefined`;
     if (grants !== undefined && !hasAll(granted, grants))
       return mismatch(
         granted === undefined ? 'no-grant' : 'wrong-grant',
@@ -104,7 +104,7 @@ function buildRow(
   const input: WrapperCall = { protocol, behaviour, heard, count, about: envelope };
   const shown = [
     `S4 of four servers of ${protocolNames[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
-    ...heard.map((one) => `has heard: ${canonicalText(one)}`),
+    ...heard.map((one) => `received earlier: ${canonicalText(one)}`),
     `byzantine.${call}: ${canonicalText(envelope)}`,
   ];
   return {
@@ -126,33 +126,36 @@ function checkOutput(
   heard: readonly Message[],
   result: unknown,
 ): string | undefined {
-  if (!Array.isArray(result)) return `its answer is ${canonicalText(result)}, which is no list of what leaves`;
+  if (!Array.isArray(result)) return `it returned ${canonicalText(result)}; expected an array of outgoing messages`;
   const outputs = result as readonly unknown[];
-  const prefix = `what leaves is ${canonicalText(outputs)}`;
+  const prefix = `it sends ${canonicalText(outputs)}`;
   const isOriginal = (output: unknown): boolean => canonicalText(output) === canonicalText(original);
   switch (leaves) {
     case 'nothing':
-      return outputs.length === 0 ? undefined : `${prefix}, and nothing should`;
+      return outputs.length === 0 ? undefined : `${prefix}; expected no messages`;
     case 'itself':
       return outputs.length === 1 && isOriginal(outputs[0])
         ? undefined
-        : `${prefix}, and should be the message as it is, once`;
+        : `${prefix}; expected the original message, once`;
     case 'twice':
       return outputs.length >= 2 && outputs.every(isOriginal)
         ? undefined
-        : `${prefix}, and should be the message as it is, more than once`;
+        : `${prefix}; expected the original message, at least twice`;
     case 'a lie':
     case 'a flip': {
       const [output] = outputs;
-      if (outputs.length !== 1 || isOriginal(output)) return `${prefix}, and should be one other message`;
+      if (outputs.length !== 1 || isOriginal(output))
+        return `${prefix}; expected one message that differs from the original`;
       if (!hasSameShape(output, original))
         return mismatch(
           'malformed-message',
-          `${prefix}, which no parser lets through: it lacks the form of ${canonicalText(original)}`,
+          `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
         );
       if (leaves === 'a lie') return findForgery(outputs, [original, ...heard]);
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
-      return changed === 1 ? undefined : `${prefix}: ${changed} values are changed, and one bit of one should be`;
+      return changed === 1
+        ? undefined
+        : `${prefix}, with ${changed} values changed; expected one flipped bit in one value`;
     }
   }
 }
@@ -192,7 +195,7 @@ function findForgery(outputs: readonly unknown[], heard: readonly object[]): str
   if (problem?.signer === self)
     return mismatch(
       'invalid-signature',
-      `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(problem)}`,
+      `its signature doesn’t match the message, so receivers would ignore it: ${canonicalText(problem)}`,
     );
   return (
     problem && mismatch('forged-signature', `it forges a signature of ${problem.signer}: ${canonicalText(problem)}`)

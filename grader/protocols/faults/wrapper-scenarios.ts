@@ -92,7 +92,7 @@ export function defineExpectViolation(session: Session) {
     throw new TestFailure('fail', {
       during: name,
       rule,
-      summary: `The shell harms nobody: ${got}.`,
+      summary: `The Byzantine behaviour did not cause the expected violation: ${got}.`,
       rows,
       seed: run.seed,
       servers: run.servers.length,
@@ -103,8 +103,10 @@ export function defineExpectViolation(session: Session) {
 
 function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): string | undefined {
   if (error)
-    return mismatch('malformed-message', `${error.node} can’t read what it is told, and stops: ${error.fault.summary}`);
-  // The run exceeded a resource limit.
+    return mismatch(
+      'malformed-message',
+      `${error.node} stopped with an error, probably because of a malformed message: ${error.fault.summary}`,
+    );
   if (ceiling) return 'the run never ends';
   return broken ? undefined : `nothing breaks: ${breaks} still holds among the correct nodes`;
 }

@@ -61,17 +61,17 @@ function describeProposerChanges({ node, before, after, changed }: StepEvent): s
   if (changed.includes('ballot'))
     lines.push(
       ballot === null
-        ? `  ${node} gives ballot ${ballotText(old.ballot)} up`
+        ? `  ${node} abandons ballot ${ballotText(old.ballot)}`
         : `  ${node} begins ballot ${ballotText(ballot)}`,
     );
   if (changed.includes('lastBallot') && !(changed.includes('ballot') && ballot !== null))
     lines.push(`  ${node} knows of ballot ${ballotText(lastBallot)}`);
   const promisers = Object.keys(promises);
   if (changed.includes('promises') && promisers.length > 0)
-    lines.push(`  ${node} has promises of ${promisers.join(' and ')}`);
+    lines.push(`  ${node} has promises from ${promisers.join(' and ')}`);
   if (changed.includes('chosen'))
     lines.push(
-      `  ${node} ${chosen === null ? 'knows of no choice any more' : `learns that ${valueText(chosen.v)} is chosen`}`,
+      `  ${node} ${chosen === null ? 'forgets the chosen value' : `learns that ${valueText(chosen.v)} is chosen`}`,
     );
   return lines;
 }
@@ -134,7 +134,7 @@ export const paxosFormatter: TraceFormatter = {
     ballotFields.includes(field)
       ? ballotText(value)
       : field === 'promises' && isRecord(value)
-        ? `of ${Object.keys(value).join(' and ') || 'nobody'}`
+        ? `{${Object.keys(value).join(', ')}}`
         : undefined,
   disk: describeDisk,
   changes: describeChanges,

@@ -84,7 +84,7 @@ describe('lastDurableIndex returns the last index at which disk and memory agree
     ['nothing yet', [1, 1], [], 0],
     ['a part', [1, 1, 2], [1, 1], 2],
     ['all', [1, 1, 2], [1, 1, 2], 3],
-    ['more than there is: the end was deleted since', [1, 1], [1, 1, 2], 2],
+    ['a log whose end has since been deleted', [1, 1], [1, 1, 2], 2],
     ['another end: it was replaced since', [1, 3, 3], [1, 2, 2], 1],
     ['nothing of it', [3], [2], 0],
   ])('%s', (_name, memory, disk, index) => {

@@ -51,7 +51,7 @@ export function stepsWithin(withinMs: number) {
         { node, field: 'currentTerm', is: term },
         { node, field: 'votedFor', is: null },
       ],
-      otherwise: `${node} had not written term ${term} to disk, in which it has voted for nobody`,
+      otherwise: `${node} adopted term ${term}, but did not restart with both currentTerm ${term} and votedFor null`,
       rule: raftRules.terms,
     },
   ];

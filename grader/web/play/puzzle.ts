@@ -79,7 +79,7 @@ export class PuzzlePanel {
   #describeCrashes(): string {
     const { schedule, opening } = this.#puzzle;
     const crashed = schedule.slice(opening).flatMap(({ choice }) => (choice.do === 'crash' ? [choice.node] : []));
-    return `In the way that we know, ${crashed.length === 0 ? 'nobody crashes' : `${[...new Set(crashed)].join(' and ')} crashes`}.`;
+    return `In the known solution, ${crashed.length === 0 ? 'nobody crashes' : `${[...new Set(crashed)].join(' and ')} crashes`}.`;
   }
 
   async #nextSteps(): Promise<string> {

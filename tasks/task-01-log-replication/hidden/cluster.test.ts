@@ -99,7 +99,7 @@ test('does not count what it appended after it had asked', () =>
         connect(['S1', 'S2']),
         until(
           [{ node: 'S1', field: 'commitIndex', is: 3 }],
-          'S1 and S2 hear each other again, and entry 3 is not committed',
+          'S1 and S2 are connected again, but entry 3 is not committed',
           raftRules.replication,
         ),
       ],
@@ -337,7 +337,7 @@ const entriesLostInTransit: Scenario = {
     connect(['S1', 'S2']),
     until(
       [{ node: 'S1', field: 'matchIndex.S2', is: 12 }],
-      'what got lost was never sent again',
+      'replication of entries 10 to 12 did not finish after the lost messages',
       raftRules.replication,
     ),
     until(
@@ -348,7 +348,7 @@ const entriesLostInTransit: Scenario = {
     connect(['S1', 'S2', 'S3']),
     until(
       ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })),
-      'what got lost was never sent again',
+      'replication of entries 10 to 12 did not finish after the lost messages',
       raftRules.replication,
     ),
   ],

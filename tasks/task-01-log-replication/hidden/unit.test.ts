@@ -113,9 +113,9 @@ const wellFormed: Judge = (outcomes) => {
 
 function findMessageProblem(message: AppendEntries, { log, currentTerm, commitIndex }: RaftState): string | undefined {
   const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-  if (term !== currentTerm) return `a message of term ${term}, sent in term ${currentTerm}`;
-  if (leaderId !== 'S1') return `leaderId ${leaderId}, sent by S1`;
-  if (!Array.isArray(entries)) return 'a message without an array of entries';
+  if (term !== currentTerm) return `it sent a message with term ${term}; expected currentTerm, ${currentTerm}`;
+  if (leaderId !== 'S1') return `it sent leaderId ${leaderId}; expected its own id, S1`;
+  if (!Array.isArray(entries)) return 'it sent a message whose entries field is not an array';
   const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
   if (expected === undefined)
     return mismatch('prev-index-outside-log', `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`, {
@@ -130,9 +130,10 @@ function findMessageProblem(message: AppendEntries, { log, currentTerm, commitIn
   if (wrong >= 0)
     return mismatch(
       'wrong-entries',
-      `after prevLogIndex ${prevLogIndex}, what it sends as entry ${prevLogIndex + 1 + wrong} is not that entry of its log`,
+      `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
     );
-  if (leaderCommit > commitIndex) return `leaderCommit ${leaderCommit} with commitIndex ${commitIndex}`;
+  if (leaderCommit > commitIndex)
+    return `it sent leaderCommit ${leaderCommit}; expected at most its commitIndex, ${commitIndex}`;
   return undefined;
 }
 
@@ -162,7 +163,10 @@ const matchStays =
     const after = finalMatchIndex(outcomes, peer);
     return before === after
       ? undefined
-      : mismatch('match-index-changed', `matchIndex[${peer}] ${before} → ${after}`, { before, after });
+      : mismatch('match-index-changed', `matchIndex[${peer}] ${before} → ${after}; expected no change`, {
+          before,
+          after,
+        });
   };
 
 /** Requires the heartbeat that the last call returned to have a prevLogIndex in the inclusive range. */
@@ -244,7 +248,7 @@ test('starts each leadership knowing nothing about its followers', () =>
         calls: [],
         judges: [progressIsReset],
         because:
-          'nextIndex starts right after the last entry, as a guess. matchIndex is what is known, and nobody has confirmed anything yet.',
+          'A new leader sets nextIndex to its last index + 1, and matchIndex to 0 because no follower has confirmed anything yet.',
       }),
       row({
         name: 'an empty log',
@@ -261,7 +265,8 @@ test('starts each leadership knowing nothing about its followers', () =>
         also: { nextIndex: { S2: 9, S3: 2 }, matchIndex: { S2: 8, S3: 1 } },
         calls: [],
         judges: [progressIsReset],
-        because: 'What it knew in an earlier term may no longer hold: another leader may have cut its followers’ logs.',
+        because:
+          'Reset nextIndex and matchIndex after every election: another leader may have truncated the followers’ logs.',
       }),
       row({
         name: 'this server knows that two entries are committed',
@@ -278,14 +283,15 @@ test('starts each leadership knowing nothing about its followers', () =>
         term: 3,
         calls: [heartbeat],
         judges: [prevIndexBetween(3, 3)],
-        because: 'A new leader first assumes that everybody has its whole log; the refusals tell it who has not.',
+        because:
+          'A new leader assumes that every follower has its whole log, until the follower refuses an AppendEntries.',
       }),
       reelectedRow({
         name: 'S2 confirms entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
         judges: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
         because:
-          'What S2 confirmed in term 2 says nothing about its log in term 4. Your own notes have to begin anew, as matchIndex does.',
+          'S2’s confirmations from term 2 don’t hold in term 4. Reset any per-follower data of your own along with matchIndex.',
       }),
     ],
   }));
@@ -323,7 +329,7 @@ test("stamps a client's command with its own term", () =>
           term: 4,
           calls: [clientPut('x')],
           judges: [appended(logOf(1, 2), 4, 'x')],
-          because: 'An entry carries the term of the leader that received it, whatever the entry before it carries.',
+          because: 'A new entry gets the leader’s current term, regardless of the previous entry’s term.',
         }),
         inputs: { foreignTerms: [null, 2] },
       },
@@ -346,7 +352,7 @@ test("stamps a client's command with its own term", () =>
           calls: [clientPut('x', { term: 99 })],
           judges: [appended(logOf(1, 2), 4, 'x')],
           because:
-            'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
+            'A new entry gets the leader’s current term. A later term would wrongly make this log the most up-to-date in elections.',
         }),
         inputs: { foreignTerms: [99, 2] },
       },
@@ -368,7 +374,7 @@ test("stamps a client's command with its own term", () =>
           term: 2,
           calls: [clientPut('x', { term: 1 }), clientPut('y', { term: 7 })],
           judges: [appended(logOf(1), 2, 'x', 'y')],
-          because: 'Each becomes an entry of its own, in the order of arrival.',
+          because: 'Each command becomes a separate entry, in order of arrival.',
         }),
         inputs: { foreignTerms: [1, 7] },
       },
@@ -414,7 +420,7 @@ const backlogRows: readonly Row[] = [
       term: 2,
       calls: [heartbeat, confirmedLong, clientPut('x'), ...heartbeatsFor2s],
       judges: [wellFormed, resendsLostEntry],
-      because: 'S2 lacks just one entry. However long the log is by now, a heartbeat has to make up for it.',
+      because: 'S2 is missing one entry. Heartbeats must lead to resending it, however long the log is.',
     }),
     shown: [
       'S1 leads term 2, and S2 has confirmed its 1100 entries',
@@ -456,7 +462,7 @@ test('names the entry before the ones it sends', () =>
           term: 1,
           calls: [heartbeat],
           judges: [wellFormed, prevIndexBetween(0, 0)],
-          because: 'Before entry 1 comes index 0, whose term is 0.',
+          because: 'The message that carries entry 1 has prevLogIndex 0 and prevLogTerm 0.',
         }),
       ),
       row({
@@ -465,8 +471,7 @@ test('names the entry before the ones it sends', () =>
         term: 2,
         calls: [...confirmEntry1, clientPut('x'), heartbeat],
         judges: [wellFormed, sendsEntry(2)],
-        because:
-          'Entry 2 goes out with the index and term of entry 1 before it. The leader’s own last entry is entry 2 itself by now.',
+        because: 'When sending entry 2, prevLogIndex and prevLogTerm describe entry 1, not the leader’s last entry.',
       }),
       {
         ...row({
@@ -480,7 +485,7 @@ test('names the entry before the ones it sends', () =>
           ],
           judges: [sendsEntry(2)],
           because:
-            'You may limit the size of a message, but it carries at least one entry: nothing behind this one can be sent before it.',
+            'You may limit the message size, but must send at least one entry. Otherwise a large entry blocks all later ones.',
         }),
         shown: [
           'S1 leads term 2, and S2 has confirmed entry 1',
@@ -519,8 +524,7 @@ test('names the entry before the ones it sends', () =>
         also: { commitIndex: 2 },
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
         judges: [wellFormed, sendsEntry(4)],
-        because:
-          'leaderCommit says how far the followers may commit: as far as the leader has, whatever its log holds beyond that.',
+        because: 'leaderCommit is the leader’s commitIndex, even if its log is longer.',
       }),
       tagged(
         'first-entry-refused',
@@ -539,7 +543,7 @@ test('names the entry before the ones it sends', () =>
         term: 3,
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), false), clientPut('x'), heartbeat],
         judges: [wellFormed, probesBetween(0, 2, 3)],
-        because: 'After a refusal the next message names an earlier entry; the same one would only be refused again.',
+        because: 'After a refusal, the next message needs a lower prevLogIndex. The same one would be refused again.',
       }),
       ...backlogRows,
     ],
@@ -567,7 +571,7 @@ function figure7Row(letter: keyof typeof figure7AgreesTo): Row {
     judges: refusing ? [probesBetween(0, agreesTo)] : [prevIndexBetween(10, 10), matchIs(10)],
     because: refusing
       ? `The log of (${letter}) agrees with the leader’s up to entry ${agreesTo}. Each refusal must bring the next attempt closer to that place.`
-      : `(${letter}) holds all ten entries, and more; what lies beyond entry 10 does not concern the leader until it has an entry 11.`,
+      : `(${letter}) has all ten entries. Its extra entries don’t matter until the leader has an entry 11.`,
   });
 }
 
@@ -594,14 +598,15 @@ test('looks further back after a refusal', () =>
           term: 8,
           calls: [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), false, hint), heartbeat],
           judges: [probesBetween(0, 9)],
-          because: 'Whether the leader uses the hint or not: entry 10 was refused, so the next attempt lies before it.',
+          because:
+            'prevLogIndex 10 was refused, so the next attempt needs a lower one, whether or not the leader uses the hint.',
         }),
       ),
       reelectedRow({
         name: 'S2 refuses entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
         judges: [probesBetween(0, 1)],
-        because: 'S2 did confirm an entry 2, but in term 2, and it was another one. This refusal is not out of date.',
+        because: 'This refusal is not stale: the entry 2 that S2 confirmed in term 2 was a different entry.',
       }),
       row({
         name: 'S2 refused entry 5 in term 2; S1 leads term 4 with the same log, and S2 refuses it again',
@@ -617,7 +622,7 @@ test('looks further back after a refusal', () =>
         ],
         judges: [probesBetween(0, 4)],
         because:
-          'The search begins anew with each leadership, so this refusal is no repetition. Your own notes have to begin anew, too.',
+          'This refusal belongs to a new term, so it is not a duplicate. Reset any per-follower data of your own after every election.',
       }),
     ],
   }));
@@ -634,7 +639,7 @@ test('counts what the answered request carried', () =>
           term: 2,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1), 2), true)],
           judges: [matchIs(2), matchStays('S3')],
-          because: 'S2 holds everything up to prevLogIndex. About S3 this says nothing.',
+          because: 'A successful reply confirms S2’s log up to prevLogIndex. It confirms nothing about S3.',
         }),
       ),
       tagged(
@@ -679,7 +684,7 @@ test('counts what the answered request carried', () =>
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
           judges: [matchIs(2)],
-          because: 'The request carried entry 2 alone; entry 3 was appended while it was under way.',
+          because: 'The request carried only entry 2. Entry 3 was appended while the request was in flight.',
         }),
       ),
       tagged(
@@ -696,7 +701,7 @@ test('counts what the answered request carried', () =>
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
           judges: [matchIs(2)],
-          because: 'Hearing it again adds nothing: the request still carried one entry after entry 1.',
+          because: 'A duplicate reply confirms nothing new: the request still carried one entry after entry 1.',
         }),
       ),
     ],
@@ -716,10 +721,14 @@ const nextIsAboveMatch: Judge = (outcomes) => {
   const first = finalNextIndex(outcomes) ?? match + 1;
   return first > match
     ? undefined
-    : mismatch('next-not-above-match', `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}`, {
-        next: first,
-        match,
-      });
+    : mismatch(
+        'next-not-above-match',
+        `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
+        {
+          next: first,
+          match,
+        },
+      );
 };
 
 test('lets no late reply undo progress', () =>
@@ -770,7 +779,7 @@ test('lets no late reply undo progress', () =>
             heartbeat,
           ],
           judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
-          because: 'The leader never probes again what it knows to be replicated.',
+          because: 'The leader never backs up over entries that the follower has confirmed.',
         }),
       ),
       tagged(
@@ -788,8 +797,7 @@ test('lets no late reply undo progress', () =>
             heartbeat,
           ],
           judges: [nextIsAboveMatch, probesBetween(0, 0, 5)],
-          because:
-            'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
+          because: 'Four refusals of the same prevLogIndex count as one, and prevLogIndex never goes below 0.',
         }),
       ),
     ],
@@ -811,8 +819,7 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, replyTo(appendEntries(9, logOf(1), 1), false, { term: 10 })],
         leaves: { currentTerm: 10, role: 'follower', votedFor: null },
         judges: [persistsTerm],
-        because:
-          'Somebody has started term 10. This server no longer leads, it hasn’t voted in term 10 yet, and it must not forget that term.',
+        because: 'On seeing term 10, the leader must step down, clear votedFor and persist the new term.',
       }),
       row({
         name: 'a success shows a later term',
@@ -821,8 +828,7 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1), 1), true, { term: 4 })],
         leaves: { currentTerm: 4, role: 'follower', votedFor: null },
         judges: [persistsTerm],
-        because:
-          'S2 took the entries, but was in term 4 before its answer left. A later term ends a leadership whatever else a reply says.',
+        because: 'A reply with a later term makes the leader step down, even if it reports success.',
       }),
       row({
         name: 'an answer to a request of term 2 shows term 5',
@@ -831,7 +837,7 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 2), false, { term: 5 })],
         leaves: { currentTerm: 5, role: 'follower', votedFor: null },
         judges: [persistsTerm],
-        because: 'The reply is too old to say anything about the log of S2. But it does say that term 5 has begun.',
+        because: 'The reply is stale, but its later term still counts: the leader must adopt term 5.',
       }),
       tagged(
         'same-term-refusal',
@@ -841,7 +847,7 @@ test('heeds the terms of requests and replies', () =>
           term: 3,
           calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1), 2), false)],
           leaves: { currentTerm: 3, role: 'leader', votedFor: 'S1' },
-          because: 'A refusal in this server’s own term is about the log. This server stays the leader.',
+          because: 'A refusal in the current term only means that the logs differ. This server stays the leader.',
         }),
       ),
       ...[3, 4].map((term) =>
@@ -876,7 +882,7 @@ test('heeds the terms of requests and replies', () =>
           leaves: { role: 'leader', currentTerm: 4 },
           judges: [matchStays()],
           because:
-            'S2 held entry 2 in term 2. In term 3 another leader may have deleted it there; only a reply to a request of term 4 tells what it holds now.',
+            'A reply to a request from term 2 proves nothing in term 4: the leader of term 3 may have deleted S2’s entry 2.',
         }),
       ),
     ],

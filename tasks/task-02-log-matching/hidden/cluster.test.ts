@@ -367,7 +367,7 @@ function crashWhileConfirming(afterEffects: number): Scenario {
       { do: 'ask', node: 'S1', message: put('x') },
       wait(100),
       { do: 'restart', node: 'S2' },
-      until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 and S2 hear each other, and entry 2 is not committed'),
+      until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 and S2 are connected, but entry 2 is not committed'),
       note('S2 crashes once more, and S1 for good; S2 has what was committed'),
       { do: 'crash', node: 'S2' },
       { do: 'crash', node: 'S1' },

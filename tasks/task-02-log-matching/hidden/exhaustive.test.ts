@@ -92,7 +92,7 @@ test('replaces a tail that conflicts, in every order of messages', () =>
       {
         node: 'S2',
         when: [{ field: 'commitIndex', is: 4 }],
-        otherwise: 'S2 never takes over the log of S1',
+        otherwise: 'S2’s log never matches the log of S1',
         rule: raftRules.conflicts,
       },
     ],

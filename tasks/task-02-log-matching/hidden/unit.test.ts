@@ -95,8 +95,7 @@ test('refuses earlier leaders and follows current ones', () =>
         success: false,
         term: 5,
         leaves: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
-        because:
-          'The leader of term 4 has been replaced; the reply tells it so, and nothing else in the message counts.',
+        because: 'Refuse a message from the stale term 4: reply with the current term and change nothing.',
       }),
       row({
         name: 'a follower in term 5 hears from the leader of term 4, which would overwrite entry 2',
@@ -114,7 +113,7 @@ test('refuses earlier leaders and follows current ones', () =>
         success: false,
         term: 10,
         leaves: { role: 'candidate', currentTerm: 10, votedFor: 'S2' },
-        because: 'Only a leader of at least the candidate’s own term is legitimate; this candidacy goes on.',
+        because: 'A candidate steps down only for a leader whose term is at least its own.',
       }),
       tagged(
         'candidate-same-term',
@@ -124,8 +123,7 @@ test('refuses earlier leaders and follows current ones', () =>
           message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
           success: true,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-          because:
-            'Somebody else has won term 4. But this server has voted in term 4, and if it forgot that, it could vote again.',
+          because: 'Another server won term 4. This server must keep votedFor, or it could vote twice in that term.',
         }),
       ),
       tagged(
@@ -136,7 +134,7 @@ test('refuses earlier leaders and follows current ones', () =>
           message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
           success: false,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-          because: 'The logs do not fit together yet, but the sender is the leader of term 4 all the same.',
+          because: 'The logs don’t match yet, but the sender is still the leader of term 4.',
         }),
       ),
       row({
@@ -161,8 +159,7 @@ test('refuses earlier leaders and follows current ones', () =>
         message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
         success: false,
         leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
-        because:
-          'Entry 2 is of another term, so the message is refused. The sender is the leader of term 4 all the same.',
+        because: 'Entry 2 has a different term, so the message is refused. The sender is still the leader of term 4.',
       }),
       row({
         name: 'the leader of term 3 hears from the leader of term 4',
@@ -170,7 +167,7 @@ test('refuses earlier leaders and follows current ones', () =>
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { role: 'follower', currentTerm: 4, votedFor: null, log: logOf(1, 2) },
-        because: 'It no longer leads: it follows the new leader, and the entry that only it had is replaced.',
+        because: 'The old leader must follow the new one and replace its own conflicting entry.',
       }),
     ],
   }));
@@ -205,8 +202,8 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
       : success
         ? `Entry ${prevLogIndex} is of term ${followerTerm} in both logs, so they agree up to there.`
         : followerTerm === undefined
-          ? `The log of (${letter}) ends at entry ${log.length}; there is no entry ${prevLogIndex} to build upon.`
-          : `Entry ${prevLogIndex} of (${letter}) is of term ${followerTerm}, that of the leader of term ${leaderTerm}: same place, different entry.`;
+          ? `The log of (${letter}) ends at entry ${log.length}, so it has no entry at prevLogIndex ${prevLogIndex}.`
+          : `Entry ${prevLogIndex} has term ${followerTerm} in (${letter}) but term ${leaderTerm} in the leader’s log, so the consistency check fails.`;
   return {
     ...row({
       name: `Fig. 7(${letter}), prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
@@ -219,7 +216,7 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
       because:
         explanation +
         (count === 0 && success && log.length > prevLogIndex
-          ? ' A heartbeat says nothing about what follows: it stays.'
+          ? ' A heartbeat must not delete the entries after that.'
           : ''),
     }),
     tags: prevLogIndex > log.length ? ['beyond-log-end'] : [],
@@ -240,7 +237,7 @@ test('compares the previous entry by index and by term', () =>
           message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
           success: true,
           leaves: { log: logOf(1) },
-          because: 'prevLogIndex 0 of term 0 is the beginning of every log: nothing has to be there.',
+          because: 'prevLogIndex 0 with prevLogTerm 0 matches every log.',
         }),
       ),
       ...figure7Followers.flatMap((follower) =>
@@ -252,8 +249,7 @@ test('compares the previous entry by index and by term', () =>
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: false,
         judge: preservesLog(logOf(1, 3, 3), 2),
-        because:
-          'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
+        because: 'Entries at the same index with different terms don’t match, whichever term is later.',
       }),
       tagged(
         'same-leader-again',
@@ -264,7 +260,7 @@ test('compares the previous entry by index and by term', () =>
           success: false,
           judge: preservesLog(logOf(1, 2, 2), 3),
           because:
-            'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
+            'A match found in term 2 doesn’t hold in term 4, even with the same leader: its log may have changed in between.',
         }),
       ),
     ],
@@ -289,7 +285,7 @@ test('checks a heartbeat like any other message', () =>
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
         success: false,
         judge: preservesLog(logOf(1, 3, 3), 2),
-        because: 'To confirm it would tell the leader that its entry 2 is here. It is not: this one is of term 3.',
+        because: 'This server’s entry 2 has term 3 and differs from the leader’s, so it must not reply with success.',
       }),
     ],
   }));
@@ -322,7 +318,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
-        because: 'A heartbeat carries no entry that anything could conflict with.',
+        because: 'A heartbeat has no entries, so it can’t cause a conflict or truncate the log.',
       }),
       row({
         name: 'the same message comes a second time',
@@ -330,7 +326,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 2, 2) },
-        because: 'All its entries are here already: it is confirmed again, and nothing changes.',
+        because: 'The log already has all of the message’s entries: reply with success and change nothing.',
       }),
       row({
         name: 'half of the entries are here already',
@@ -338,7 +334,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2, 2) },
-        because: 'Entries 2 and 3 stay, 4 and 5 are appended; none is there twice.',
+        because: 'Keep entries 2 and 3, and append only the new entries 4 and 5.',
       }),
       row({
         name: 'a message of the new leader repeats an entry in the middle of the log',
@@ -386,8 +382,7 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4) },
-        because:
-          'Entry 4 conflicts, so entries 4 to 11 all go: what follows a wrong entry came from the same wrong leader.',
+        because: 'Entry 4 conflicts, so delete it and all that follow it: entries 4 to 11.',
       }),
       row({
         name: 'Fig. 7(e), with entries 6 and 7 alone',
@@ -404,7 +399,7 @@ test('deletes a conflicting entry and all that follow it', () =>
         success: true,
         leaves: { log: [...figure7Leader] },
         because:
-          'Entry 11 conflicts, so 11 and 12 go. An entry 12 of term 7 after one of term 8 could be in no leader’s log.',
+          'Entry 11 conflicts, so delete entries 11 and 12. No valid log has an entry of term 7 after one of term 8.',
       }),
       row({
         name: 'the conflict is not at the first entry of the message',
@@ -421,7 +416,7 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(3) },
-        because: 'Nothing of this log is the leader’s.',
+        because: 'No entry matches the leader’s, so the whole log is replaced.',
       }),
       row({
         name: 'the last entry alone conflicts',
@@ -437,8 +432,7 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2) },
-        because:
-          'Different is enough: as in Fig. 8, a leader of term 4 may bring an entry of term 2 where another server has one of term 3.',
+        because: 'Any difference in term is a conflict. As in Fig. 8, an entry of term 2 may replace one of term 3.',
       }),
       ...sameCommandRows,
     ],
@@ -477,7 +471,8 @@ test('commits only what the message has verified', () =>
           holds: { currentTerm: 2, log: logOf(1, 2, 2) },
           message: appendFromLog(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
           commitIndex: 2,
-          because: 'prevLogIndex and the entries reach as far as 2; entry 3 may be another than the leader’s.',
+          because:
+            'The message verifies the log only up to entry 2. Entry 3 may differ from the leader’s, so it can’t be committed.',
         }),
       ),
       tagged(
@@ -534,7 +529,7 @@ test('commits only what the message has verified', () =>
           holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
           message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 2,
-          because: 'It verifies entry 1 only, which raises nothing; and commitIndex never goes back.',
+          because: 'The message verifies only entry 1, and commitIndex never decreases.',
         }),
       ),
       commitRow({
@@ -553,7 +548,7 @@ test('commits only what the message has verified', () =>
           success: true,
           leaves: { commitIndex: 1 },
           because:
-            'Entries 2 and 3 were those of S1 in term 2. Another leader may have replaced them in its log since.',
+            'Entries 2 and 3 matched S1’s log in term 2, but another leader may have replaced them in S1’s log since.',
         }),
       ),
       commitRow({
@@ -574,7 +569,9 @@ const writesFirst: Judge = (outcomes) => {
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
   return mismatch(
     'reply-before-write',
-    write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards',
+    write < 0
+      ? 'it did not write to disk; it must persist its state before replying'
+      : 'it did not write to disk before replying',
   );
 };
 

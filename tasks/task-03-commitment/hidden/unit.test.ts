@@ -71,7 +71,7 @@ function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[nu
     name,
     situation,
     commitIndex,
-    `Entry ${index} is of an earlier term. Its copies don’t count, whatever is committed before it or stands behind it.`,
+    `Entry ${index} is from an earlier term, so it can’t be committed by counting replicas.`,
   );
 }
 
@@ -84,7 +84,7 @@ test('finds the highest index that a majority holds', () =>
       majorityRow([5, 5, 3, 2, 1], 3, 'Three servers hold entry 3; only two hold entry 4.'),
       majorityRow([2, 5, 5, 5, 5], 5, 'The four followers are a majority even without the leader.'),
       majorityRow([4, 4, 4], 4, 'All three hold entry 4.'),
-      majorityRow([6, 0, 0, 0, 0], 0, 'Nobody but the leader holds anything.'),
+      majorityRow([6, 0, 0, 0, 0], 0, 'Only the leader has any entries.'),
       majorityRow(
         [1_000_002, 1_000_002, 1_000_001, 1_000_000, 1_000_000],
         1_000_001,
@@ -143,7 +143,7 @@ test('counts the leader once, with what is on its own disk', () =>
       majorityRow(
         [2, 5, 0],
         2,
-        'On the leader’s own disk is only entry 2; what it has in memory would not survive its crash.',
+        'The leader counts only the entries on its disk, up to entry 2. Entries in memory would not survive a crash.',
       ),
       majorityRow([0, 5, 5, 0, 0], 0, 'Two followers of five; the leader’s disk holds nothing yet.'),
       {
@@ -160,7 +160,7 @@ test('counts the leader once, with what is on its own disk', () =>
           },
         ],
         returns: 5,
-        because: 'S1 and the leader hold entry 5. `self` tells which of the voters leads; their order tells nothing.',
+        because: 'S1 and the leader hold entry 5. Use `self` to find the leader: it need not be the first voter.',
       },
       tagged(
         'leader-disk-lags',
@@ -184,7 +184,7 @@ test('counts the leader once, with what is on its own disk', () =>
         'the first entry of this term is on two followers, and not yet on the leader’s disk',
         { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(2, 3, 3) },
         3,
-        'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',
+        'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
       ),
       tagged(
         'current-term-only',
@@ -221,7 +221,7 @@ test('commits nothing of an earlier term by counting its copies', () =>
         'a new leader without entries of its own',
         { log: [1, 1, 1], currentTerm: 2, commitIndex: 0, held: quorumView(3, 3, 3) },
         0,
-        'Nothing in this log is of term 2.',
+        'The log has no entry from the current term 2, so nothing new can be committed.',
       ),
       ...smallSituations.filter(({ term }) => term !== 4).map(smallRow),
     ],
@@ -262,7 +262,7 @@ test('commits earlier entries along with one of its own term', () =>
         'all servers have restarted; three hundred earlier entries, and one of this term',
         { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, held: quorumView(301, 301, 301) },
         301,
-        'However far above commitIndex the first entry of this term lies: nothing below it can be committed on the way.',
+        'An entry from the current term commits all earlier entries at once, however far above commitIndex it is.',
       ),
       ...smallSituations.filter(({ term }) => term === 4).map(smallRow),
     ],
@@ -276,7 +276,7 @@ test('never takes commitIndex back', () =>
         'a new leader knows of commits that it has not counted yet',
         { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, held: quorumView(3, 0, 0, 0, 0) },
         2,
-        'What was committed stays committed, whatever the followers have confirmed so far.',
+        'commitIndex never decreases, even if the followers have confirmed less so far.',
       ),
       tagged(
         'majority-below-commit',
@@ -284,7 +284,7 @@ test('never takes commitIndex back', () =>
           'a majority holds less than commitIndex',
           { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: quorumView(3, 1, 1, 0, 0) },
           3,
-          'What was committed stays committed.',
+          'commitIndex never decreases.',
         ),
       ),
     ],

@@ -178,7 +178,7 @@ const isolatedWhileWriting: Scenario = {
     { do: 'slow-disk', node: 'S2', byMs: 100 },
     ...[2, 3].flatMap((index) => [
       ask('S1', set('k', index)),
-      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never hears that entry ${index} is committed`),
+      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never learns that entry ${index} is committed`),
     ]),
     connect(['S1', 'S3']),
     { do: 'slow-disk', node: 'S2', byMs: 0 },

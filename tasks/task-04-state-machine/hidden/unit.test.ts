@@ -88,7 +88,7 @@ const roundTripRow = (key: string, value: Plain): Row =>
         [remove(key), done],
         [get(key), done],
       ],
-      because: `Nothing was under ${canonicalText(key)} before the put, its value was there after it, and after the delete nothing again.`,
+      because: `The key ${canonicalText(key)} must be missing before the put, hold its value after the put, and be missing after the delete.`,
     }),
   );
 
@@ -121,7 +121,7 @@ test('gives every operation its result', () =>
           [remove('a'), done],
           [get('b'), found(2)],
         ],
-        because: 'Deleting a leaves b as it was, also when a is gone already.',
+        because: 'Deleting key a must not affect key b, even if a is already missing.',
       }),
       commandsRow({
         name: 'cas with the value that is there',
@@ -139,7 +139,7 @@ test('gives every operation its result', () =>
           [noop, done],
           [get('k'), found(1)],
         ],
-        because: 'It changes nothing, but it is an entry like any other.',
+        because: 'A command that changes nothing is still applied like any other entry.',
       }),
       ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', 'size', '', '0', '10', ' ', 'é'].map(
         (key) => roundTripRow(key, 'v'),
@@ -166,20 +166,20 @@ test('compares values, however they are written', () =>
   table({
     rule: raftRules.operations,
     rows: [
-      casRow('1', 1, false, 'A text is not a number.'),
-      casRow(0, false, false, '0 and false are two values.'),
-      casRow('', 0, false, 'The empty text and 0 are two values.'),
-      casRow(null, false, false, 'null and false are two values.'),
-      casRow(null, null, true, 'null is a value like any other, and it is there.'),
-      casRow(undefined, null, false, 'Where there is no key there is no value to compare, not even null.'),
+      casRow('1', 1, false, 'A string never equals a number.'),
+      casRow(0, false, false, '0 and false are different values.'),
+      casRow('', 0, false, 'The empty string and 0 are different values.'),
+      casRow(null, false, false, 'null and false are different values.'),
+      casRow(null, null, true, 'A key that holds null exists, and null is compared like any other value.'),
+      casRow(undefined, null, false, 'A cas on a missing key fails, even if it expects null.'),
       casRow([1, 2], [1, 2], true, 'Two lists with equal items are equal.'),
       casRow([1, 2], [2, 1], false, 'The order of a list’s items counts.'),
       casRow([], {}, false, 'A list is not an object.'),
-      casRow('', [], false, 'A text is not a list.'),
+      casRow('', [], false, 'A string never equals an array.'),
       casRow({}, 0, false, 'An object is not a number.'),
       casRow(null, {}, false, 'null is not an object.'),
       casRow({}, null, false, 'An object is not null.'),
-      casRow(['a,b'], ['a', 'b'], false, 'One item is not two.'),
+      casRow(['a,b'], ['a', 'b'], false, 'Arrays of different lengths are not equal.'),
       casRow(
         { a: 1, b: [2] },
         { a: 1, b: [2] },
@@ -199,11 +199,21 @@ test('compares values, however they are written', () =>
         'The order of an object’s fields doesn’t matter inside a list either.',
       ),
       casRow({ a: 1 }, { a: 1, b: null }, false, 'A field with null is not the same as no field.'),
-      casRow({ a: 1, b: 2 }, { 'a:1,b': 2 }, false, 'Two fields are not one, whatever signs its name holds.'),
-      casRow({ a: { b: 1 } }, { a: { b: 2 } }, false, 'They differ deep inside.'),
+      casRow(
+        { a: 1, b: 2 },
+        { 'a:1,b': 2 },
+        false,
+        'Objects with different fields are not equal, whatever characters the field names contain.',
+      ),
+      casRow(
+        { a: { b: 1 } },
+        { a: { b: 2 } },
+        false,
+        'The values differ in a nested element, so compare them recursively.',
+      ),
       casRow({ a: 1, b: 2 }, { a: 1, b: 3 }, false, 'One field of two is different.'),
       casRow([1, 2], [1, 3], false, 'One item of two is different.'),
-      casRow([1, 2], [12], false, 'Two items are not one.'),
+      casRow([1, 2], [12], false, 'Arrays of different lengths are not equal.'),
     ],
   }));
 
@@ -288,28 +298,28 @@ test("answers what can't be done, and goes on", () =>
       betweenPuts(
         'a cas that expects another value',
         cas('k', 2, 3),
-        'Its result says so. The entry is applied all the same, or this server would stop at it for ever.',
+        'A failed cas returns a failure result. The entry still counts as applied, or the server would be stuck on it.',
       ),
       betweenPuts(
         'a cas of a key that is not there',
         cas('x', 1, 2),
-        'Its result says so, and the entries behind it are applied.',
+        'A cas on a missing key returns a failure result, and later entries are still applied.',
       ),
       betweenPuts(
         'an operation that the machine does not know',
         unknownCommand,
-        'It is in the log of every server, so every server has to get past it, and in the same way.',
+        'An unknown operation is in every server’s log, so every server must fail it in the same way and continue.',
       ),
       betweenPuts(
         'an unknown operation that has no key',
         { op: 'compact' } as unknown as Command,
-        'Nothing is known of its fields either. It fails, and has its place in the order like any other.',
+        'An unknown operation may have any fields. It returns a failure result and still counts as applied.',
       ),
       commandsRow({
         name: 'an unknown operation that is called toString',
         steps: [[{ ...unknownCommand, op: 'toString' } as unknown as Command, refused]],
         because:
-          'Every object has a field of this name, also a table of operations. It is no operation of the machine.',
+          'Every JavaScript object inherits a property with this name, but it is not an operation of the state machine.',
       }),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
@@ -331,7 +341,7 @@ test("answers what can't be done, and goes on", () =>
           [cas('x', 1, 2), refused],
           [get('k'), found(1)],
         ],
-        because: 'A failure is a result like any other, with its place in the order.',
+        because: 'A failed command is reported in log order, like any other result.',
       }),
     ],
   }));
@@ -366,7 +376,7 @@ const throwsRow = (name: string, before: readonly Command[], index: Index): Row 
   state: {},
   calls: [...before.map((command, i) => apply(i + 1, command)), { ...apply(index, set('k', 9)), refused: true }],
   returns: 'refused',
-  because: `Entry ${before.length + 1} is due. Entry ${index} is handed over by mistake, and an Error must say so.`,
+  because: `The next entry to apply is ${before.length + 1}, so applying entry ${index} must throw an Error.`,
 });
 
 test('refuses an entry that is not due', () =>
@@ -382,13 +392,13 @@ test('refuses an entry that is not due', () =>
         'the machine after a put that was not due',
         4,
         set('k', 9),
-        'What is refused changes nothing, and entry 3 is due as before.',
+        'An out-of-order entry must not change the state machine. Entry 3 is still next.',
       ),
       outOfOrderRow(
         'the machine after a put that came twice',
         2,
         set('l', 9),
-        'What is refused changes nothing, and entry 3 is due as before.',
+        'An out-of-order entry must not change the state machine. Entry 3 is still next.',
       ),
     ],
   }));
@@ -426,7 +436,7 @@ test('applies what is committed, in order, and nothing else', () =>
           name: 'three entries, none committed',
           steps: [],
           more: [set('a', 1), set('b', 2), set('a', 3)],
-          because: 'commitIndex is 0.',
+          because: 'commitIndex is 0, so nothing may be applied.',
         }),
       ),
       logRow({
@@ -442,7 +452,7 @@ test('applies what is committed, in order, and nothing else', () =>
           name: 'they are committed one by one',
           steps: threePuts,
           commits: [1, 2, 3],
-          because: 'Each call goes on where the last one ended.',
+          because: 'Each call continues after lastApplied.',
         }),
       ),
       tagged(
@@ -452,7 +462,7 @@ test('applies what is committed, in order, and nothing else', () =>
           steps: threePuts.slice(0, 2),
           commits: [2, 2],
           more: [set('a', 3)],
-          because: 'What has been applied is not applied again.',
+          because: 'Each entry is applied only once.',
         }),
       ),
       logRow({
@@ -491,7 +501,7 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
         (step, i) => typeof step === 'string' && (step === '=') !== (digests[i] === first),
       );
       if (typeof first !== 'string')
-        return mismatch('digest-not-a-string', `digest: ${canonicalText(first)}, which is not a text`);
+        return mismatch('digest-not-a-string', `digest returned ${canonicalText(first)}; expected a string`);
       if (at < 0) return undefined;
       const problem =
         digestSteps[at] === '=' ? 'two digests for the same contents' : 'one digest for different contents';
@@ -562,7 +572,7 @@ async function collisionRows(
       digestRow(
         `two ${label}, or just one: ${canonicalText(one)}`,
         [...two, '=', ...removals, ...putsOf(one), '≠'],
-        'A name or a text may hold the very signs that your digest puts between them. JSON.stringify of each keeps them apart.',
+        'Keys and strings may contain the separators that your digest uses. Encode each with JSON.stringify.',
       ),
   );
 }
@@ -596,7 +606,7 @@ test('has one digest for the same contents, and another for others', async () =>
               set(other, 2),
               '=',
             ],
-            'The same keys with the same values are the same contents, however they came about.',
+            'The same keys and values must give the same digest, regardless of insertion order.',
           ),
         ),
       ),
@@ -605,7 +615,7 @@ test('has one digest for the same contents, and another for others', async () =>
         digestRow(
           'a put that is undone',
           ['=', set('k', 1), '≠', remove('k'), '='],
-          'The machine is empty again; what was in between can’t be told from its contents.',
+          'The state machine is empty again, so its digest must be that of an empty one.',
         ),
       ),
       tagged(
@@ -619,7 +629,7 @@ test('has one digest for the same contents, and another for others', async () =>
       digestRow(
         'three keys, put in any order',
         inAnyOrder([set('a', 1), set('b', 2), set('c', 3)]),
-        'The same keys with the same values are the same contents, however they came about.',
+        'The same keys and values must give the same digest, regardless of insertion order.',
       ),
       digestRow(
         'the fields of a value in any order',
@@ -636,14 +646,14 @@ test('has one digest for the same contents, and another for others', async () =>
           set('k', { a: 0, in: fieldsIn(order) }),
           '=',
         ]),
-        'It is the same value.',
+        'The order of an object’s fields must not affect the digest.',
       ),
       tagged(
         'insertion-order',
         digestRow(
           'fields whose names and values run together, in either order',
           [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='],
-          'It is the same value.',
+          'The order of an object’s fields must not affect the digest.',
         ),
       ),
       tagged(
@@ -651,15 +661,23 @@ test('has one digest for the same contents, and another for others', async () =>
         digestRow(
           'the fields of an object in a list, in either order',
           [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='],
-          'It is the same value.',
+          'The order of an object’s fields must not affect the digest.',
         ),
       ),
-      digestRow('null and no key', [set('k', null), '=', remove('k'), '≠'], 'A key with null is there.'),
-      digestRow('one key more', [set('a', 1), '=', set('b', 1), '≠', remove('a'), '≠'], 'Keys are contents too.'),
+      digestRow(
+        'null and no key',
+        [set('k', null), '=', remove('k'), '≠'],
+        'A key that holds null differs from a missing key, so the digests must differ.',
+      ),
+      digestRow(
+        'one key more',
+        [set('a', 1), '=', set('b', 1), '≠', remove('a'), '≠'],
+        'The digest must depend on the keys as well as the values.',
+      ),
       digestRow(
         'names and values that run together',
         [set('a', 'b'), set('c', 'd'), '=', remove('c'), set('a', 'b,c,d'), '≠', remove('a'), set('a,b,c', 'd'), '≠'],
-        'Different contents, though they may look alike when they are joined.',
+        'Different contents need different digests, even if their keys and values look the same when concatenated.',
       ),
       ...(await collisionRows('keys', (fields) => Object.entries(fields).map(([key, value]) => set(key, value)))),
       ...(await collisionRows('fields', (fields) => [set('k', fields)])),
@@ -695,7 +713,7 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
       ? undefined
       : mismatch(
           'machine-value-changed',
-          `the value in the machine changed with the result: ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
+          `after the caller modified an earlier result, get returned ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
         );
   },
   because: 'The caller changed the second result in place. The machine and the log must not change with it.',
@@ -724,7 +742,8 @@ test('shares nothing with the log or with its callers', () =>
           [set('k', { a: 3 }), done],
           [get('k'), found({ a: 3 })],
         ],
-        because: 'Entry 1 stays in the log as it was, and nothing of its value is left in the machine.',
+        because:
+          'Replacing a value must not modify entry 1 in the log, or leave part of the old value in the state machine.',
       }),
       logRow({
         name: 'a cas replaces an object by another',
@@ -733,7 +752,8 @@ test('shares nothing with the log or with its callers', () =>
           [cas('k', { b: 2, a: 1 }, { a: 3 }), done],
           [get('k'), found({ a: 3 })],
         ],
-        because: 'Entry 1 stays in the log as it was, and nothing of its value is left in the machine.',
+        because:
+          'Replacing a value must not modify entry 1 in the log, or leave part of the old value in the state machine.',
       }),
       logRow({
         name: 'the same list lies under two keys',
@@ -744,7 +764,7 @@ test('shares nothing with the log or with its callers', () =>
           [remove('k'), done],
           [get('l'), found([1])],
         ],
-        because: 'Each key has a value of its own, and the entries stay as they were.',
+        because: 'Changing one key must not affect another key or any log entry.',
       }),
     ],
   }));
@@ -758,7 +778,7 @@ const sendsNoReplies: Judge = (outcomes) => {
   if (answers.length === 0 || (answers.length === 1 && !early)) return undefined;
   return mismatch(
     'replied-while-applying',
-    `it answered while it applied: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}`,
+    `it sent replies while applying entries: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}; expected none`,
   );
 };
 
@@ -782,7 +802,7 @@ test('answers nobody by itself', () =>
       noReplyRow(
         'a leader applies three entries',
         { role: 'leader' },
-        'This function doesn’t know who waits for which of them: ctx.apply reports them, and the part that handles the clients answers.',
+        'Report results with ctx.apply, and don’t reply here. The code that handles clients sends the replies.',
       ),
     ],
   }));

@@ -347,7 +347,7 @@ const askedInTwoTerms: Scenario = {
     requestVoteFromS2('S3', 3),
     until(
       [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-      'S3 alone has asked in term 3, with a log as good as that of S2, and did not get the vote',
+      'S2 did not vote for S3, the only candidate in term 3, although S3’s log is up-to-date',
       raftRules.oneVote,
     ),
   ],

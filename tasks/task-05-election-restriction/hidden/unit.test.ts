@@ -89,7 +89,9 @@ const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
 const requirePreVotes = (baseRow: Row): Row => ({
   ...baseRow,
   judge: (outcomes) =>
-    outcomes.some(asksForPreVotes) ? baseRow.judge?.(outcomes) : 'this time it asks for no pre-votes',
+    outcomes.some(asksForPreVotes)
+      ? baseRow.judge?.(outcomes)
+      : 'it requested no pre-votes, although it does in other elections',
 });
 
 interface CandidacyTable {
@@ -135,7 +137,7 @@ function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [returns: bool
     ];
   }
   if (candidate.lastLogIndex === voter.lastLogIndex)
-    return [true, 'The logs end alike. The candidate’s is at least as up-to-date, and that is enough.'];
+    return [true, 'Both logs have the same last index and term, so the candidate’s log is at least as up-to-date.'];
   const isLonger = candidate.lastLogIndex > voter.lastLogIndex;
   return [
     isLonger,
@@ -230,7 +232,7 @@ const figure8Rows: readonly Row[] = [
       holds: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
       message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: false,
-      because: 'Term 4 is later than term 3: S5 could overwrite what is committed by now.',
+      because: 'Last term 4 is later than 3, so S5 gets no vote. As leader it could overwrite committed entries.',
     }),
   ),
   row({
@@ -270,7 +272,7 @@ const withinATermRows: readonly Row[] = [
     holds: {},
     message: voteRequest('S1', 1, []),
     voteGranted: true,
-    because: 'Two empty logs end alike, at index 0 of term 0: the candidate’s is at least as up-to-date.',
+    because: 'Two empty logs both end at index 0, term 0, so the candidate’s log is at least as up-to-date.',
   }),
 ];
 
@@ -364,7 +366,8 @@ const votedDuringPreVote: Row = {
       ? `it voted for S4 in term 5, and now votedFor is ${votedFor}`
       : undefined;
   },
-  because: 'The vote of term 5 was spent while the pre-votes were under way. They come too late for that term.',
+  because:
+    'This server voted in term 5 while its pre-votes were in flight, so it can’t also vote for itself in that term.',
 };
 
 test('gives one vote a term', () =>
@@ -379,7 +382,7 @@ test('gives one vote a term', () =>
           message: voteRequest('S1', 5, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: 'S3' },
-          because: 'This server has voted in term 5, and has one vote a term.',
+          because: 'A server votes at most once per term, and this one has already voted in term 5.',
         }),
       ),
       row({
@@ -406,8 +409,7 @@ test('gives one vote a term', () =>
           message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
-          because:
-            'Its request came twice, or the answer was lost. The vote is still S1’s, so the answer is yes again.',
+          because: 'This server has already voted for S1 in this term, so it grants S1’s repeated request too.',
         }),
       ),
       tagged(
@@ -440,7 +442,7 @@ test('gives one vote a term', () =>
           message: voteRequest('S1', 4, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: null },
-          because: 'Term 4 is over. S1 has not asked for a vote in term 5, so it must not get that one.',
+          because: 'S1’s request is from the stale term 4, so it must not get this server’s vote for term 5.',
         }),
       ),
       row({
@@ -458,7 +460,7 @@ test('gives one vote a term', () =>
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
         because:
-          'It is a follower now, but its vote of term 5 went to itself. A vote belongs to the term, not to the role.',
+          'This server voted for itself in term 5. Becoming a follower in the same term does not clear that vote.',
       }),
       row({
         name: 'the leader of term 5 is asked in term 5',
@@ -476,7 +478,7 @@ test('gives one vote a term', () =>
         calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
         returns: { term: 5, voteGranted: false },
         leaves: { currentTerm: 5, votedFor: 'S1' },
-        because: 'S1 came first.',
+        because: 'S1 asked first and got this term’s only vote.',
       },
       {
         name: 'S1 asks in term 5 with too short a log, and then S3 does with a good one',
@@ -514,7 +516,7 @@ const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 
 function clearsOldLeader(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
   return state?.currentTerm !== 3 && state?.leaderId === 'S3'
-    ? mismatch('stale-leader', `in term ${state.currentTerm} it takes S3 for the leader`)
+    ? mismatch('stale-leader', `leaderId is still S3 in term ${state.currentTerm}, but S3 was the leader of term 3`)
     : undefined;
 }
 
@@ -528,9 +530,7 @@ function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
 function repliesWithTerm(term: Term): NonNullable<Row['judge']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
-    return reply?.term === term
-      ? undefined
-      : `the answer carries term ${String(reply?.term)}, where currentTerm is ${term}`;
+    return reply?.term === term ? undefined : `the reply has term ${String(reply?.term)}; expected ${term}`;
   };
 }
 
@@ -564,7 +564,7 @@ function leaderAskedRow(mayStay: boolean): Row {
       holds,
       5,
       logOf(1),
-      'Term 3 is over, and with it this leadership, though the candidate gets no vote.',
+      'A request with a later term makes the leader step down, even if it refuses the vote.',
     );
   return row({
     name,
@@ -577,7 +577,7 @@ function leaderAskedRow(mayStay: boolean): Row {
       const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
       return stays || follows
         ? repliesWithTerm(currentTerm)(outcomes)
-        : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
+        : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`;
     },
     because:
       'With stickiness a leader may refuse and change nothing. If it adopts term 5, it is a follower that has not voted.',
@@ -593,21 +593,21 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         { currentTerm: 9, log: commonLog },
         10,
         logOf(1),
-        'The log is not good enough for the vote, but term 10 has begun all the same: whoever acts in term 9 is behind.',
+        'The server must adopt term 10, even though it refuses the vote because the candidate’s log is behind.',
       ),
       adoptedRow(
         'a follower of term 3 that has voted is asked in term 5 by a candidate with 1',
         { currentTerm: 3, votedFor: 'S3', log: commonLog },
         5,
         logOf(1),
-        'Term 5 has begun, and in it no vote has been given yet: that of term 3 has nothing to do with it.',
+        'Adopting term 5 clears the vote from term 3.',
       ),
       adoptedRow(
         'a candidate of term 3 is asked in term 4 by a candidate with 1',
         { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
         4,
         logOf(1),
-        'Term 3 is over, and with it this candidacy. The vote of term 4 is still to be given.',
+        'A request from term 4 makes the candidate of term 3 step down and clear votedFor.',
       ),
       leaderAskedRow(await isSticky()),
       row({
@@ -617,7 +617,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         voteGranted: true,
         leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
         judge: repliesWithTerm(5),
-        because: 'The vote is one of term 5, and so is the answer.',
+        because: 'The server adopts term 5 before voting, so its reply carries term 5.',
       }),
       row({
         name: 'a candidate of term 3 is asked in term 4 by a candidate with the same log',
@@ -626,7 +626,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         voteGranted: true,
         leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
         judge: repliesWithTerm(4),
-        because: 'Its own candidacy was of term 3, which is over.',
+        because: 'The candidate’s vote for itself was for term 3. It can vote again in a later term.',
       }),
       row({
         name: 'a follower of term 10 is asked in term 9',
@@ -642,7 +642,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
         calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
-        because: 'The answer carries a later term: this candidacy is over, and nothing has been voted in term 7 yet.',
+        because: 'The reply carries the later term 7, so the candidate must adopt it, step down and clear votedFor.',
       },
       {
         name: 'a follower of term 9 hears from a server of term 10 that its request of long ago was refused',
@@ -656,8 +656,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: commonLog },
         calls: [deliverReply('S5', 5, { term: 7, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
-        because:
-          'It needs no more votes, but the answer carries a later term: term 5 is over, and with it this leadership.',
+        because: 'A reply with a later term makes a leader step down, even though it needs no more votes.',
       },
       {
         name: 'S3 led term 3; a candidate with 1 asks in term 5',
@@ -665,7 +664,8 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         state: ledByS3,
         calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
         judge: clearsOldLeader,
-        because: 'S3 was the leader of term 3. Who leads term 5, nobody knows yet: clients must not be sent to S3.',
+        because:
+          'S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren’t redirected to S3.',
       },
       {
         name: 'S3 led term 3, and was last heard 160 ms ago; a candidate with the same log asks in term 4',
@@ -674,14 +674,14 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         calls: [{ ...deliverRequest(voteRequest('S1', 4, commonLog)), atMs: AFTER_STICKINESS_MS }],
         returns: { term: 4, voteGranted: true },
         because:
-          'Stickiness ends with the shortest election timeout, 150 ms. After that, a server may have missed the leader with good reason.',
+          'Leader stickiness lasts only for the minimum election timeout, 150 ms. After that, the leader may really have failed.',
       },
       {
         name: 'S3 led term 3; an answer carries term 7',
         state: ledByS3,
         calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
         judge: clearsOldLeader,
-        because: 'S3 was the leader of term 3. Who leads term 7, this server doesn’t know.',
+        because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
       },
       {
         name: 'S3 led term 3; this server stands for election',
@@ -701,7 +701,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
           ...preVotesForTerm5('S2', 'S3'),
         ],
         judge: termNeverFalls,
-        because: 'Whoever has adopted term 7 can’t go back to term 5, whatever the others said about it.',
+        because: 'currentTerm never decreases. After adopting term 7, ignore pre-votes for term 5.',
       },
     ],
   }));
@@ -714,7 +714,9 @@ function writesFirst(outcomes: readonly CallOutcome[]): string | undefined {
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
   return mismatch(
     'reply-before-write',
-    write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards',
+    write < 0
+      ? 'it did not write to disk; it must persist its state before replying'
+      : 'it did not write to disk before replying',
   );
 }
 
@@ -752,7 +754,7 @@ test('writes its vote to disk before it answers', () =>
           message: voteRequest('S1', 4, logOf(1)),
           voteGranted: false,
           judge: writesFirst,
-          because: 'No vote was given, but currentTerm has changed, and the answer says so.',
+          because: 'The vote is refused, but currentTerm has changed and must be persisted before the reply.',
         }),
       ),
     ],
@@ -763,7 +765,7 @@ test('writes its vote to disk before it answers', () =>
 function doesNotLead(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
   return state?.role === 'leader'
-    ? mismatch('leads-without-majority', `it leads term ${state.currentTerm}`)
+    ? mismatch('leads-without-majority', `it leads term ${state.currentTerm} without votes from a majority`)
     : undefined;
 }
 
@@ -788,7 +790,7 @@ test('counts servers, not answers', () =>
         countRow(
           'of five servers, S2 alone grants its vote',
           [deliverReply('S2', 5, vote5, commonLog)],
-          'With its own, the candidate has two votes of five; a majority are three.',
+          'Including its own, the candidate has two votes out of five. It needs three.',
         ),
       ),
       tagged(
@@ -796,7 +798,7 @@ test('counts servers, not answers', () =>
         countRow(
           'of five servers, S2 grants its vote, and the answer comes three times',
           [1, 2, 3].map(() => deliverReply('S2', 5, vote5, commonLog)),
-          'That is the vote of one server. With its own, the candidate has two of five.',
+          'Duplicate replies count as one vote. Including its own, the candidate has two out of five.',
         ),
       ),
       tagged(
@@ -815,7 +817,7 @@ test('counts servers, not answers', () =>
         countRow(
           'of five servers, two send votes that were asked for in term 4',
           ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
-          'Those are votes of term 4. In term 5 the same servers may vote for somebody else.',
+          'Votes from term 4 don’t count in term 5, where the same servers may vote for another candidate.',
         ),
       ),
       tagged(
@@ -823,7 +825,7 @@ test('counts servers, not answers', () =>
         countRow(
           'of five servers, S2 votes in term 5, and the vote of S3 is one of term 4',
           [deliverReply('S2', 5, vote5, commonLog), deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog)],
-          'With its own vote that makes two in term 5.',
+          'The vote from term 4 doesn’t count. Including its own, the candidate has two votes out of five in term 5.',
         ),
       ),
       tagged(
@@ -835,7 +837,7 @@ test('counts servers, not answers', () =>
             campaign,
             deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
           ],
-          'Each election is counted anew. With its own vote that makes two in term 6; S2 may give that term’s vote to somebody else.',
+          'Each election starts a new count. S2’s vote was for term 5, so the candidate has only two votes in term 6.',
         ),
       ),
       tagged(
@@ -870,7 +872,7 @@ test('counts servers, not answers', () =>
         state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
         calls: [1, 2, 3].map(() => deliverReply('S2', 5, refusal5, commonLog)),
         leaves: { currentTerm: 5, role: 'candidate' },
-        because: 'That is the refusal of one server. Three others may still give their votes.',
+        because: 'Duplicate refusals count as one. Three other servers may still grant their votes.',
       },
       {
         name: 'the only server of a cluster stands for election',
@@ -880,7 +882,7 @@ test('counts servers, not answers', () =>
         calls: [{ call: 'startElection' }],
         leaves: { currentTerm: 5, role: 'leader' },
         because:
-          'Its own vote is one of one: more than half of all servers. Nobody is there to answer, so nothing else will make it the leader.',
+          'In a cluster of one, the candidate’s own vote is a majority. It must become leader without waiting for a reply.',
       },
     ],
     preVoteRows: [
@@ -891,7 +893,7 @@ test('counts servers, not answers', () =>
         calls: [campaign, ...preVotesForTerm5('S2', 'S3', 'S4', 'S5')],
         judge: doesNotLead,
         because:
-          'A pre-vote promises nothing, even if it arrives when the election has begun. Its sender may still vote for somebody else.',
+          'A pre-vote is not a vote, even if it arrives after the election has started. Its sender may still vote for another candidate.',
       },
     ],
   }));

@@ -60,7 +60,7 @@ const oneCopyAfterTheOther: Scenario = {
     ),
     note('S1 reaches S2'),
     connect(['S1', 'S2']),
-    until([{ node: 'S1', field: 'matchIndex.S2', is: 2 }], 'S1 reaches S2 again, but never brought entry 2 to it'),
+    until([{ node: 'S1', field: 'matchIndex.S2', is: 2 }], 'S1 can reach S2 again, but never replicated entry 2 to it'),
     wait(100),
     expect(
       [{ node: 'S1', field: 'commitIndex', is: 0 }],
@@ -70,7 +70,7 @@ const oneCopyAfterTheOther: Scenario = {
     note('S1 reaches S5 too'),
     connect(['S1', 'S2', 'S5']),
     until(committed('S1', 2), 'three of five servers hold entry 2, but S1 never commits it'),
-    until(committed('S2', 2), 'S1 has committed entry 2, but S2 never hears of it'),
+    until(committed('S2', 2), 'S1 has committed entry 2, but S2 never learns that it is committed'),
   ],
 };
 
@@ -132,7 +132,7 @@ const majorityOnLastReply: Scenario = {
     ),
     expect(
       [{ node: 'S1', field: 'lastApplied', is: 2 }],
-      'S1 has committed entry 2, and its machine never hears of it',
+      'S1 has committed entry 2, but has not applied it',
       raftRules.answers,
     ),
   ],
@@ -170,7 +170,7 @@ const followerBehind: Scenario = {
     { do: 'crash', node: 'S3' },
     ...elect('S1', 2),
     ask('S1', 'x'),
-    until(committed('S1', 2), 'S2 answers, but S1 never brings it the entries that it lacks', raftRules.replication),
+    until(committed('S1', 2), 'S2 replies, but S1 never replicates the missing entries to it', raftRules.replication),
   ],
 };
 
@@ -202,7 +202,7 @@ const commitsInTime = (index: number, otherwise: string): ScriptStep => ({
 
 /** Runs `impair` on a healthy cluster, then requires three commands to commit within the deadline. */
 function impaired(name: string, impair: readonly ScriptStep[]): Scenario {
-  const late = `S1 and two followers can hold it; ${COMMIT_DEADLINE_MS} ms later it is not committed`;
+  const late = `S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`;
   return {
     ...fiveServers,
     name,
@@ -243,7 +243,7 @@ const steadyStream: Scenario = {
     ...Array.from({ length: COMMIT_DEADLINE_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
     expect(
       committed('S1', 2),
-      `entry 2: S1 and two followers can hold it; ${COMMIT_DEADLINE_MS} ms later it is not committed`,
+      `entry 2: S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`,
       raftRules.commitLatency,
     ),
   ],
@@ -287,12 +287,12 @@ function isolatedFor2s(pair: readonly string[]): Scenario {
       wait(1000),
       expect(
         others.map((node) => ({ node, field: 'currentTerm', is: 2 })),
-        'no leader failed, and another election was held all the same',
+        'another election was held although the leader had not failed',
         raftRules.heartbeats,
       ),
       expect(
         [{ node: 'S1', field: 'role', is: 'leader' }],
-        'S1 reaches a majority, and leads no longer',
+        'S1 can reach a majority, but is no longer the leader',
         raftRules.heartbeats,
       ),
     ],
@@ -550,7 +550,7 @@ const writesAsFollower: Row = {
   ],
   leaves: { commitIndex: 1 },
   because:
-    'S2 to S4 held entry 3 of term 2. Of term 5 only S1 and S5 hold one, and whether that is committed S5 will say.',
+    'S2 to S4 confirmed an entry 3 from term 2, which doesn’t count for the entry 3 from term 5. Only its leader, S5, can commit that entry.',
 };
 
 test('uses no answer of an earlier leadership', async () => {

@@ -28,6 +28,15 @@ function matchesReply([request, reply]: ClientReply, [expectedRequest, expectedR
   );
 }
 
+function describeExpectedReply(
+  request: number,
+  required: readonly ClientReply[],
+  optional: readonly ClientReply[],
+): string {
+  const allowed = [...required, ...optional].filter(([id]) => id === request).map(([, reply]) => JSON.stringify(reply));
+  return (required.some(([id]) => id === request) ? allowed : [...allowed, 'no reply']).join(' or ');
+}
+
 /**
  * Requires every reply in `required`, in any order, and allows those in `optional`. No request may be answered twice.
  */
@@ -36,13 +45,17 @@ function expectReplies(required: readonly ClientReply[], optional: readonly Clie
     const replies = clientReplies(outcomes);
     const wrong = replies.find((answer) => ![...required, ...optional].some((one) => matchesReply(answer, one)));
     if (wrong)
-      return mismatch('wrong-reply', `request ${wrong[0]} heard ${JSON.stringify(wrong[1])}`, {
-        ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
-      });
+      return mismatch(
+        'wrong-reply',
+        `request ${wrong[0]} got the reply ${JSON.stringify(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
+        {
+          ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
+        },
+      );
     const twice = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
     const missing = required.find(([request]) => !replies.some((answer) => answer[0] === request));
-    return missing && `request ${missing[0]} heard nothing`;
+    return missing && `request ${missing[0]} got no reply`;
   };
 }
 
@@ -51,9 +64,11 @@ function expectWaiting(requests: readonly number[], answered: readonly number[])
   return (outcomes) => {
     const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
     const lost = requests.find((request) => !waiting.includes(request));
-    if (lost !== undefined) return `request ${lost} no longer waits, and its entry is still to come`;
+    if (lost !== undefined) return `request ${lost} was removed from state.waiting before its entry was applied`;
     const left = answered.find((request) => waiting.includes(request));
-    return left === undefined ? undefined : `request ${left} was answered, and still waits`;
+    return left === undefined
+      ? undefined
+      : `request ${left} is still in state.waiting; it must be answered and removed`;
   };
 }
 
@@ -100,21 +115,21 @@ test('answers the client whose entry was applied', () =>
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, ok('a')]],
         judge: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
-        because: 'Its entry, 2 of term 2, has been applied: the client hears the result, as it is.',
+        because: 'The client’s entry (index 2, term 2) has been applied, so the client gets the result unchanged.',
       }),
       appliedRow({
         name: 'the machine refuses the command',
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, { ok: false, error: 'no such key' }]],
         judge: expectReplies([[7, { ok: false, error: 'no such key' }]]),
-        because: 'A refusal by the machine is a result like any other: the command was executed.',
+        because: 'A failure from the state machine is sent to the client like any other result.',
       }),
       appliedRow({
         name: 'nobody waits',
         state: { waiting: [] },
         applied: [[2, 2, ok()]],
         judge: expectReplies([]),
-        because: 'Most servers apply entries for which nobody waits here.',
+        because: 'No client is waiting for this entry on this server, so there is no reply to send.',
       }),
       appliedRow({
         name: 'another client’s entry is applied first',
@@ -137,7 +152,7 @@ test('answers the client whose entry was applied', () =>
           ]),
           expectWaiting([9], [7, 8]),
         ),
-        because: 'Each client hears the result of its own entry; the third waits for entry 4.',
+        because: 'Each client gets the result of its own entry. The third client keeps waiting for entry 4.',
       }),
       appliedRow({
         name: 'the clients came in another order than their entries are listed',
@@ -155,7 +170,7 @@ test('answers the client whose entry was applied', () =>
           ]),
           expectWaiting([], [7, 8, 9]),
         ),
-        because: 'Index and term tell who waits for an entry, not the position in the list.',
+        because: 'Match a waiting client to its entry by index and term, not by its position in state.waiting.',
       }),
     ],
   }));
@@ -170,15 +185,14 @@ test('tells no client the result of another entry', () =>
         applied: [[3, 3, ok('b')]],
         judge: expectReplies([], [[8, unknownOutcome]]),
         because:
-          'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
+          'A different entry replaced this client’s entry at the same index, so the client must not get its result.',
       }),
       appliedRow({
         name: 'entry 3 of term 2 was overwritten by an entry of an earlier term',
         state: { currentTerm: 4, role: 'follower', log: logOf(1, 1, 1), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 1, ok('b')]],
         judge: expectReplies([], [[8, unknownOutcome]]),
-        because:
-          'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
+        because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       }),
       appliedRow({
         name: 'the entry of an earlier client was overwritten, and that of a later one lies there now',
@@ -206,7 +220,7 @@ test('tells no client the result of another entry', () =>
             [9, unknownOutcome],
           ],
         ),
-        because: 'Index and term together name the entry, wherever its client stands in the list.',
+        because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
       }),
       appliedRow({
         name: 'the entry at the next index has the term that the client waits for',
@@ -259,8 +273,7 @@ test('tells waiting clients the truth when it steps down', () =>
         name: 'one client waits',
         state: { waiting: [waiter(3, 2, 8)] },
         judge: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
-        because:
-          'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
+        because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
       }),
       deposedRow({
         name: 'three clients wait',
@@ -273,7 +286,7 @@ test('tells waiting clients the truth when it steps down', () =>
           ]),
           expectWaiting([], [7, 8, 9]),
         ),
-        because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
+        because: 'Reply to every waiting client that the outcome is unknown, and empty state.waiting.',
       }),
       deposedRow({
         name: 'nobody waits',
@@ -293,7 +306,7 @@ test('tells waiting clients the truth when it steps down', () =>
         ],
         judge: expectReplies([[8, unknownOutcome]]),
         because:
-          'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
+          'The new leader committed the entry, but this request has already been answered. Each request gets one reply.',
       }),
     ],
   }));

@@ -87,7 +87,7 @@ const confirmWhileBusy: Scenario = {
     note(`${ROUND_TRIP_MS} ms later their answers are here, or they have not left yet`),
     expect(
       committed('S1', 8),
-      'S2 and S3 have entry 8 on their disks, and S1 has heard so from neither: their machines are busy',
+      'S2 and S3 have entry 8 on disk, but S1 has not committed it while the state machines are busy',
       raftRules.offPath,
     ),
     connect(threeServers),
@@ -124,7 +124,7 @@ test('confirms entries at once while the machine is busy', async () => {
 const stillLeads: readonly ScriptStep[] = [
   expect(
     threeServers.map((node) => ({ node, field: 'currentTerm', is: 2 })),
-    'no leader failed, and another election was held all the same',
+    'another election was held although the leader had not failed',
     raftRules.offPath,
   ),
   expect([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 did not lead all the time', raftRules.offPath),

@@ -82,13 +82,13 @@ function applies(log: readonly LogEntry[], results: readonly ExpectedResult[]): 
       const { index, entry, result } = applied[i] ?? {};
       const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
       if (index === undefined) return `${entryLabel}, is committed and was not applied`;
-      if (index !== i + 1) return `entry ${index} was applied where ${entryLabel}, was due`;
+      if (index !== i + 1) return `entry ${index} was applied out of order; expected ${entryLabel}`;
       if (canonicalText(entry) !== canonicalText(log[i]))
         return `${entryLabel}, was reported as ${canonicalText(entry)}`;
       if (!matchesExpected(result, wanted))
         return mismatch(
           'wrong-result',
-          `${entryLabel}, came to ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
+          `${entryLabel}, had the result ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
           {
             op: log[i]?.command.op,
             result,
@@ -96,19 +96,28 @@ function applies(log: readonly LogEntry[], results: readonly ExpectedResult[]): 
         );
     }
     const more = applied[results.length];
-    if (more) return `entry ${more.index} was applied, and only ${results.length} entries were to be`;
+    if (more)
+      return `it also applied entry ${more.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`;
     const { lastApplied } = outcomes.at(-1)?.state ?? {};
     return lastApplied === results.length
       ? undefined
-      : `lastApplied is ${lastApplied ?? '?'} when entry ${results.length} has been applied`;
+      : `lastApplied is ${lastApplied ?? '?'}; expected ${results.length}`;
   };
 }
 
+type ExpectedReply = readonly [request: number, reply: ExpectedResult];
+
+function describeExpectedReply(
+  request: number,
+  required: readonly ExpectedReply[],
+  optional: readonly ExpectedReply[],
+): string {
+  const allowed = [...required, ...optional].filter(([id]) => id === request).map(([, reply]) => formatExpected(reply));
+  return (required.some(([id]) => id === request) ? allowed : [...allowed, 'no reply']).join(' or ');
+}
+
 /** Requires every reply in `required` and allows those in `optional`. No request may be answered twice. */
-function expectReplies(
-  required: readonly (readonly [request: number, reply: ExpectedResult])[],
-  optional: readonly (readonly [request: number, reply: ExpectedResult])[] = [],
-): Judge {
+function expectReplies(required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Judge {
   return (outcomes) => {
     const replies = clientReplies(outcomes);
     const wrong = replies.find(
@@ -116,13 +125,17 @@ function expectReplies(
         ![...required, ...optional].some(([id, wanted]) => id === request && matchesExpected(reply, wanted)),
     );
     if (wrong)
-      return mismatch('wrong-reply', `request ${wrong[0]} heard ${canonicalText(wrong[1])}`, {
-        ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
-      });
+      return mismatch(
+        'wrong-reply',
+        `request ${wrong[0]} got the reply ${canonicalText(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
+        {
+          ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
+        },
+      );
     const twice = replies.find(([request], i) => replies.findIndex(([other]) => other === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
     const missing = required.find(([request]) => !replies.some(([id]) => id === request));
-    return missing && mismatch('no-reply', `request ${missing[0]} heard nothing`);
+    return missing && mismatch('no-reply', `request ${missing[0]} got no reply`);
   };
 }
 
@@ -135,14 +148,14 @@ const dropsNoRequest =
       ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request),
     ];
     const lost = requests.find((request) => !known.includes(request));
-    return lost === undefined ? undefined : `request ${lost} waits no longer, and was not answered`;
+    return lost === undefined ? undefined : `request ${lost} was removed from state.waiting without a reply`;
   };
 
 /** Requires answered requests to be removed from `state.waiting`. */
 const removesAnswered: Judge = (outcomes) => {
   const waiting = outcomes.at(-1)?.state.waiting ?? [];
   const left = clientReplies(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
-  return left && `request ${left[0]} was answered, and still waits`;
+  return left && `request ${left[0]} was answered but is still in state.waiting`;
 };
 
 const allOf =
@@ -244,13 +257,13 @@ const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, time
     const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
     if (indices !== '4, 5')
-      return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
+      return `after the snapshot it applied ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`;
     if (!matchesExpected(applied[0]?.result, found(3)))
-      return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`;
-    return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied} when entry 5 has been applied`;
+      return `entry 4, get "x", had the result ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`;
+    return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied}; expected 5`;
   },
   because:
-    'From task 9 on, a snapshot may move lastApplied to the entry that the machine works on, or past it. Nothing is left to do for that entry; go on after lastApplied.',
+    'From task 9 on, a snapshot may advance lastApplied to or past the entry being applied. Skip that entry and continue after lastApplied.',
 });
 
 test('applies what is committed, and answers who waits for it', async () => {
@@ -277,13 +290,14 @@ test('applies what is committed, and answers who waits for it', async () => {
         log: [set('x', 1), get('x'), set('x', 2)],
         commits: [1, 3],
         results: [done, found(1), done],
-        because: 'However commitIndex comes to 3, the same three entries are applied.',
+        because: 'The same three entries are applied whether commitIndex reaches 3 in one step or several.',
       }),
       leaderRow({
         name: 'a command that the machine refuses',
         log: [set('x', 1), cas('x', 5, 2), get('x')],
         results: [done, refused, found(1)],
-        because: 'A refusal by the machine is a result: the client hears it, and the next entry is due.',
+        because:
+          'A failure from the state machine is a normal result: the client gets it, and the next entry is applied.',
       }),
       followerRow({
         name: 'the log goes on beyond commitIndex',
@@ -298,7 +312,7 @@ test('applies what is committed, and answers who waits for it', async () => {
         commits: [1, 1, 1],
         results: [done],
         because:
-          'This is called whenever commitIndex may have moved. Here only entry 1 is committed, and it must be applied once.',
+          'onCommitAdvanced may be called when commitIndex hasn’t changed. Entry 1 must still be applied only once.',
       }),
       followerRow({
         name: 'nothing is committed',
@@ -322,7 +336,7 @@ test('applies what is committed, and answers who waits for it', async () => {
           dropsNoRequest([103]),
           removesAnswered,
         ),
-        because: 'Entry 1 has been applied, and its client hears of it. The client of entry 3 keeps waiting.',
+        because: 'Entry 1 has been applied, so its client gets the result. The client of entry 3 keeps waiting.',
       },
     ],
   });
@@ -350,7 +364,7 @@ const retryExamples = {
       get('x'),
     ],
     results: [done, done, done, found('two')],
-    because: 'The retry of c1 must not undo what c2 has done since. That is what executing it twice would mean.',
+    because: 'c1’s retry must not be executed again, or it would overwrite c2’s later change.',
   },
   separately: {
     name: 'a retry that is committed much later',
@@ -358,20 +372,19 @@ const retryExamples = {
     log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 1, set('x', 1)), get('x')],
     commits: [1, 2, 3, 4],
     results: [done, done, done, found(2)],
-    because: 'Whenever the retry comes, its request has been executed.',
+    because: 'A retry of an executed request is never executed, however late it arrives.',
   },
   read: {
     name: 'a read and its retry',
     log: [set('x', 1), fromClient('c1', 1, get('x')), set('x', 2), fromClient('c1', 1, get('x')), noop],
     results: [done, found(1), done, found(1), done],
-    because: 'A retry has the result that the request had, although another read would find something else by now.',
+    because: 'A retried read returns its original result, even if the value has changed since.',
   },
   failed: {
     name: 'a request that the machine has refused, and its retry',
     log: [set('x', 1), fromClient('c1', 1, cas('x', 2, 3)), set('x', 2), fromClient('c1', 1, cas('x', 2, 3)), get('x')],
     results: [done, refused, done, refused, found(2)],
-    because:
-      'A refusal is a result too. By now the comparison would succeed, but the request has already been executed once.',
+    because: 'A retry of a failed cas returns the original failure, even if the comparison would now succeed.',
   },
 } as const satisfies Record<string, Example>;
 
@@ -395,7 +408,7 @@ test('executes a request once, however often it is in the log', () =>
         ],
         commits: [2, 5],
         results: [done, done, done, done, found(2)],
-        because: 'Twice or three times makes no difference.',
+        because: 'A request is executed once, however often it is retried.',
       }),
       ...followerAndLeaderRows({
         name: 'the next request of the same client, with the same command',
@@ -407,7 +420,7 @@ test('executes a request once, however often it is in the log', () =>
         name: 'another client with the same seq',
         log: [fromClient('c1', 1, set('x', 1)), fromClient('c2', 1, set('x', 2)), get('x')],
         results: [done, done, found(2)],
-        because: 'Each client counts for itself: seq 1 of c2 is not seq 1 of c1.',
+        because: 'Sequence numbers are per client: seq 1 of c2 and seq 1 of c1 are different requests.',
       }),
       ...followerAndLeaderRows({
         name: 'the same command twice, of nobody',
@@ -421,14 +434,14 @@ test('executes a request once, however often it is in the log', () =>
         commits: [10, 20, 30, 40, 50, 60, 70, 73],
         results: [done, ...otherClients.map(() => done), done, found(2)],
         because:
-          'A client without a session counts as new, so none may be dropped. Real systems let sessions expire, and then refuse such a client (thesis §6.3).',
+          'Never drop a session, or its client’s retries would look new. Real systems expire sessions and then reject the client (thesis §6.3).',
       }),
       ...followerAndLeaderRows({
         name: 'request 0 and its retry',
         tags: ['seq-zero'],
         log: [fromClient('c1', 0, set('x', 1)), set('x', 2), fromClient('c1', 0, set('x', 1)), get('x')],
         results: [done, done, done, found(2)],
-        because: '0 is a number like any other: entry 3 is a retry of entry 1.',
+        because: '0 is a valid seq, so entry 3 is a retry of entry 1.',
       }),
       ...followerAndLeaderRows({
         name: 'seq starts anywhere and leaves numbers out',
@@ -470,8 +483,7 @@ test('never executes a request after a later one', () =>
           get('x'),
         ],
         results: [done, done, anyResult, found(2)],
-        because:
-          'The client has made its request 2, so it has long heard the result of request 1; this copy comes late, and is not executed.',
+        because: 'The client has moved on to request 2, so this late copy of request 1 is not executed.',
       }),
       ...followerAndLeaderRows({
         name: 'a request whose later one came first',
@@ -489,7 +501,7 @@ test('never executes a request after a later one', () =>
         ],
         results: [done, done, anyResult, found(3)],
         because:
-          'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
+          'The client abandoned request 2 and sent request 3. A seq below the latest is never executed, even if it has no saved result.',
       }),
       ...followerAndLeaderRows({
         name: 'a request after a later one, which was a no-op',
@@ -503,8 +515,7 @@ test('never executes a request after a later one', () =>
         tags: ['seq-zero'],
         log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 0, set('x', 0)), get('x')],
         results: [done, anyResult, found(1)],
-        because:
-          '0 is a number like any other, and below 1: entry 2 has a clientId and a seq, and so belongs to a session.',
+        because: '0 is a valid seq. Entry 2 belongs to a session whose latest seq is 1, so it is not executed.',
       }),
       ...followerAndLeaderRows({
         name: 'an old copy, and then a retry of the latest',
@@ -535,7 +546,7 @@ test('never executes a request after a later one', () =>
 const hasSessions: Judge = (outcomes) => {
   const sessions = outcomes.at(-1)?.state.sessions ?? {};
   return canonicalText(sessions) === canonicalText({})
-    ? 'c1 has had a request executed, and state.sessions is still {}'
+    ? 'state.sessions is still empty; expected a session for client c1'
     : undefined;
 };
 
@@ -564,7 +575,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
     log: [...snapshottedLog, ...logOf([fromClient('c1', 1, set('x', 3)), get('x')])],
     stale: 3,
     because:
-      'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
+      'A snapshot (task 9) may replace state.sessions while an entry is being applied. Read state.sessions again for each entry.',
   },
   {
     name: (when) =>
@@ -578,7 +589,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
     ]),
     stale: 2,
     because:
-      'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
+      'If a snapshot (task 9) covers an entry while it is being applied, don’t update the snapshot’s sessions for that entry.',
   },
 ];
 
@@ -608,7 +619,7 @@ test('keeps the sessions with the replicated state', async () => {
         calls: [commitTo(1)],
         judge: hasSessions,
         because:
-          'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
+          'Sessions are replicated state. Keep them in state.sessions, so that they are copied along with the state machine.',
       },
       {
         name: 'what the leader has executed',
@@ -623,7 +634,7 @@ test('keeps the sessions with the replicated state', async () => {
         calls: [commitTo(1)],
         judge: hasSessions,
         because:
-          'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
+          'Sessions are replicated state. Keep them in state.sessions, so that they are copied along with the state machine.',
       },
       {
         name: 'executed as a leader, and the retry is committed when this server leads no longer',
@@ -636,7 +647,7 @@ test('keeps the sessions with the replicated state', async () => {
         },
         calls: [commitTo(1), deposed, commitTo(2), commitTo(4)],
         judge: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
-        because: 'A session outlives the leadership under which it began: the request stays executed.',
+        because: 'Sessions survive a change of leader, so the request must not be executed again.',
       },
       {
         name: 'executed as a follower, and the retry comes when this server leads',
@@ -674,7 +685,7 @@ test('tells no client the result of another entry', () =>
         calls: [commitTo(2)],
         judge: expectReplies([], [[102, refused]]),
         because:
-          'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
+          'A different entry replaced this client’s entry at the same index, so the client must not get its result.',
       },
       {
         name: 'entry 2 of term 3 was overwritten by an entry of an earlier term',
@@ -686,8 +697,7 @@ test('tells no client the result of another entry', () =>
         },
         calls: [commitTo(2)],
         judge: expectReplies([], [[102, refused]]),
-        because:
-          'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
+        because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       },
       {
         name: 'two clients wait for an index, the earlier one for an entry that is gone',
@@ -699,7 +709,7 @@ test('tells no client the result of another entry', () =>
         },
         calls: [commitTo(2)],
         judge: expectReplies([[104, found('a')]], [[102, refused]]),
-        because: 'Entry 2 of term 4 is the second client’s. It alone hears the result.',
+        because: 'Entry 2 of term 4 belongs to the second client, so only that client gets the result.',
       },
       {
         name: 'the same, with the later client first in the list',
@@ -711,7 +721,7 @@ test('tells no client the result of another entry', () =>
         },
         calls: [commitTo(2)],
         judge: expectReplies([[104, found('a')]], [[102, refused]]),
-        because: 'Index and term together name the entry, wherever its client stands in the list.',
+        because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
       },
       {
         name: 'clients wait in another order than that of their entries',
@@ -730,7 +740,7 @@ test('tells no client the result of another entry', () =>
           ]),
           removesAnswered,
         ),
-        because: 'Index and term tell who waits for an entry, not the position in the list.',
+        because: 'Match a waiting client to its entry by index and term, not by its position in state.waiting.',
       },
       {
         name: 'the entry at the index before has the term that the client waits for',
@@ -788,7 +798,7 @@ const deposedWhileApplying = (timers: number): Row =>
       removesAnswered,
     ),
     because:
-      'When the leadership ends, a client may hear that the outcome is unknown. It must not hear a second answer when the machine is done with its entry.',
+      'A client that got an unknown outcome when the leader stepped down must not get a second reply when its entry is applied.',
   });
 
 /**
@@ -808,7 +818,7 @@ const snapshotAfterStepDown = (snapshot: Partial<RaftState>): Row =>
       ],
       judge: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
       because:
-        'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
+        'From task 9 on, a snapshot can replace a committed entry before it is applied here. So on stepping down, its client also needs a reply that the outcome is unknown.',
     }),
   );
 
@@ -827,8 +837,7 @@ test('tells waiting clients the truth when it steps down', async () => {
             waiting: [waiter(10, 2, 110)],
           },
           judge: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
-          because:
-            'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
+          because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
         }),
       ),
       tagged(
@@ -844,7 +853,7 @@ test('tells waiting clients the truth when it steps down', async () => {
             ]),
             removesAnswered,
           ),
-          because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
+          because: 'Reply to every waiting client that the outcome is unknown, and empty state.waiting.',
         }),
       ),
       deposedRow({
@@ -858,7 +867,7 @@ test('tells waiting clients the truth when it steps down', async () => {
           ]),
           removesAnswered,
         ),
-        because: 'The first client has its result. The other hears that the outcome of its request is unknown.',
+        because: 'The first client already has its result. The other gets a reply that the outcome is unknown.',
       }),
       deposedRow({
         name: 'nobody waits',
@@ -872,7 +881,7 @@ test('tells waiting clients the truth when it steps down', async () => {
         calls: [deposed, commitTo(3)],
         judge: allOf(applies(threeEntries, [done, done, found(2)]), expectReplies([[103, unknownOutcome]])),
         because:
-          'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
+          'The new leader committed the entry, but this request has already been answered. Each request gets one reply.',
       }),
       ...[0, 1, 2, 3].map(deposedWhileApplying),
     ],

@@ -57,7 +57,7 @@ const untilCommitted = (nodes: readonly string[], index: number, term: number): 
       { node, field: 'log.length', is: index },
       { node, field: `log.${index - 1}.term`, is: term },
     ]),
-    `no client asks for anything, and so what earlier leaders left, up to entry ${index - 1}, never becomes committed in term ${term}`,
+    `without a client request, the entries from earlier terms (up to entry ${index - 1}) are never committed in term ${term}`,
     raftRules.firstEntry,
   );
 
@@ -137,7 +137,7 @@ const upToTerm4: readonly ScriptStep[] = [
   untilLeader('S1', 2),
   until(
     [{ node: 'S2', field: 'log.length', is: 2 }],
-    'S1 won term 2, and no entry of it reaches S2',
+    'S1 won term 2, but no entry from that term reaches S2',
     raftRules.firstEntry,
   ),
   wait(20),
@@ -204,7 +204,7 @@ test('survives Figure 8 with a no-op in each term', async () => {
         untilLeader('S1', 4),
         until(
           [{ node: 'S1', field: 'commitIndex', is: 3 }],
-          'S2 and S3 hear S1, and it never commits an entry of term 4',
+          'S1 can reach S2 and S3, but never commits an entry of term 4',
           raftRules.firstEntry,
         ),
         note('Fig. 8(e): S1 crashes; S5 can win no more, and S2 commits what is left'),
@@ -218,7 +218,7 @@ test('survives Figure 8 with a no-op in each term', async () => {
             { node: 'S2', field: 'commitIndex', atLeast: 4 },
             { node: 'S5', field: 'commitIndex', atLeast: 4 },
           ],
-          'S2 leads, and the others hear it, but nothing is committed',
+          'S2 is the leader and can reach the others, but entry 4 is not committed on both S2 and S5',
           raftRules.firstEntry,
         ),
       ],
@@ -260,7 +260,7 @@ test('gives no read index that misses what was committed', () =>
         connect(['S2', 'S3']),
         until(
           [{ node: 'S2', field: 'commitIndex', is: 4 }],
-          'S2 leads, S3 hears it, and nothing of term 3 is committed',
+          'S2 is the leader and can reach S3, but its commitIndex does not become 4',
           raftRules.firstEntry,
         ),
         { do: 'ask', node: 'S2', message: read },
@@ -308,7 +308,7 @@ const candidateWhileWriting: Scenario = {
     ...overtakenWhileWriting,
     until(
       [{ node: 'S1', field: 'log.1.term', is: 3 }],
-      'S2 leads term 3, and no entry of it reaches S1',
+      'S2 leads term 3, but no entry from that term reaches S1',
       raftRules.firstEntry,
     ),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
@@ -328,7 +328,7 @@ const deposedAtOnce: Scenario = {
     ...elect('S3', 3),
     until(
       [{ node: 'S2', field: 'log.length', is: 2 }],
-      'S3 leads term 3, and no entry of it reaches S2',
+      'S3 leads term 3, but no entry from that term reaches S2',
       raftRules.firstEntry,
     ),
     wait(20),

@@ -19,7 +19,7 @@ test('loses no committed entry in four terms, whatever is lost', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', atLeast: 2 }],
-        otherwise: 'S1 leads a second term, and what the first one left is never committed',
+        otherwise: 'S1 leads a second term, but the entries from its first term are never committed',
         rule: raftRules.firstEntry,
       },
     ],
@@ -46,7 +46,7 @@ const afterS1: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
     {
       node: 'S2',
       when: [{ field: 'commitIndex', is: 4 }],
-      otherwise: 'S2 leads term 3, and what earlier leaders left never becomes committed',
+      otherwise: 'S2 leads term 3, but the entries from earlier terms are never committed',
       rule: raftRules.firstEntry,
     },
   ],

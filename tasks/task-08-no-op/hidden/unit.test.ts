@@ -43,7 +43,10 @@ function appendsOneEntry(term: Term, log: Log): Judge {
       return mismatch('several-entries', `${added.length} entries were added: ${formatTerms(added)}`);
     return added[0]?.term === term
       ? undefined
-      : mismatch('entry-term', `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`);
+      : mismatch(
+          'entry-term',
+          `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
+        );
   };
 }
 
@@ -87,7 +90,7 @@ test('adds one entry of its own term, and writes it', () =>
         'everything is committed already; S1 wins term 4',
         4,
         logOf(1, 2, 2),
-        'Nothing waits to be committed, but without an entry of its own term the leader may serve no read.',
+        'Even with everything committed, the leader needs an entry from its own term before it can serve reads.',
         {
           commitIndex: 3,
           lastApplied: 3,
@@ -110,7 +113,7 @@ test('adds one entry of its own term, and writes it', () =>
         state: elected(3, logOf(1, 2)),
         calls: [callOnElected, { call: 'onElected', sets: elected(6, logOf(1, 2, 4)) }],
         judge: appendsOneEntry(6, logOf(1, 2, 4)),
-        because: 'Every term that is won begins with a no-op, not only the first of a server’s life.',
+        because: 'A server appends a no-op every time it wins an election, not only the first time.',
       },
       {
         name: 'S1 wins term 3, and hears of term 4 right away',
@@ -124,7 +127,7 @@ test('adds one entry of its own term, and writes it', () =>
             ? undefined
             : 'it adds an entry as a follower of term 4',
         because:
-          'Only a leader appends entries of its own. Whoever waits before it appends has to check again afterwards.',
+          'Only a leader creates entries. If your code waits before appending, check afterwards that it is still the leader.',
       },
       {
         name: 'S1 wins term 3, hears of term 4 right away, and wins term 5',
@@ -135,7 +138,7 @@ test('adds one entry of its own term, and writes it', () =>
           { ...callOnElected, sets: elected(5, logOf(1, 2, 4)) },
         ],
         judge: appendsOneEntry(5, logOf(1, 2, 4)),
-        because: 'Whatever was begun for term 3 and given up must not keep term 5 from its no-op.',
+        because: 'An abandoned no-op for term 3 must not prevent the no-op for term 5.',
       },
       {
         name: 'a cluster of one; S1 wins term 2',
@@ -143,7 +146,7 @@ test('adds one entry of its own term, and writes it', () =>
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },
         calls: [callOnElected],
         judge: both(appendsOneEntry(2, logOf(1)), isWritten),
-        because: 'A single server commits earlier entries by the same rule.',
+        because: 'A single-server cluster also needs a no-op to commit entries from earlier terms.',
       },
     ],
   }));
@@ -157,9 +160,16 @@ function doesNothing(log: Log): Judge {
         readonly clientId?: unknown;
         readonly seq?: unknown;
       };
-      if (op !== 'noop') return mismatch('not-a-no-op', `its command is ${JSON.stringify(entry.command)}`);
+      if (op !== 'noop')
+        return mismatch(
+          'not-a-no-op',
+          `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
+        );
       if (clientId !== undefined && seq !== undefined)
-        return mismatch('not-a-no-op', `its command opens a session: ${JSON.stringify(entry.command)}`);
+        return mismatch(
+          'not-a-no-op',
+          `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
+        );
     }
     return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
   };
@@ -173,7 +183,7 @@ test('adds an entry that does nothing', () =>
       state: elected(term, log),
       calls: [callOnElected],
       judge: doesNothing(log),
-      because: 'The machine knows the operation noop: it changes no key and opens no session.',
+      because: 'The no-op’s command has op "noop". It changes no key and opens no session.',
     })),
   }));
 
@@ -186,21 +196,21 @@ test('adds it once a term, however many votes come', () =>
         state: elected(3, logOf(1, 2, 2)),
         calls: [callOnElected, callOnElected, callOnElected],
         judge: appendsOneEntry(3, logOf(1, 2, 2)),
-        because: 'A vote that comes late, or twice, finds a leader that has its no-op.',
+        because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'the log is empty, and two more votes come',
         state: elected(1, []),
         calls: [callOnElected, callOnElected, callOnElected],
         judge: appendsOneEntry(1, []),
-        because: 'A vote that comes late, or twice, finds a leader that has its no-op.',
+        because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'the no-op is committed when another vote comes',
         state: elected(3, logOf(1, 2, 2), { commitIndex: 1 }),
         calls: [callOnElected, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
         judge: appendsOneEntry(3, logOf(1, 2, 2)),
-        because: 'Once a term means once, whether the entry is committed by now or not.',
+        because: 'A leader appends one no-op per term, whether or not it is committed yet.',
       },
       {
         name: 'a client’s command lies behind the no-op when another vote comes',
@@ -225,7 +235,9 @@ function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: num
     calls: [callOnElected, { call: 'canServeRead' }],
     leaves: { commitIndex, lastApplied: commitIndex },
     judge: (outcomes) =>
-      outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply')) ? 'it applied an entry' : undefined,
+      outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'))
+        ? 'it applied an entry, although nothing new is committed'
+        : undefined,
     because,
   };
 }
@@ -239,7 +251,7 @@ test('commits nothing by winning', () =>
         3,
         logOf(1, 2, 2),
         1,
-        'That the leader has entries 2 and 3 doesn’t make them committed: S1 may crash before anybody else has them.',
+        'Winning an election doesn’t commit entries 2 and 3: S1 may crash before any other server has them.',
       ),
       commitUnchangedRow(
         'nothing is known to be committed',
@@ -253,9 +265,9 @@ test('commits nothing by winning', () =>
         5,
         logOf(1, 2, 2),
         3,
-        'The no-op itself is on one server so far.',
+        'Only the leader has the no-op so far, so it is not committed.',
       ),
-      commitUnchangedRow('an empty log', 1, [], 0, 'The no-op itself is on one server so far.'),
+      commitUnchangedRow('an empty log', 1, [], 0, 'Only the leader has the no-op so far, so it is not committed.'),
     ],
   }));
 
@@ -290,7 +302,8 @@ function readAtOnce(name: string, state: Partial<RaftState>, because: string): R
 /** A log of `length` entries of term 2. */
 const logOfLength = (length: number): Log => logOf(...Array<Term>(length).fill(2));
 
-const whyReadIsUnsafe = 'An earlier leader may have committed more than this one has heard of.';
+const whyReadIsUnsafe =
+  'A leader can’t serve reads until it commits an entry from its own term: an earlier leader may have committed more than it knows.';
 
 test('serves no read before it has committed an entry of its own term', () =>
   table({
@@ -313,7 +326,7 @@ test('serves no read before it has committed an entry of its own term', () =>
         elected(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }),
         {},
         false,
-        'Here the leader does know of everything that was ever committed. But the rule only asks whether it has committed an entry of its own term, and that is safe in every case.',
+        'A leader can’t serve reads until it commits an entry from its own term, even if all earlier entries are committed.',
       ),
       readAfterWin(
         'nine of ten entries of earlier terms are known to be committed',
@@ -339,7 +352,7 @@ test('serves no read before it has committed an entry of its own term', () =>
       readAtOnce(
         'a leader of term 5; its commitIndex is the no-op of term 4',
         elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }),
-        'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.',
+        'Reads require a committed entry from the current term 5. The no-op from term 4 doesn’t count.',
       ),
       {
         name: 'it has committed its no-op of term 3, and has just won term 5',
@@ -352,7 +365,7 @@ test('serves no read before it has committed an entry of its own term', () =>
         ],
         returns: false,
         because:
-          'The leader of term 4 may have committed entry 4. What held in term 3 has to be earned again in term 5.',
+          'The leader of term 4 may have committed entry 4. This server must commit an entry in term 5 before it serves reads again.',
       },
       tagged(
         'not-leader',
@@ -369,18 +382,23 @@ test('serves no read before it has committed an entry of its own term', () =>
           'a candidate of term 4, with an entry of term 3 committed',
           { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
           false,
-          'A candidate doesn’t lead.',
+          'Only a leader may serve reads, and this server is a candidate.',
         ),
       ),
       tagged(
         'not-leader',
-        readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
+        readRow(
+          'a server that has never run',
+          {},
+          false,
+          'Only a leader may serve reads, and a new server is a follower.',
+        ),
       ),
     ],
   }));
 
 const whyReadIsSafe =
-  'An entry of term 3 is committed, so everything that was committed before is below it in this log.';
+  'An entry from the current term 3 is committed, so commitIndex covers all earlier commits and the leader may serve reads.';
 
 test('serves reads from then on', () =>
   table({

@@ -54,7 +54,7 @@ const allApply = (nodes: readonly string[], index: Index): ScriptStep =>
 const isBounded: ScriptStep = {
   do: 'expect',
   all: servers.map((node) => ({ node, field: 'log.length', atMost: RETAINED_MAX })),
-  otherwise: 'a server has applied everything, and keeps more and more of it in its log',
+  otherwise: 'a server has applied all entries, but keeps too many of them in its log',
   rule: raftRules.compaction,
 };
 
@@ -132,7 +132,7 @@ function laggingFollower([name, leaves, returns]: Absence): Scenario {
       note('S1 is gone; S3 leads, with the log that it has received'),
       { do: 'crash', node: 'S1' },
       ...elect('S3', 3),
-      until(applies(['S2', 'S3'], 9 + MANY), 'S2 and S3 do not go on without S1'),
+      until(applies(['S2', 'S3'], 9 + MANY), 'S2 and S3 make no progress without S1'),
     ],
   };
 }
@@ -288,7 +288,7 @@ const supersededSnapshot: Scenario = {
     note('S3 hears that many entries are committed, but its machine is stuck at the first of them'),
     { do: 'slow-machine', node: 'S3', byMs: 1500 },
     ...sendPuts('S1', MANY, 8),
-    until([{ node: 'S3', field: 'commitIndex', is: 2 + MANY }], 'S3 does not hear what is committed'),
+    until([{ node: 'S3', field: 'commitIndex', is: 2 + MANY }], 'S3 does not learn which entries are committed'),
     note('S1 and S2 go on without S3; the snapshot that S1 sends to it is held back'),
     connect(['S1', 'S2']),
     ...sendPuts('S1', MANY + 4, 8, MANY + 1),

@@ -78,6 +78,8 @@ const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) ===
 
 const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 
+const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' : `a snapshot up to entry ${index}`);
+
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
 
 /** Combines checks and returns the first problem found. */
@@ -99,7 +101,7 @@ const endsAt =
         { actual: end, expected: index },
       );
     if (stringify(log) === stringify(fullLog.slice(lastDiscardedIndex))) return undefined;
-    return `after lastDiscardedIndex ${lastDiscardedIndex} the log has the terms ${listTerms(log)}, and these are not the entries from ${lastDiscardedIndex + 1} on`;
+    return `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`;
   };
 
 /** Requires lastApplied to be one of `indices`, with the matching machine and sessions. */
@@ -108,16 +110,26 @@ const appliedUpTo =
   (outcomes) => {
     const { lastApplied, machine, sessions } = last(outcomes).state;
     if (!indices.includes(lastApplied))
-      return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
-    if (!isSame(machine, machineAt(lastApplied)))
-      return mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${stringify(machine)}`, {
+      return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${indices.join(' or ')}`, {
         index: lastApplied,
       });
+    if (!isSame(machine, machineAt(lastApplied)))
+      return mismatch(
+        'wrong-machine',
+        `the state machine is ${stringify(machine)}, which is not its state at lastApplied ${lastApplied}`,
+        {
+          index: lastApplied,
+        },
+      );
     return isSame(sessions, sessionsAt(lastApplied))
       ? undefined
-      : mismatch('wrong-sessions', `lastApplied ${lastApplied}, and the sessions are ${stringify(sessions)}`, {
-          index: lastApplied,
-        });
+      : mismatch(
+          'wrong-sessions',
+          `the sessions are ${stringify(sessions)}, which are not the sessions at lastApplied ${lastApplied}`,
+          {
+            index: lastApplied,
+          },
+        );
   };
 
 const commitIs =
@@ -126,7 +138,7 @@ const commitIs =
     const { commitIndex } = last(outcomes).state;
     return commitIndex === index
       ? undefined
-      : mismatch('commit-index', `commitIndex ${commitIndex}`, { index: commitIndex });
+      : mismatch('commit-index', `commitIndex ${commitIndex}; expected ${index}`, { index: commitIndex });
   };
 
 // Log access.
@@ -159,7 +171,9 @@ function accessorRow(
   because: string,
 ): Row {
   const judge: Judge = (outcomes) =>
-    last(outcomes).result === undefined ? undefined : `result of ${call}: ${stringify(last(outcomes).result)}`;
+    last(outcomes).result === undefined
+      ? undefined
+      : `result of ${call}: ${stringify(last(outcomes).result)}; expected undefined`;
   return {
     name,
     state,
@@ -180,7 +194,7 @@ const lastIndexRows: readonly Row[] = [
     'log.lastIndex',
     undefined,
     24,
-    'The last entry is entry 24, however many of those before it are still here.',
+    'The last index is 24, however many earlier entries have been discarded.',
   ),
   accessorRow(
     'lastIndex, all entries cut off',
@@ -188,7 +202,7 @@ const lastIndexRows: readonly Row[] = [
     'log.lastIndex',
     undefined,
     22,
-    'The log has no entry any more, but the next one will be entry 23.',
+    'All entries have been discarded, but the last index is still 22.',
   ),
   tagged(
     'empty-log',
@@ -218,9 +232,16 @@ const termRows: readonly Row[] = [
     'log.termAt',
     21,
     2,
-    'Entry 21 is still here, as the eleventh of the list.',
+    'Entry 21 is the eleventh element of state.log.',
   ),
-  accessorRow('termAt 11, the first that is left', cutAt10, 'log.termAt', 11, 1, 'Entry 11 is the first of the list.'),
+  accessorRow(
+    'termAt 11, the first that is left',
+    cutAt10,
+    'log.termAt',
+    11,
+    1,
+    'Entry 11 is the first element of state.log.',
+  ),
   accessorRow('termAt 24, the last entry', cutAt22, 'log.termAt', 24, 3, 'Entry 24 is of term 3.'),
   accessorRow(
     'termAt of the last entry that was cut off',
@@ -228,7 +249,7 @@ const termRows: readonly Row[] = [
     'log.termAt',
     22,
     2,
-    'The next AppendEntries is about to name it as prevLogIndex. The snapshot has kept its term for just that.',
+    'The snapshot keeps the term of the last discarded entry, because AppendEntries needs it as prevLogTerm.',
   ),
   accessorRow(
     'termAt of the last entry that was cut off, when none is left',
@@ -245,7 +266,7 @@ const termRows: readonly Row[] = [
     'log.termAt',
     5,
     undefined,
-    'Nobody knows the term of entry 5 any more.',
+    'Entry 5 has been discarded, so its term is unknown.',
   ),
 ];
 
@@ -258,7 +279,7 @@ const entriesRows: readonly Row[] = [
       'log.entriesFrom',
       23,
       entries(23, 24),
-      'Entries 23 and 24.',
+      'The entries from index 23 on are 23 and 24.',
     ),
   ),
   accessorRow(
@@ -267,7 +288,7 @@ const entriesRows: readonly Row[] = [
     'log.entriesFrom',
     23,
     entries(23, 24),
-    'Entries 23 and 24, wherever they lie in the list.',
+    'The entries from index 23 on are 23 and 24, whatever their positions in state.log.',
   ),
   accessorRow(
     'entriesFrom the first that is left',
@@ -275,9 +296,16 @@ const entriesRows: readonly Row[] = [
     'log.entriesFrom',
     23,
     entries(23, 24),
-    'All that is left.',
+    'Starting at the first remaining entry returns all remaining entries.',
   ),
-  accessorRow('entriesFrom behind the end', cutAt22, 'log.entriesFrom', 25, [], 'There is none.'),
+  accessorRow(
+    'entriesFrom behind the end',
+    cutAt22,
+    'log.entriesFrom',
+    25,
+    [],
+    'There are no entries after the end of the log.',
+  ),
   accessorRow(
     'entriesFrom where it was cut off',
     cutAt22,
@@ -299,7 +327,7 @@ const changeRows: readonly Row[] = [
     ],
     returns: 24,
     leaves: { log: entries(1, 24) },
-    because: 'Two entries after entry 22 are entries 23 and 24.',
+    because: 'Two entries appended after entry 22 get indices 23 and 24.',
   },
   {
     name: 'append, everything cut off',
@@ -310,21 +338,21 @@ const changeRows: readonly Row[] = [
     ],
     returns: 24,
     leaves: { log: entries(23, 24), lastDiscardedIndex: 22 },
-    because: 'Two entries after entry 22 are entries 23 and 24.',
+    because: 'Two entries appended after entry 22 get indices 23 and 24.',
   },
   {
     name: 'truncateFrom 24, with 22 entries cut off',
     state: cutAt22,
     calls: [{ call: 'log.truncateFrom', args: [24] }],
     leaves: { log: entries(23, 23), lastDiscardedIndex: 22 },
-    because: 'Entry 24 goes, entry 23 stays.',
+    because: 'Truncating must delete entry 24 and keep entry 23.',
   },
   {
     name: 'truncateFrom 12, with ten entries cut off',
     state: cutAt10,
     calls: [{ call: 'log.truncateFrom', args: [12] }],
     leaves: { log: entries(11, 11), lastDiscardedIndex: 10 },
-    because: 'Entry 11 is the first of the list, and the only one to stay.',
+    because: 'Truncating must keep only entry 11, the first element of state.log.',
   },
   {
     name: 'truncateFrom 3, nothing cut off',
@@ -394,12 +422,17 @@ const machineAsAfterCall =
   (callIndex: number, index: Index): Judge =>
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
-    if (lastApplied !== index) return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
+    if (lastApplied !== index)
+      return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${index}`, { index: lastApplied });
     return isSame(machine, outcomes[callIndex]?.state.machine)
       ? undefined
-      : mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${stringify(machine)}`, {
-          index: lastApplied,
-        });
+      : mismatch(
+          'wrong-machine',
+          `the state machine is ${stringify(machine)}, which is not its state at lastApplied ${lastApplied}`,
+          {
+            index: lastApplied,
+          },
+        );
   };
 
 /** Like `beforeApplying`, but each entry is a client request, so applying it updates a session. */
@@ -415,7 +448,7 @@ const beforeRequests: Partial<RaftState> = {
 const forgetsLaterRequests: Judge = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
   return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions)
-    ? mismatch('later-sessions', 'the snapshot of entry 24 brings back the sessions of entry 26')
+    ? mismatch('later-sessions', 'after restoring the snapshot of entry 24, the sessions are still those of entry 26')
     : undefined;
 };
 
@@ -448,7 +481,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: stateAfterApplying(24),
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 24, lastIncludedTerm: 3 },
-        because: 'The machine stands at entry 24, of term 3.',
+        because: 'The last applied entry is entry 24, of term 3.',
       },
       {
         name: 'more is committed than applied',
@@ -469,7 +502,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         },
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 23, lastIncludedTerm: 2 },
-        because: 'Entry 23 is the third of the list, and of term 2.',
+        because: 'Entry 23 is the third element of state.log, and has term 2.',
       },
       {
         name: 'it is restored in a later life',
@@ -477,8 +510,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: stateAfterApplying(24),
         calls: [...compactTwice, { call: 'restore', sets: fresh }],
         judge: allOf(appliedUpTo(24), commitIs(24)),
-        because:
-          'After a restart the server must be where the snapshot was taken, with everything that applied entries have built.',
+        because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
       },
       {
         name: 'it is restored in a later life, with entries behind it',
@@ -500,8 +532,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
           { call: 'restore', sets: fresh },
         ],
         judge: machineAsAfterCall(0, 24),
-        because:
-          'The snapshot is of entry 24. The machine has gone on to entry 26, and the snapshot must not go with it.',
+        because: 'The snapshot of entry 24 must not change when the state machine applies entries 25 and 26.',
       },
       {
         name: 'requests that are executed after it was taken are not in it',
@@ -515,7 +546,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         ],
         judge: forgetsLaterRequests,
         because:
-          'The snapshot needs its own copy of the sessions. Otherwise whoever restores it takes requests 25 and 26 for done, and skips them.',
+          'The snapshot needs its own copy of the sessions. Otherwise a server that restores it skips requests 25 and 26 as duplicates.',
       },
     ],
   });
@@ -530,15 +561,14 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         calls: restoredTwice,
         judge: machineAsAfterCall(0, 24),
         because:
-          'The machine was built from the snapshot, and has gone on to entry 26. The snapshot is still one of entry 24.',
+          'The snapshot of entry 24 must not change when a state machine restored from it applies entries 25 and 26.',
       },
       {
         name: 'requests that are executed after it was restored are not in it',
         state,
         calls: restoredTwice,
         judge: forgetsLaterRequests,
-        because:
-          'The restored sessions go on to request 26, and the snapshot must not go with them: restore needs a copy of the sessions, too.',
+        because: 'restore must copy the sessions too, so that later requests don’t modify the snapshot.',
       },
     ],
   });
@@ -547,7 +577,9 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
 const isBounded: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;
   const retained = Math.min(lastApplied - lastDiscardedIndex, log.length);
-  return retained <= RETAINED_MAX ? undefined : mismatch('not-compacted', `${retained} applied entries lie in the log`);
+  return retained <= RETAINED_MAX
+    ? undefined
+    : mismatch('not-compacted', `${retained} applied entries remain in the log; expected at most ${RETAINED_MAX}`);
 };
 
 /** Requires the snapshot to cover all discarded entries and no unapplied ones, and to have the right term. */
@@ -555,12 +587,23 @@ const isCovered: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, snapshot } = last(outcomes).state;
   const index = snapshot?.lastIncludedIndex ?? 0;
   if (index < lastDiscardedIndex)
-    return mismatch('cut-beyond-snapshot', `cut off up to entry ${lastDiscardedIndex}, with a snapshot up to ${index}`);
+    return mismatch(
+      'cut-beyond-snapshot',
+      `the log is discarded up to entry ${lastDiscardedIndex}, but ${snapshot ? `the snapshot ends at entry ${index}` : 'there is no snapshot'}`,
+    );
   if (index > lastApplied)
-    return mismatch('wrong-snapshot', `a snapshot up to entry ${index}, with lastApplied ${lastApplied}`, { index });
+    return mismatch(
+      'wrong-snapshot',
+      `the snapshot has lastIncludedIndex ${index}; expected at most lastApplied, ${lastApplied}`,
+      { index },
+    );
   return snapshot === null || snapshot.lastIncludedTerm === termOf(index)
     ? undefined
-    : mismatch('wrong-snapshot', `a snapshot up to entry ${index} of term ${snapshot.lastIncludedTerm}`, { index });
+    : mismatch(
+        'wrong-snapshot',
+        `the snapshot of entry ${index} has lastIncludedTerm ${snapshot.lastIncludedTerm}; expected ${termOf(index)}`,
+        { index },
+      );
 };
 
 test('cuts off what a snapshot includes, and nothing else', () =>
@@ -572,7 +615,7 @@ test('cuts off what a snapshot includes, and nothing else', () =>
         state: stateAfterApplying(24),
         calls: [...compactTwice],
         judge: allOf(isBounded, isCovered, endsAt(24)),
-        because: `At most ${RETAINED_MAX} applied entries may stay in the log; a snapshot holds what they did.`,
+        because: `At most ${RETAINED_MAX} applied entries may stay in the log. A snapshot replaces the others.`,
       },
       {
         name: '24 of 27 entries are applied',
@@ -599,7 +642,7 @@ test('cuts off what a snapshot includes, and nothing else', () =>
           { call: 'compact' },
         ],
         judge: allOf(isBounded, isCovered, endsAt(48)),
-        because: 'The log must be cut again and again, not only once.',
+        because: 'The log must be compacted every time it grows too long, not only once.',
       },
       {
         name: 'nothing is applied yet',
@@ -634,7 +677,11 @@ const leaderFields = {
 
 const sendsSnapshot: Judge = (outcomes) => {
   const message = last(outcomes).result as Partial<InstallSnapshot> | undefined;
-  if (message === undefined) return mismatch('no-snapshot-sent', 'result of makeInstallSnapshot: undefined');
+  if (message === undefined)
+    return mismatch(
+      'no-snapshot-sent',
+      'result of makeInstallSnapshot: undefined; expected an InstallSnapshot message',
+    );
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const got = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
   const expected = {
@@ -650,7 +697,9 @@ const sendsSnapshot: Judge = (outcomes) => {
     : `result of makeInstallSnapshot: ${stringify(got)}, not ${stringify(expected)}`;
 };
 const sendsNothing: Judge = (outcomes) =>
-  last(outcomes).result === undefined ? undefined : 'result of makeInstallSnapshot: a message';
+  last(outcomes).result === undefined
+    ? undefined
+    : `result of makeInstallSnapshot: ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
 
 /** A leader with entries 25 and 26 in its log, and everything before in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string): Row => ({
@@ -684,10 +733,12 @@ async function firstRetainedEntryRow(): Promise<Row> {
     ],
     judge: (outcomes) =>
       outcomes.slice(-2).every(({ result }) => result === undefined)
-        ? mismatch('no-snapshot-sent', `result of makeInstallSnapshot: undefined, and so is termAt ${cut}`)
+        ? mismatch(
+            'no-snapshot-sent',
+            `makeInstallSnapshot and termAt(${cut}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
+          )
         : undefined,
-    because:
-      'AppendEntries names the term of the entry before the first one that it brings. Where that is no longer known, it takes the snapshot.',
+    because: 'If prevLogTerm is no longer known, the leader can’t send AppendEntries and must send the snapshot.',
   };
 }
 
@@ -701,12 +752,17 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
           'the peer needs entry 1',
           1,
           sendsSnapshot,
-          'Entry 1 is not in the log any more: only the snapshot can bring what it did.',
+          'Entry 1 has been discarded, so the leader must send the snapshot.',
         ),
       ),
       tagged(
         'next-to-cut',
-        sendRow('the peer needs the last entry that was cut off', 24, sendsSnapshot, 'Entry 24 is gone as well.'),
+        sendRow(
+          'the peer needs the last entry that was cut off',
+          24,
+          sendsSnapshot,
+          'Entry 24 has been discarded, so the leader must send the snapshot.',
+        ),
       ),
       tagged(
         'next-to-cut',
@@ -717,22 +773,30 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
           'Entry 25 is here, and the term of entry 24 before it is known from the snapshot. AppendEntries will do.',
         ),
       ),
-      sendRow('the peer needs the last entry', 26, sendsNothing, 'AppendEntries reaches it.'),
-      tagged('far-from-cut', sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.')),
+      sendRow(
+        'the peer needs the last entry',
+        26,
+        sendsNothing,
+        'The entry is still in the log, so the peer needs no snapshot.',
+      ),
+      tagged(
+        'far-from-cut',
+        sendRow('the peer has everything', 27, sendsNothing, 'The peer is up to date and needs no snapshot.'),
+      ),
       {
         name: 'it has sent the same snapshot in term 3, and leads term 5',
         state: stateAfterApplying(24, leaderFields),
         calls: [...buildMessageCalls, { call: 'makeInstallSnapshot', with: 'S2', sets: { currentTerm: 5 } }],
         returns: { term: 5 },
         because:
-          'A snapshot outlives the leadership in which it was first sent. The peer would refuse a message of term 3 for ever.',
+          'InstallSnapshot carries the current term, even if the snapshot was first sent in term 3. The peer would refuse a stale term.',
       },
       {
         name: 'nothing was ever cut off',
         state: stateAfterApplying(3, { ...leaderFields, nextIndex: { S2: 1, S3: 4 } }),
         calls: [{ call: 'makeInstallSnapshot', with: 'S2' }],
         judge: sendsNothing,
-        because: 'All entries are here, and no snapshot.',
+        because: 'The log still has all entries, and there is no snapshot to send.',
       },
     ],
   });
@@ -771,7 +835,7 @@ const trimsTo =
     if (fits) return undefined;
     return mismatch(
       'wrong-trim',
-      `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}`,
+      `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}, term ${got?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
       { prevLogIndex: got?.prevLogIndex },
     );
   };
@@ -822,14 +886,21 @@ test('sees of AppendEntries what its log can be compared with', () =>
         22,
         'Entries 4 to 22 are here, in the snapshot. Entries 23 and 24 are missing.',
       ),
-      trimRow('it begins with the first entry of all', cutAt22, 0, 24, 22, 'The same, from the very beginning.'),
+      trimRow(
+        'it begins with the first entry of all',
+        cutAt22,
+        0,
+        24,
+        22,
+        'Skip the entries that the snapshot covers, even if the message starts at entry 1.',
+      ),
       trimRow(
         'it ends where the log was cut',
         cutAt22,
         20,
         22,
         22,
-        'Everything in it is in the snapshot: it may say that entry 22 is here, and nothing else.',
+        'The snapshot covers the whole message, so the trimmed message has prevLogIndex 22 and no entries.',
       ),
       trimRow(
         'it ends before the cut',
@@ -839,7 +910,14 @@ test('sees of AppendEntries what its log can be compared with', () =>
         22,
         'This message was sent long ago. Everything in it is here already, so there is no reason to refuse it.',
       ),
-      trimRow('an old heartbeat', cutAt22, 3, 3, 22, 'It asks whether entry 3 is here. It is, in the snapshot.'),
+      trimRow(
+        'an old heartbeat',
+        cutAt22,
+        3,
+        3,
+        22,
+        'The snapshot covers prevLogIndex 3, so this heartbeat must pass the consistency check.',
+      ),
       trimUnchanged(
         'its previous entry is the last that was cut off',
         cutAt22,
@@ -847,15 +925,27 @@ test('sees of AppendEntries what its log can be compared with', () =>
         24,
         'Entry 22 can be compared: its term is in the snapshot.',
       ),
-      trimUnchanged('its previous entry is in the log', cutAt22, 23, 24, 'Nothing of it was cut off.'),
+      trimUnchanged(
+        'its previous entry is in the log',
+        cutAt22,
+        23,
+        24,
+        'The message refers to no discarded entry, so it stays unchanged.',
+      ),
       trimUnchanged(
         'its previous entry is not here yet',
         cutAtEnd,
         23,
         24,
-        'The consistency check of task 2 refuses it.',
+        'Leave the message unchanged. The consistency check from task 2 will refuse it.',
       ),
-      trimUnchanged('nothing was ever cut off', uncompacted, 20, 24, 'Nothing was cut off.'),
+      trimUnchanged(
+        'nothing was ever cut off',
+        uncompacted,
+        20,
+        24,
+        'No entries have been discarded, so the message stays unchanged.',
+      ),
     ],
   }));
 
@@ -898,7 +988,8 @@ function installRow({ name, holds, first, term = 3, replies = term, role, judges
   const judge: Judge = (outcomes) => {
     const { result } = last(outcomes);
     const got = (result as { term?: unknown } | undefined)?.term;
-    if (got !== replies) return `result of onInstallSnapshot: ${stringify(result)}, and not term ${replies}`;
+    if (got !== replies)
+      return `result of onInstallSnapshot: ${stringify(result)}; expected a reply with term ${replies}`;
     // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
     return role?.(outcomes) ?? (done ? allOf(...judges)(outcomes) : undefined);
@@ -911,7 +1002,7 @@ const roleIs =
   (outcomes) => {
     const { state } = last(outcomes);
     if (state.role === role && state.currentTerm === currentTerm && state.votedFor === votedFor) return undefined;
-    return `role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}`;
+    return `role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
   };
 
 const snapshotIs =
@@ -920,7 +1011,9 @@ const snapshotIs =
     const found = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
     return found === index
       ? undefined
-      : mismatch('wrong-snapshot', `a snapshot up to entry ${found}`, { index: found });
+      : mismatch('wrong-snapshot', `it has ${describeSnapshot(found)}; expected ${describeSnapshot(index)}`, {
+          index: found,
+        });
   };
 
 const writesFirst: Judge = (outcomes) => {
@@ -928,13 +1021,17 @@ const writesFirst: Judge = (outcomes) => {
   const write = kinds.indexOf('persist');
   // The log may be cut in a second write, after the reply.
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards';
+  return write < 0
+    ? 'it did not write to disk; it must persist its state before replying'
+    : 'it did not write to disk before replying';
 };
 
 const forgetsNoClient: Judge = (outcomes) => {
   const { state, effects } = last(outcomes);
   const isAnswered = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
-  return isAnswered || state.waiting.length > 0 ? undefined : 'request 105 waits no longer, and was not answered';
+  return isAnswered || state.waiting.length > 0
+    ? undefined
+    : 'request 105 was removed from state.waiting without a reply';
 };
 
 const isInstalled: readonly Judge[] = [snapshotIs(24), appliedUpTo(24), commitIs(24), endsAt(24), isCovered];
@@ -954,19 +1051,20 @@ test('takes over the snapshot of the current leader', () =>
         holds: stateAfterApplying(0),
         role: roleIs('follower', 3, null),
         judges: isInstalled,
-        because: 'A server that has nothing gets everything up to entry 24, and goes on from there.',
+        because: 'A server with an empty log installs the snapshot and continues after entry 24.',
       }),
       installRow({
         name: 'it reaches a server with a few entries',
         holds: stateAfterApplying(2, { length: 5 }),
         judges: isInstalled,
-        because: 'What the server has is covered by the snapshot.',
+        because: 'The snapshot covers the server’s whole log and replaces it.',
       }),
       installRow({
         name: 'it is on disk before the reply leaves',
         holds: stateAfterApplying(2, { length: 5 }),
         judges: [writesFirst],
-        because: 'The leader will count this server for everything up to entry 24, and no longer sends it.',
+        because:
+          'Persist the snapshot before replying: the leader will count this server as having all entries up to 24.',
       }),
       installRow({
         name: 'the log has another entry 24',
@@ -981,7 +1079,7 @@ test('takes over the snapshot of the current leader', () =>
         replies: 10,
         role: roleIs('candidate', 10, 'S1'),
         judges: isUntouched(2, 5),
-        because: 'It has been replaced. The reply tells it so, and nothing else changes.',
+        because: 'Refuse a snapshot from a stale term: reply with the current term and change nothing.',
       }),
       installRow({
         name: 'the leader is of a later term',
@@ -989,7 +1087,7 @@ test('takes over the snapshot of the current leader', () =>
         term: 10,
         role: roleIs('follower', 10, null),
         judges: [...isInstalled, writesFirst],
-        because: 'The later term is adopted, without a vote in it, and on disk before the reply.',
+        because: 'Adopt the later term, clear votedFor, and persist both before replying.',
       }),
       installRow({
         name: 'a candidate of the same term',
@@ -1012,7 +1110,7 @@ test('takes over the snapshot of the current leader', () =>
         term: 4,
         role: roleIs('follower', 4, null),
         judges: isInstalled,
-        because: 'It is deposed, and follows like any other server.',
+        because: 'A leader that receives a snapshot from a later term becomes a follower.',
       }),
       installRow({
         name: 'a leader of an earlier term, at which a client waits for entry 5',
@@ -1020,7 +1118,7 @@ test('takes over the snapshot of the current leader', () =>
         term: 4,
         judges: [forgetsNoClient],
         because:
-          'Who waits is no part of a snapshot. When this server has stepped down, task 7 tells those on the list that the outcome is unknown.',
+          'Installing a snapshot must not drop waiting clients. After the server steps down, task 7 replies that their outcome is unknown.',
       }),
       installRow({
         name: 'a later term, and a snapshot that brings nothing',
@@ -1028,7 +1126,7 @@ test('takes over the snapshot of the current leader', () =>
         term: 5,
         role: roleIs('follower', 5, null),
         judges: [appliedUpTo(24), commitIs(24), endsAt(24), writesFirst],
-        because: 'The entries are all here; the term is new, and currentTerm is persistent.',
+        because: 'The server already has these entries, but must still persist the new term.',
       }),
     ],
   }));
@@ -1044,7 +1142,7 @@ test('loses nothing that goes beyond the snapshot', () =>
           holds: stateAfterApplying(2, { length: 26 }),
           judges: [appliedUpTo(2, 24), commitIs(24), endsAt(26), isCovered],
           because:
-            'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
+            'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them.',
         }),
       ),
       tagged(
@@ -1070,14 +1168,14 @@ test('loses nothing that goes beyond the snapshot', () =>
           name: 'it comes late, and six more entries are applied',
           holds: stateAfterApplying(30),
           judges: isUntouched(30, 30),
-          because: 'This copy arrives very late. Restoring it would take the machine back to entry 24.',
+          because: 'This snapshot is stale. Restoring it would roll the state machine back to entry 24.',
         }),
       ),
       installRow({
         name: 'it comes a second time',
         holds: stateAfterApplying(24, { length: 26 }),
         judges: [appliedUpTo(24), commitIs(24), endsAt(26)],
-        because: 'Everything that it covers is applied.',
+        because: 'The server has already applied every entry in this snapshot.',
       }),
       tagged(
         'commit-beyond-snapshot',
@@ -1153,7 +1251,7 @@ const acceptedRow = (name: string, leader: Partial<RaftState>, because: string):
     const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
     return matchIndex['S2'] === match && nextIndex['S2'] === next
       ? undefined
-      : `matchIndex[S2] ${matchIndex['S2']}, nextIndex[S2] ${nextIndex['S2']}`;
+      : `matchIndex[S2] ${matchIndex['S2']}, nextIndex[S2] ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`;
   },
   because,
 });
@@ -1165,7 +1263,7 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
       acceptedRow(
         'the peer has taken the snapshot',
         stateAfterApplying(24, { ...leaderFields, length: 26 }),
-        'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)',
+        'The peer now has everything up to entry 24 and needs entry 25. (With chunks, only after the last chunk.)',
       ),
       acceptedRow(
         'the peer has taken the snapshot, and the leader has a later one since',
@@ -1177,21 +1275,21 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
         leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
         {},
         { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
-        'It is known to hold entries 25 and 26 too; matchIndex never goes back.',
+        'The peer has already confirmed entries 25 and 26, and matchIndex never decreases.',
       ),
       replyRow(
         'the peer is in a later term',
         leaderState(),
         { reply: { term: 5 } },
         { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
-        'There is a later term: this leader follows, and the peer has refused its snapshot.',
+        'The reply carries a later term, so the peer refused the snapshot and the leader must step down.',
       ),
       replyRow(
         'the peer is in term 10, this server in term 9',
         leaderState({ currentTerm: 9 }),
         { reply: { term: 10 } },
         { role: 'follower', currentTerm: 10, votedFor: null },
-        'Term 10 is later than term 9, whichever message tells of it.',
+        'Term 10 is later than term 9, so the leader must step down.',
       ),
       {
         name: 'the later term is on disk',
@@ -1200,7 +1298,7 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
           last(outcomes).effects.some(({ kind }) => kind === 'persist')
             ? undefined
             : 'the later term was not written to disk',
-        because: 'currentTerm is persistent: after a crash this server would take part in term 3 again.',
+        because: 'Persist the new currentTerm, or the server would return to term 3 after a crash.',
       },
       replyRow(
         'the request was of an earlier term',
@@ -1214,7 +1312,7 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
         leaderState({ currentTerm: 5 }),
         { reply: { term: 5 } },
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
-        'The peer was in term 5 when the request of term 3 came, and refused it. Only the request’s term tells that.',
+        'Check the request’s term, not only the reply’s: the peer was in term 5 and refused this request from term 3.',
       ),
       replyRow(
         'it leads no longer',

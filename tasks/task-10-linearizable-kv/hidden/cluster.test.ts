@@ -685,9 +685,9 @@ const leaderInMinority: Scenario = {
     wait(1000),
     ...writes('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
     // C2 may spend all this time trying S1. `leaderLost` tests that clients fail over.
-    untilProgress(['S2', 'S3'], 'S2 and S3 are a majority, yet they don’t go on without S1'),
+    untilProgress(['S2', 'S3'], 'S2 and S3 are a majority, but make no progress without S1'),
     healed,
-    untilProgress(serverIds, 'all servers hear each other again, but S1 does not come to what the others have'),
+    untilProgress(serverIds, 'all servers are connected again, but S1 does not catch up'),
     submit('C2', write('x', 'after')),
     wait(OPERATION_MS),
     { do: 'crash', node: 'leader' },
@@ -712,7 +712,7 @@ const leaderLost = (name: string, fault: ScriptStep, next: NodeId = 'S2'): Scena
     until(
       // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
       [{ node: next, field: 'lastApplied', atLeast: 5 }],
-      `${next} leads and has a majority; C1 reaches it, and nothing that C1 writes gets there`,
+      `${next} leads a majority and C1 can reach it, but C1’s writes never arrive there`,
       raftRules.clientRetries,
     ),
     ...healAll,

@@ -28,7 +28,7 @@ test('is linearizable in every order of events', () =>
       {
         node: 'S2',
         when: [{ field: 'role', is: 'leader' }],
-        otherwise: 'S2 is never elected, though S3 hears nobody else',
+        otherwise: 'S2 is never elected, although it is the only server that S3 can reach',
         rule: raftRules.progress,
       },
     ],

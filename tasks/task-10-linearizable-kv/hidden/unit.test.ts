@@ -82,11 +82,15 @@ const appends =
   (outcomes) =>
     text(appendedCommands(outcomes)) === text(commands)
       ? undefined
-      : mismatch('wrong-commands', `the log got ${text(appendedCommands(outcomes))}`, {
-          lacksSeq:
-            appendedCommands(outcomes).some((command) => 'op' in command) &&
-            !appendedCommands(outcomes).some((command) => 'seq' in command),
-        });
+      : mismatch(
+          'wrong-commands',
+          `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
+          {
+            lacksSeq:
+              appendedCommands(outcomes).some((command) => 'op' in command) &&
+              !appendedCommands(outcomes).some((command) => 'seq' in command),
+          },
+        );
 
 /** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
 const noEarlyResult: Judge = (outcomes) => {
@@ -96,7 +100,7 @@ const noEarlyResult: Judge = (outcomes) => {
     const early = replies
       .map(asReply)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
-    if (early) return mismatch('premature-reply', `answered ${text(early)} at once`);
+    if (early) return mismatch('premature-reply', `it replied ${text(early)} without waiting for a majority`);
   }
   return undefined;
 };
@@ -136,35 +140,35 @@ test('turns requests into commands of the client’s session', () =>
         requests: [fromClient('C1', 4, write('x', { a: [1, 2] }))],
         judge: allOf(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), noEarlyResult),
         because:
-          'A write is a put in the log, and belongs to its client’s session: clientId and seq go with it. It is answered when it is applied.',
+          'A write is appended as a put with its clientId and seq. The client gets a reply only after it is applied.',
       }),
       requestRow({
         name: 'a cas at the leader',
         state: leader,
         requests: [fromClient('C2', 1, cas('x', 1, 2))],
         judge: allOf(appends({ op: 'cas', key: 'x', expected: 1, value: 2, clientId: 'C2', seq: 1 }), noEarlyResult),
-        because: 'A cas is decided by the machine, when all that was committed before it has been applied.',
+        because: 'A cas goes into the log. The state machine evaluates it after applying all earlier entries.',
       }),
       requestRow({
         name: 'a write of a falsy value to an odd key',
         state: leader,
         requests: [fromClient('C1', 7, write('__proto__', 0))],
         judge: allOf(appends({ op: 'put', key: '__proto__', value: 0, clientId: 'C1', seq: 7 }), noEarlyResult),
-        because: 'Keys and values are whatever JSON can write; 0 is a value.',
+        because: 'Keys and values can be any JSON value, including 0.',
       }),
       requestRow({
         name: 'a write at a follower',
         state: follower,
         requests: [fromClient('C1', 4, write('x', 1))],
         judge: allOf(appends(), noEarlyResult),
-        because: 'Only the leader appends. A follower says who leads, as far as it knows, or hands the request on.',
+        because: 'Only the leader appends. A follower redirects the client to the leader or forwards the request.',
       }),
       requestRow({
         name: 'a write at a server that knows of no leader',
         state: { ...follower, leaderId: null },
         requests: [fromClient('C1', 4, write('x', 1))],
         judge: allOf(appends(), noEarlyResult),
-        because: 'This server knows of no leader, so it can promise nothing.',
+        because: 'This server knows of no leader, so it must not append the command or return a result.',
       }),
     ],
   }));
@@ -178,14 +182,15 @@ test('answers no read from one server’s memory alone', () =>
         state: follower,
         requests: [fromClient('C1', 1, read('k1'))],
         judge: noEarlyResult,
-        because: 'A follower may be far behind, and can’t know by how much.',
+        because: 'A follower must not answer a read from its own state, which may be stale.',
       }),
       requestRow({
         name: 'a read at a leader that has not heard from anybody for ten seconds',
         state: leader,
         requests: [fromClient('C1', 1, read('k1'))],
         judge: noEarlyResult,
-        because: 'Another server may have led and taken writes for ten seconds, and this one wouldn’t know.',
+        because:
+          'A leader must not answer a read without checking with a majority: a newer leader may have accepted writes.',
       }),
     ],
   }));
@@ -216,7 +221,7 @@ function reply(
       const actual = asReply(result);
       return actual && isCorrect(actual)
         ? undefined
-        : mismatch('wrong-reply', `answered ${text(result)}, and it is to be ${expected}`, {
+        : mismatch('wrong-reply', `toReply returned ${text(result)}; expected ${expected}`, {
             hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
           });
     },
@@ -242,8 +247,22 @@ test('tells a client what became of its command', () =>
     rule: raftRules.replies,
     rows: [
       reply('a write was executed', write('x', 1), ok(), isType('write_ok'), 'write_ok', 'The put was executed.'),
-      reply('a cas was executed', cas('x', 1, 2), ok(), isType('cas_ok'), 'cas_ok', 'The cas found what it wanted.'),
-      reply('a read found 3', read('x'), ok(3), isValue(3), 'read_ok with 3', 'That is what the key held.'),
+      reply(
+        'a cas was executed',
+        cas('x', 1, 2),
+        ok(),
+        isType('cas_ok'),
+        'cas_ok',
+        'The key held the expected value, so the cas succeeded.',
+      ),
+      reply(
+        'a read found 3',
+        read('x'),
+        ok(3),
+        isValue(3),
+        'read_ok with 3',
+        'A successful read returns the key’s value.',
+      ),
       ...[0, false, ''].map((value) =>
         reply(
           `a read found ${text(value)}`,
@@ -251,7 +270,7 @@ test('tells a client what became of its command', () =>
           ok(value),
           isValue(value),
           `read_ok with ${text(value)}`,
-          'That is a value like any other: only null says that there is none.',
+          'Only null means that the key is missing. Any other value is a successful read.',
         ),
       ),
       reply(
@@ -260,7 +279,7 @@ test('tells a client what became of its command', () =>
         ok({ a: [1, { b: null }] }),
         isValue({ a: [1, { b: null }] }),
         'read_ok with that object',
-        'Values are whatever JSON can write.',
+        'A value can be any JSON value, including an object.',
       ),
       reply(
         'a read found nothing',
@@ -298,7 +317,7 @@ const indefiniteRow = (name: string, operation: KvOperation): Row =>
     unknownOutcome,
     (actual) => actual.type === 'error' && isIndefinite(actual.code),
     indefiniteErrorText,
-    'The command is in a log, and may be committed by whoever leads next. Nobody can say that it has failed.',
+    'The next leader may still commit the command, so the error must be indefinite.',
   );
 
 const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | null): Row =>
@@ -308,7 +327,7 @@ const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | n
     notLeader(leaderId),
     (actual) => actual.type === 'error' && ![20, 21, 22].includes(actual.code),
     'error 11, or an indefinite one',
-    'Nothing was done: that is neither success nor an answer of the machine.',
+    'The command was not executed, so the reply must not be a success or a state machine error.',
   );
 
 const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
@@ -334,7 +353,7 @@ test('says for certain only what is certain', () =>
           unknownOutcome,
           (actual) => actual.type === 'error' && actual.code !== 20,
           'an error other than 20',
-          'What the key holds was never found out.',
+          'The read never completed, so the reply must not claim a value or a missing key.',
         ),
       ),
       ...operations.map(([name, operation]) => notLeaderRow(`${name} at a server that does not lead`, operation, 'S2')),
@@ -364,11 +383,9 @@ const specRow = ({ name, value, operation, after, hears, expected }: SpecExample
     const { result } = last(outcomes);
     const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
     if (text(actual.value) !== text(after))
-      return `afterwards the key holds ${text(actual.value)}, and it is to hold ${text(after)}`;
+      return `afterwards the key holds ${text(actual.value)}; expected ${text(after)}`;
     const actualReply = asReply(actual.result);
-    return actualReply && hears(actualReply)
-      ? undefined
-      : `the client hears ${text(actual.result)}, and it is to be ${expected}`;
+    return actualReply && hears(actualReply) ? undefined : `the result is ${text(actual.result)}; expected ${expected}`;
   },
   because:
     'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',

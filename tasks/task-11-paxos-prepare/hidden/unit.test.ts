@@ -62,12 +62,12 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
       const order = orderOf(a, b);
       return mismatch(
         'wrong-order',
-        `compareBallots(${ballotText(a)}, ${ballotText(b)}) is ${canonicalText(outcomes[wrong]?.result)}, and the first is ${order === 0 ? 'the same' : order < 0 ? 'the lower one' : 'the higher one'}`,
+        `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[wrong]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
         { areEqual: order === 0 },
       );
     },
     because:
-      'Below 0 for the lower one, above 0 for the higher one, 0 for the same: by round, and by name within a round; whole numbers by size.',
+      'compareBallots(a, b) is negative if a is lower, positive if a is higher, and 0 if they are equal. Compare rounds, then names; compare integer ballots numerically.',
   };
 }
 
@@ -103,7 +103,7 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
     },
     shown: [],
     because:
-      'A new ballot is above every ballot that its proposer knows of, in one of the three forms that #harness names.',
+      'A new ballot must be higher than every ballot that the proposer has seen, and use one of the three ballot formats in #harness.',
   };
 }
 
@@ -119,13 +119,12 @@ function uniqueBallotsRow(known: readonly (Ballot | null)[]): ProposerRow {
         const { id } = inputs[i] as (typeof inputs)[number];
         const owner = owners.get(canonicalText(result)) ?? id;
         if (owner !== id)
-          return mismatch('ballot-collision', `ballot ${ballotText(result)} is made by ${owner}, and by ${id} too`);
+          return mismatch('ballot-collision', `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`);
         owners.set(canonicalText(result), id);
       }
       return undefined;
     },
-    because:
-      'Whatever they know of, two proposers never make the same ballot: under one ballot there would be two values.',
+    because: 'Two proposers must never create the same ballot, or one ballot could have two values.',
   };
 }
 
@@ -175,12 +174,16 @@ function preparesSentBy({ effects }: Outcome): SentPrepares {
 /** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
 const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
   const { n } = preparesSentBy(outcomes.at(-1) as Outcome);
-  if (n === undefined) return 'it has asked nobody to promise anything';
+  if (n === undefined) return 'it sent no prepare with a ballot';
   return orderOf(n, highest) > 0
     ? undefined
-    : mismatch('ballot-not-higher', `it begins with ballot ${ballotText(n)}, and knows of ${ballotText(highest)}`, {
-        isReused: orderOf(n, highest) === 0,
-      });
+    : mismatch(
+        'ballot-not-higher',
+        `it sent a prepare with ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`,
+        {
+          isReused: orderOf(n, highest) === 0,
+        },
+      );
 };
 
 const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -223,12 +226,13 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       calls: [start],
       judge: ([outcome]) => {
         const { to, n } = preparesSentBy(outcome as Outcome);
-        if (to.length < 2) return `it has asked ${to.join(' and ') || 'nobody'} to promise`;
+        if (to.length < 2)
+          return `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`;
         return canonicalText(n) === canonicalText(outcome?.state.ballot)
           ? undefined
-          : `it has asked by ballot ${ballotText(n)}, and the ballot under way is ${ballotText(outcome?.state.ballot)}`;
+          : `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome?.state.ballot)}`;
       },
-      because: 'It asks at least a majority, with the ballot that is now in state.ballot.',
+      because: 'The proposer sends a prepare with state.ballot to at least a majority.',
     },
     {
       ...atC1,
@@ -237,11 +241,11 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       calls: [start],
       judge: ([outcome]) => {
         const { n, isWritten } = preparesSentBy(outcome as Outcome);
-        if (n === undefined) return 'it has asked nobody to promise anything';
-        return isWritten ? undefined : mismatch('sent-before-write', 'it has asked, and nothing was written before');
+        if (n === undefined) return 'it sent no prepare with a ballot';
+        return isWritten ? undefined : mismatch('sent-before-write', 'it sent a prepare before writing to disk');
       },
       because:
-        'After a crash it must not begin with this ballot again, with another value perhaps. So something about it is on disk first.',
+        'The proposer must persist before sending a prepare. Otherwise it could reuse the ballot with another value after a crash.',
     },
     {
       ...atC1,
@@ -265,7 +269,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       state: { proposal },
       calls: [first, { ...start, sets: { lastBallot: b2 } }],
       judge: (outcomes) => checkBallotAbove(outcomes, b2),
-      because: 'The new ballot is above all that it knows of.',
+      because: 'The new ballot must be higher than every ballot that the proposer has seen.',
     },
   ];
   await table({ rule: paxosRules.ballots, rows });
@@ -287,11 +291,12 @@ const refusal =
       | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
       | undefined;
     if (result === undefined) return undefined;
-    if (result.type !== 'nack') return `its answer to prepare(${ballotText(n)}) is ${canonicalText(result)}`;
+    if (result.type !== 'nack')
+      return `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`;
     const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
     return isRight
       ? undefined
-      : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+      : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
   };
 
 test('promises what is higher, and nothing that is lower', async () => {
@@ -327,7 +332,7 @@ test('promises what is higher, and nothing that is lower', async () => {
   const rows: AcceptorRow[] = [
     tagged(
       'higher-prepare',
-      promises('nothing was promised yet', null, b1, 'It has promised nothing that forbids this.'),
+      promises('nothing was promised yet', null, b1, 'An acceptor that has made no promise can promise any ballot.'),
     ),
     tagged(
       'higher-prepare',
@@ -338,24 +343,44 @@ test('promises what is higher, and nothing that is lower', async () => {
         'An acceptor may always promise a higher ballot. That replaces the lower one.',
       ),
     ),
-    promises('a lower one of the same round was promised', same1, same2, 'Within a round names decide.'),
-    promises('round 9 was promised, and round 10 asks', chain[8], chain[9], 'Ten is above nine.'),
+    promises(
+      'a lower one of the same round was promised',
+      same1,
+      same2,
+      'Ballots with the same round are ordered by proposer name.',
+    ),
+    promises(
+      'round 9 was promised, and round 10 asks',
+      chain[8],
+      chain[9],
+      'Compare rounds as numbers: 10 is higher than 9.',
+    ),
     tagged(
       'lower-prepare',
       refuses(
         'a higher one was promised',
         b3,
         b2,
-        'It has promised to accept nothing below the higher ballot, so a promise for this one would be broken at once.',
+        'An acceptor must not promise a ballot lower than one it has already promised.',
       ),
     ),
     tagged(
       'lower-prepare',
-      refuses('a higher one of the same round was promised', same2, same1, 'Within a round names decide.'),
+      refuses(
+        'a higher one of the same round was promised',
+        same2,
+        same1,
+        'Ballots with the same round are ordered by proposer name.',
+      ),
     ),
     tagged(
       'lower-prepare',
-      refuses('round 10 was promised, and round 9 asks', chain[9], chain[8], 'Nine is below ten.'),
+      refuses(
+        'round 10 was promised, and round 9 asks',
+        chain[9],
+        chain[8],
+        'Compare rounds as numbers: 9 is lower than 10.',
+      ),
     ),
     {
       name: 'the first, the fifth, and then the third ask',
@@ -363,7 +388,7 @@ test('promises what is higher, and nothing that is lower', async () => {
       calls: [prepare(b1), prepare(b5), prepare(b3)],
       leaves: { promised: b5 as Ballot },
       judge: refusal(b3, b5),
-      because: 'It has promised round 5. If it promised round 3 now, that promise would be broken.',
+      because: 'The acceptor has promised round 5, so it must refuse round 3.',
     },
     {
       name: 'the fifth asks after the third was refused',
@@ -371,14 +396,15 @@ test('promises what is higher, and nothing that is lower', async () => {
       calls: [prepare(b3), prepare(b5)],
       returns: { type: 'promise', n: b5 },
       leaves: { promised: b5 as Ballot },
-      because: 'A refusal doesn’t forbid a higher ballot.',
+      because: 'After refusing one ballot, an acceptor can still promise a higher one.',
     },
     {
       name: 'the same one asks again',
       state: {},
       calls: [prepare(b2), prepare(b2)],
       leaves: { promised: b2 as Ballot },
-      because: 'Its prepare came twice. The acceptor may promise it again or not answer; its promise stays the same.',
+      because:
+        'For a duplicate prepare, the acceptor may repeat its promise or not reply. The promised ballot stays the same.',
     },
   ];
   await table({ rule: paxosRules.promise, rows });
@@ -396,7 +422,7 @@ test('tells with its promise what it has accepted', async () => {
     returns: { type: 'promise', acceptedN: first, acceptedV: value },
     leaves: accepted(first, value),
     because:
-      'If this value is chosen already, only this promise may tell the proposer of it. And only the ballot shows which value is the newest.',
+      'A promise reports the accepted value, which may already be chosen, and its ballot, so the proposer can pick the newest.',
   });
   const rows: AcceptorRow[] = [
     ...values.map(reportsValueRow),
@@ -413,14 +439,14 @@ test('tells with its promise what it has accepted', async () => {
       state: { promised: second, ...accepted(second, 'a') },
       calls: [prepare(third)],
       returns: { type: 'promise', acceptedN: second, acceptedV: 'a' },
-      because: 'It tells the ballot under which it accepted, not the one that asks.',
+      because: 'acceptedN is the ballot under which the value was accepted, not the ballot of the prepare.',
     },
     {
       name: 'two prepares, one after the other',
       state: { ...accepted(first, 'a'), promised: first },
       calls: [prepare(second), prepare(third)],
       returns: { type: 'promise', acceptedN: first, acceptedV: 'a' },
-      because: 'What is accepted stays accepted, and everybody who asks is told.',
+      because: 'The acceptor keeps its accepted value and reports it in every promise.',
     },
   ];
   await table({ rule: paxosRules.promiseTells, rows });
@@ -432,13 +458,16 @@ const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
   return mismatch(
     'reply-before-write',
-    write < 0 ? 'it promised, and wrote nothing' : 'it promised first, and wrote afterwards',
+    write < 0
+      ? 'it did not write to disk; it must persist the promise before replying'
+      : 'it did not write the promise to disk before replying',
   );
 };
 
 test('writes its promise to disk before it answers', async () => {
   const [b1, b2] = await makeIncreasingBallots('C1', 'C2');
-  const because = 'After a crash it would accept what it has promised to refuse.';
+  const because =
+    'Persist a promise before replying. Otherwise the acceptor could accept a lower ballot after a crash.';
   await table<AcceptorState>({
     rule: paxosRules.stableStorage,
     rows: [
@@ -521,12 +550,15 @@ function countRowAfter(
       if (behind === undefined)
         return returned === undefined
           ? undefined
-          : mismatch('unexpected-phase-2', `phase 2 begins, with promises of ${senders.join(' and ')}`);
-      if (returned === undefined) return `it has promises of ${behind.join(' and ')}, and phase 2 does not begin`;
+          : mismatch(
+              'unexpected-phase-2',
+              `it started phase 2 with promises from [${senders.join(', ')}]; phase 2 must not start here`,
+            );
+      if (returned === undefined) return `it did not start phase 2, although ${behind.join(' and ')} have promised`;
       const isRight = behind.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isRight
         ? undefined
-        : `phase 2 begins with promises of ${senders.join(' and ')}; those there are come from ${behind.join(' and ')}`;
+        : `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${behind.join(' and ')}`;
     },
   };
 }
@@ -549,11 +581,15 @@ test('counts acceptors, and for one ballot', async () => {
       const found = returnedQuorum(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
         ? undefined
-        : mismatch('wrong-promise-passed-on', `what is handed on of the promise of S3 is ${canonicalText(found)}`, {
-            isMissing: found === undefined,
-          });
+        : mismatch(
+            'wrong-promise-passed-on',
+            `it passed S3’s promise to phase 2 as ${canonicalText(found)}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
+            {
+              isMissing: found === undefined,
+            },
+          );
     },
-    because: 'Phase 2 gets what the promise tells, unchanged.',
+    because: 'Pass each promise’s acceptedN and acceptedV to phase 2 unchanged.',
   }));
   const third = await ballotAfter(first, again, promise('S1', second));
   const afterMajority = await ballotAfter(first, again, promise('S1', second), promise('S2', second));
@@ -591,7 +627,7 @@ test('counts acceptors, and for one ballot', async () => {
     countRow({
       name: 'one of three, twice',
       calls: [promise('S1', second), promise('S1', second)],
-      because: 'The network brought it twice: one acceptor has promised.',
+      because: 'A duplicate promise counts once, so only one acceptor has promised.',
     }),
     countRow({
       name: 'one of three twice, and then another',
@@ -622,7 +658,7 @@ test('counts acceptors, and for one ballot', async () => {
       name: 'two of five, one of them twice',
       servers: five,
       calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)),
-      because: 'It takes three acceptors.',
+      because: 'A majority of five requires three different acceptors.',
     }),
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
@@ -642,7 +678,7 @@ test('counts acceptors, and for one ballot', async () => {
             name: `one more of ${count}, when phase 2 has begun`,
             servers,
             calls: calls.slice(0, majority.length + 1),
-            because: 'It begins once under each ballot.',
+            because: 'Phase 2 starts once per ballot.',
           }),
         ),
       ];
@@ -666,7 +702,7 @@ test('counts acceptors, and for one ballot', async () => {
       name: 'two when no ballot is under way',
       restarted: { lastBallot: second, ballot: null },
       calls: [promise('S1', second), promise('S2', second)],
-      because: 'It has given that ballot up.',
+      because: 'The proposer has abandoned that ballot, so promises for it don’t count.',
     }),
     tagged(
       'in-phase-2',
@@ -674,7 +710,7 @@ test('counts acceptors, and for one ballot', async () => {
         name: 'a third one, when phase 2 has begun',
         calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
         because:
-          'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
+          'Phase 2 has already started for this ballot. Starting it again after a third promise could give the ballot two values.',
       }),
     ),
     ...['S1', 'S2'].map((from) =>
@@ -683,8 +719,7 @@ test('counts acceptors, and for one ballot', async () => {
         countRow({
           name: `that of ${from} again, when phase 2 has begun`,
           calls: ['S1', 'S2', from].map((id) => promise(id, second)),
-          because:
-            'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
+          because: 'A duplicate promise must not start phase 2 again for the same ballot.',
         }),
       ),
     ),
@@ -700,7 +735,7 @@ test('counts acceptors, and for one ballot', async () => {
           promise('S3', second),
         ],
         because:
-          'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
+          'Phase 2 starts only once per ballot, even after a nack. Starting it again could give the ballot two values.',
       }),
     ),
     ...reported,
@@ -730,25 +765,25 @@ test('tries again above the ballot that refused it', async () => {
         'a prepare was refused',
         [nack('prepare', b1, b4)],
         b4,
-        'The refusal names the ballot that it has to be above.',
+        'The next ballot must be higher than the promised ballot in the nack.',
       ),
       row(
         'an accept was refused',
         [promise('S1', b1), promise('S2', b1), nack('accept', b1, b4)],
         b4,
-        'The refusal names the ballot that it has to be above.',
+        'The next ballot must be higher than the promised ballot in the nack.',
       ),
       row(
         'two refusals, the higher one first',
         [nack('prepare', b1, b4), nack('prepare', b1, b2)],
         b4,
-        'It has to be above both.',
+        'The next ballot must be higher than the promised ballots in both nacks.',
       ),
       row(
         'a late refusal, when a higher ballot is under way',
         [nack('prepare', b1, b4), again, nack('prepare', b1, b2)],
         b5,
-        'It has used higher ballots than that itself, and uses none twice.',
+        'A late nack must not lower the next ballot: a proposer never reuses a ballot.',
       ),
     ],
   });

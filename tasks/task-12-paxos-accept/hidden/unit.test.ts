@@ -65,7 +65,7 @@ test('proposes the value of the highest ballot it is told of', () =>
         'nobody has accepted anything',
         [{}, {}, {}],
         'own',
-        'No lower ballot can choose a value any more, so any value is safe. It proposes its own.',
+        'No promise reports an accepted value, so the proposer uses its own.',
       ),
       tagged(
         'one-accepted-value',
@@ -73,14 +73,14 @@ test('proposes the value of the highest ballot it is told of', () =>
           'one has accepted a value',
           [{}, { n: one, v: 'a' }, {}],
           'a',
-          'This value may be chosen: acceptors that didn’t promise may have accepted it, too.',
+          'The proposer must use the reported value. It may already be chosen, because other acceptors may have accepted it too.',
         ),
       ),
       choiceRow(
         'the highest ballot comes last',
         [{ n: one, v: 'a' }, {}, { n: two, v: 'b' }],
         'b',
-        'If "a" were chosen, ballot 2 would have proposed it.',
+        'Use the value with the highest ballot. If "a" had been chosen, ballot 2 would have proposed it.',
       ),
       choiceRow(
         'the highest ballot comes first',
@@ -96,7 +96,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: two, v: 'b' },
         ],
         'c',
-        'The highest of the ballots counts.',
+        'Use the value with the highest ballot.',
       ),
       choiceRow(
         'a lower ballot has more acceptors',
@@ -106,13 +106,13 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: two, v: 'b' },
         ],
         'b',
-        'It doesn’t matter how many acceptors a value has. The proposer of the highest ballot had asked a majority about all lower ballots.',
+        'Use the value with the highest ballot, not the value that the most acceptors report.',
       ),
       choiceRow(
         'two values, each of one acceptor, and others have none',
         [{}, { n: two, v: 'b' }, {}, { n: one, v: 'a' }, {}],
         'b',
-        'Among the promises that tell of a value, the highest ballot counts. Those without a value say nothing.',
+        'Use the value with the highest ballot, and ignore promises that report no accepted value.',
       ),
       choiceRow(
         'one round, two proposers',
@@ -121,7 +121,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: ballot(4, 'C1'), v: 'a' },
         ],
         'b',
-        'Within a round names decide, as ctx.compare does.',
+        'Ballots with the same round are ordered by proposer name. Use ctx.compare.',
       ),
       choiceRow(
         'one round, two proposers, the other way round',
@@ -130,7 +130,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: ballot(4, 'C2'), v: 'b' },
         ],
         'b',
-        'Within a round names decide, as ctx.compare does.',
+        'Ballots with the same round are ordered by proposer name. Use ctx.compare.',
       ),
       choiceRow(
         'rounds 9 and 10',
@@ -139,7 +139,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: ballot(10), v: 'b' },
         ],
         'b',
-        'Ten is above nine.',
+        'Compare rounds as numbers: 10 is higher than 9.',
       ),
       choiceRow(
         'rounds 10 and 9',
@@ -148,7 +148,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: ballot(9), v: 'a' },
         ],
         'b',
-        'Ten is above nine.',
+        'Compare rounds as numbers: 10 is higher than 9.',
       ),
       choiceRow(
         'its own value, under a lower ballot',
@@ -157,7 +157,7 @@ test('proposes the value of the highest ballot it is told of', () =>
           { n: two, v: 'b' },
         ],
         'b',
-        'That one of them is its own doesn’t matter.',
+        'Use the value with the highest ballot, even if a lower ballot has the proposer’s own value.',
       ),
     ],
   }));
@@ -175,7 +175,7 @@ test('takes any value for a value', () =>
             `${canonicalText(v)} was accepted`,
             [{}, { n: one, v }],
             v,
-            'If there is a ballot, a value was accepted, whatever that value is.',
+            'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
           ),
           choiceRow(
             `${canonicalText(v)} was accepted under the highest ballot`,
@@ -199,7 +199,7 @@ test('takes any value for a value', () =>
             `its own value is ${canonicalText(v)}, and nothing was accepted`,
             [{}, {}],
             v,
-            'It may propose anything.',
+            'Nothing was accepted, so the proposer uses its own value, whatever it is.',
             v,
           ),
         ].map((row) => tagged(tagsOf(v), row)),
@@ -213,7 +213,7 @@ test('takes any value for a value', () =>
             ['S2', one, v],
           ],
           chosen: { v },
-          because: 'It is chosen, and learned, like any other value.',
+          because: 'Any value can be chosen and learned, including null and other falsy values.',
         }),
       })),
     ],
@@ -247,13 +247,13 @@ function proposalRow(name: string, reported: readonly ReportedVote[], value: Pla
       const proposals = proposedBy(outcomes.at(-1) as Outcome);
       const asked = new Set(proposals.map(({ to }) => to));
       if (2 * asked.size <= threeAcceptors.length)
-        return `it has asked ${[...asked].join(' and ') || 'nobody'} to accept`;
+        return `it sent an accept request to ${[...asked].join(' and ') || 'no acceptor'}; expected at least a majority`;
       const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
       return (
         wrong &&
         mismatch(
           'wrong-proposal',
-          `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}`,
+          `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}; expected ${canonicalText(value)} under ballot ${ballotText(n)}`,
           { value: wrong.v },
         )
       );
@@ -270,7 +270,7 @@ test('asks for one value under its ballot', () =>
         'nothing was accepted',
         [{}, {}],
         'own',
-        'It asks at least a majority to accept its own value, under the current ballot.',
+        'The proposer asks at least a majority to accept its own value, under the current ballot.',
       ),
       tagged(
         'one-accepted-value',
@@ -278,7 +278,7 @@ test('asks for one value under its ballot', () =>
           'a value was accepted',
           [{ n: one, v: 'a' }, {}],
           'a',
-          'It asks at least a majority to accept that value, under the current ballot and not under the one that it was told of.',
+          'The proposer asks at least a majority to accept the reported value, under the current ballot instead of the reported one.',
         ),
       ),
       tagged(
@@ -299,7 +299,7 @@ test('asks for one value under its ballot', () =>
           'null was accepted',
           [{ n: one, v: null }, {}],
           null,
-          'It asks at least a majority to accept null.',
+          'null is a valid value, so the proposer asks at least a majority to accept it.',
         ),
       ),
     ],
@@ -337,11 +337,11 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, expectedState: Pa
         | undefined;
       if (result === undefined) return undefined;
       if (result.type !== 'nack')
-        return `its answer to accept(${ballotText(n)}, ${canonicalText(v)}) is ${canonicalText(result)}`;
+        return `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`;
       const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
       return isRight
         ? undefined
-        : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+        : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`;
     },
   };
 }
@@ -358,14 +358,14 @@ test('accepts unless a higher ballot was promised', () =>
           name: 'it has promised this very ballot',
           state: { promised: two },
           n: two,
-          because: 'It promised to accept nothing below this ballot. The ballot itself is allowed.',
+          because: 'A promise forbids only lower ballots, so the acceptor accepts the promised ballot itself.',
         }),
       ),
       accepts({
         name: 'it has promised nothing, and never saw the prepare',
         state: {},
         n: two,
-        because: 'No promise forbids it. Perhaps its prepare was lost, and a majority of others has promised.',
+        because: 'An acceptor accepts a ballot even without a prepare for it, unless it has promised a higher one.',
       }),
       tagged(
         'lower-promise',
@@ -380,7 +380,7 @@ test('accepts unless a higher ballot was promised', () =>
         name: 'it has promised round 9, and round 10 asks',
         state: { promised: ballot(9) },
         n: ballot(10),
-        because: 'Ten is above nine.',
+        because: 'Compare rounds as numbers: 10 is higher than 9.',
       }),
       accepts({
         name: 'it has accepted another value under a lower ballot',
@@ -404,7 +404,7 @@ test('accepts unless a higher ballot was promised', () =>
           name: 'it has accepted this very value under a lower ballot',
           state: { promised: two, ...acceptedState(one, 'a') },
           n: two,
-          because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.',
+          because: 'Accepting the same value under a higher ballot updates acceptedN: "a" now has ballot 2.',
         }),
       ),
       {
@@ -415,7 +415,7 @@ test('accepts unless a higher ballot was promised', () =>
         // No reply is needed: either the first reply arrives or the proposer retries.
         judge: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
-            ? 'it refuses what it has accepted a moment ago'
+            ? 'it replied to the duplicate request with a nack; expected accepted or no reply'
             : undefined,
         because: 'The network may duplicate a message. That changes nothing, and is no reason to refuse.',
       },
@@ -424,7 +424,7 @@ test('accepts unless a higher ballot was promised', () =>
           name: 'it has promised a higher ballot',
           state: { promised: two },
           n: one,
-          because: 'That is what it has promised not to do.',
+          because: 'An acceptor must refuse a ballot lower than the one it has promised.',
         },
         { promised: two, acceptedN: null },
       ),
@@ -433,7 +433,7 @@ test('accepts unless a higher ballot was promised', () =>
           name: 'it has promised a higher ballot of the same round',
           state: { promised: ballot(2, 'C2') },
           n: two,
-          because: 'Within a round names decide.',
+          because: 'Ballots with the same round are ordered by proposer name.',
         },
         { promised: ballot(2, 'C2'), acceptedN: null },
       ),
@@ -443,7 +443,7 @@ test('accepts unless a higher ballot was promised', () =>
           state: { promised: ballot3, ...acceptedState(one, 'a') },
           n: two,
           v: 'b',
-          because: 'That is what it has promised not to do.',
+          because: 'An acceptor must refuse a ballot lower than the one it has promised.',
         },
         { promised: ballot3, ...acceptedState(one, 'a') },
       ),
@@ -464,7 +464,7 @@ test('accepts unless a higher ballot was promised', () =>
           name: 'it has promised round 10, and round 9 asks',
           state: { promised: ballot(10) },
           n: ballot(9),
-          because: 'Nine is below ten.',
+          because: 'Compare rounds as numbers: 9 is lower than 10.',
         },
         { promised: ballot(10), acceptedN: null },
       ),
@@ -499,7 +499,7 @@ test('promises what it accepts', () =>
           state: {},
           before: [accept(two, 'b')],
           n: one,
-          because: 'Ballot 1 would replace ballot 2, and the next proposer would be told of the wrong one.',
+          because: 'Accepting ballot 1 would overwrite ballot 2, and the next proposer would get the wrong value.',
         },
         { promised: two, ...acceptedState(two, 'b') },
       ),
@@ -509,7 +509,7 @@ test('promises what it accepts', () =>
           state: { promised: one },
           before: [accept(two, 'b')],
           n: one,
-          because: 'Ballot 1 would replace ballot 2.',
+          because: 'After accepting ballot 2, the acceptor must refuse ballot 1.',
         },
         { promised: two, ...acceptedState(two, 'b') },
       ),
@@ -531,7 +531,9 @@ const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
   const kinds = outcomes.at(-1)?.effects.map(({ kind }) => kind) ?? [];
   const write = kinds.indexOf('persist');
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0 ? 'it accepted, and wrote nothing' : 'it accepted first, and wrote afterwards';
+  return write < 0
+    ? 'it did not write to disk; it must persist the accepted value before replying'
+    : 'it did not write the accepted value to disk before replying';
 };
 
 const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): AcceptorRow => ({
@@ -539,7 +541,7 @@ const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): Accep
     name,
     state,
     n,
-    because: 'It is counted from now on. If it forgot this in a crash, a chosen value could be gone.',
+    because: 'Persist an accepted value before replying. Otherwise a crash could lose a chosen value.',
   }),
   judge: writesFirst,
 });
@@ -607,10 +609,14 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
         effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])),
       );
       if (chosen === null)
-        return decided.length === 0 ? undefined : `it has reported ${canonicalText(decided[0])} as chosen`;
-      if (decided.length === 0) return 'it has not reported what is chosen';
+        return decided.length === 0
+          ? undefined
+          : `it has reported ${canonicalText(decided[0])} as chosen, but no ballot has a majority`;
+      if (decided.length === 0) return `it did not report ${canonicalText(chosen.v)} as chosen`;
       const wrong = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
-      return wrong === undefined ? undefined : `it has reported ${canonicalText(wrong)} as chosen`;
+      return wrong === undefined
+        ? undefined
+        : `it has reported ${canonicalText(wrong)} as chosen; expected ${canonicalText(chosen.v)}`;
     },
     because,
   };
@@ -642,7 +648,7 @@ test('learns what a majority has accepted under one ballot', () => {
           ['S1', one, 'v'],
         ],
         chosen: null,
-        because: 'The network brought it twice: one acceptor has accepted.',
+        because: 'A duplicate message counts once, so only one acceptor has accepted.',
       }),
     ),
     tagged(
@@ -655,7 +661,7 @@ test('learns what a majority has accepted under one ballot', () => {
           ['S2', one, 'v'],
         ],
         chosen: null,
-        because: 'Two of four is half of them.',
+        because: 'Two out of four is not a majority.',
       }),
     ),
     tagged(
@@ -669,7 +675,7 @@ test('learns what a majority has accepted under one ballot', () => {
           ['S1', one, 'v'],
         ],
         chosen: null,
-        because: 'It takes three acceptors.',
+        because: 'A majority of five requires three different acceptors.',
       }),
     ),
     ...[9, 19].flatMap((count) => {
@@ -737,7 +743,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S1', ballot3, 'v'],
       ],
       chosen: null,
-      because: 'It is one acceptor.',
+      because: 'All these votes come from one acceptor, which is not a majority.',
     }),
     votesRow({
       name: 'two under different ballots, and then a second one under the higher',
@@ -747,7 +753,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S3', two, 'w'],
       ],
       chosen: { v: 'w' },
-      because: 'Under ballot 2 it is a majority.',
+      because: 'A majority has accepted ballot 2.',
     }),
     votesRow({
       name: 'one under round 9, and then two under round 10',
@@ -757,7 +763,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S3', ballot(10), 'w'],
       ],
       chosen: { v: 'w' },
-      because: 'Under round 10 it is a majority.',
+      because: 'A majority has accepted the ballot of round 10.',
     }),
     votesRow({
       name: 'a vote under ballot 1 comes late, between two under ballot 3',
@@ -767,7 +773,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S2', ballot3, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'S1 has accepted ballot 3, whatever else of it arrives after that.',
+      because: 'S1’s vote for ballot 3 still counts when its other votes arrive later.',
     }),
     votesRow({
       name: 'two under ballot 1, and between them one under ballot 2',
@@ -777,7 +783,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S2', one, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'Under ballot 1 it is a majority. A vote under another ballot takes nothing away from that.',
+      because: 'A majority has accepted ballot 1. A vote for another ballot doesn’t cancel that.',
     }),
     votesRow({
       name: 'three of five under ballot 2, among votes under ballots 1 and 3',
@@ -790,7 +796,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S3', two, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'Under ballot 2 it is a majority. Votes under other ballots take nothing away from that.',
+      because: 'A majority has accepted ballot 2. Votes for other ballots don’t cancel that.',
     }),
     tagged(
       'votes-across-ballots',
@@ -801,7 +807,7 @@ test('learns what a majority has accepted under one ballot', () => {
           ['S2', ballot(2, 'C2'), 'v'],
         ],
         chosen: null,
-        because: 'These are two ballots.',
+        because: 'Votes for different ballots must be counted separately.',
       }),
     ),
     votesRow({
@@ -812,7 +818,7 @@ test('learns what a majority has accepted under one ballot', () => {
         ['S2', one, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'What is chosen stays chosen.',
+      because: 'A chosen value never changes.',
     }),
   ];
   return table({ rule: paxosRules.learning, rows });

@@ -38,7 +38,7 @@ test('judges what a cluster has done', async () => {
       name: `history ${i + 1}`,
       trace,
       breaks: null,
-      because: 'This has happened, and the nodes are correct.',
+      because: 'This history comes from a real run of correct nodes, so it breaks no rule.',
     }),
   );
   await table({ rule: paxosRules.proof, rows });
@@ -64,7 +64,7 @@ const mutations: readonly HistoryMutation[] = [
       events.map((event) =>
         event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: otherValue } : event,
       ),
-    because: 'It was told of a value, and proposes another.',
+    because: 'A promise reported an accepted value, but the proposer proposed a different one.',
   },
   {
     name: 'all promises of the last ballot are those of one acceptor',
@@ -87,7 +87,7 @@ const mutations: readonly HistoryMutation[] = [
         ? [...events, { type: 'accepted', from: last.from, n: lower.n, v: lower.v } satisfies VoteCast]
         : events;
     },
-    because: 'It had promised to accept nothing below.',
+    because: 'An acceptor accepted a ballot lower than the one it had promised.',
   },
   {
     name: 'in the end one ballot more chooses another value, and its promises tell of nothing',

@@ -58,28 +58,28 @@ test('finds what two ballots can break', () =>
           habits: ['tells-nothing'],
           at: 2,
           asks: alternatingQuorums,
-          because: 'Ballot 2 isn’t told of a value that is chosen, and chooses its own.',
+          because: 'The promises for ballot 2 omit a chosen value, so ballot 2 chooses a different one.',
         },
         {
           name: 'one acceptor answers a lower prepare, and forgets what it had promised',
           habits: ['takes-back'],
           at: 2,
           asks: alternatingQuorums,
-          because: 'It promises ballot 2 and then ballot 1, and accepts ballot 1.',
+          because: 'An acceptor can promise ballot 2, then promise ballot 1 and accept it.',
         },
         {
           name: 'one acceptor accepts without looking at its promise',
           habits: ['accepts-below'],
           at: 2,
           asks: alternatingQuorums,
-          because: 'It promises ballot 2, tells of nothing, and accepts ballot 1 afterwards.',
+          because: 'An acceptor can promise ballot 2, report no accepted value, and then accept ballot 1.',
         },
         {
           name: 'one acceptor forgets its promise in a crash',
           habits: ['forgets-promise'],
           at: 2,
           asks: alternatingQuorums,
-          because: 'It promises ballot 2, crashes, and accepts ballot 1.',
+          because: 'An acceptor can promise ballot 2, crash, and then accept ballot 1.',
         },
         {
           name: 'one acceptor forgets its vote in a crash',
@@ -87,7 +87,7 @@ test('finds what two ballots can break', () =>
           habits: ['forgets-vote'],
           at: 2,
           asks: alternatingQuorums,
-          because: 'Its vote has made a value chosen, and after the crash it tells ballot 2 of nothing.',
+          because: 'An acceptor can help choose a value, crash, and then report no accepted value to ballot 2.',
         },
         {
           name: 'one acceptor may crash right after a promise: its answer is lost, and the promise forgotten',
@@ -96,13 +96,14 @@ test('finds what two ballots can break', () =>
           at: 3,
           asks: alternatingQuorums,
           because:
-            'It promises ballot 2, and accepts ballot 1 afterwards. Whether it had promised before it crashed can’t be seen in the state.',
+            'An acceptor can promise ballot 2, crash, and accept ballot 1. Only the history shows the promise; the state does not.',
         },
         {
           name: 'proposers propose their own value, whatever they are told',
           habits: ['own-value'],
           asks: alternatingQuorums,
-          because: 'Ballot 2 is told of a value that may be chosen, and proposes another.',
+          because:
+            'A promise for ballot 2 reports a value that may be chosen, but the proposer proposes a different one.',
         },
         {
           name: 'one promise is enough for proposers',
@@ -120,7 +121,7 @@ test('finds what two ballots can break', () =>
             [1, 2, 3],
             [3, 4, 5],
           ],
-          because: 'It is the only acceptor in both majorities.',
+          because: 'The faulty acceptor can be the only one that both majorities share.',
         },
       ] satisfies readonly Example[]
     ).map((example) => row('broken', example.acceptors === undefined ? twoBallots : twoBallotsManyAcceptors, example)),
@@ -170,7 +171,8 @@ test('finds what two ballots can break', () =>
       },
       scope: twoBallots,
       truth: 'broken',
-      because: 'An acceptor may answer and store nothing. Such a step adds to the history all the same.',
+      because:
+        'A step that leaves the state unchanged can still add to the history: an acceptor may reply and store nothing.',
     }),
     ...forks.flatMap(forkRows),
   ]));
@@ -184,14 +186,14 @@ test('finds what it takes three ballots to break', () =>
           tags: ['wrong-value-picked'],
           habits: ['first-told'],
           asks: alternatingQuorums,
-          because: 'Ballot 3 is told of two values, and takes the older one.',
+          because: 'The promises for ballot 3 report two values, and the proposer picks the older one.',
         },
         {
           name: 'of several values proposers take the one that most tell of',
           tags: ['wrong-value-picked'],
           habits: ['most-told'],
           asks: alternatingQuorums,
-          because: 'Ballot 3 is told of two values, once each, and takes the older one.',
+          because: 'The promises for ballot 3 report two values, once each, and the proposer picks the older one.',
         },
         {
           name: 'what one acceptor accepts it doesn’t count as promised',
@@ -200,7 +202,7 @@ test('finds what it takes three ballots to break', () =>
           at: 1,
           asks: alternatingQuorums,
           because:
-            'It accepts ballot 2, which it had not promised, and then ballot 1; so ballot 3 is told of the wrong one.',
+            'An acceptor accepts ballot 2 without having promised it, then accepts ballot 1, and so reports the wrong value to ballot 3.',
         },
       ] satisfies readonly Example[]
     ).map((example) => row('broken', threeBallots, example)),
@@ -300,7 +302,7 @@ const forks: readonly Fork[] = [
       { ...vote('S2', 2), v: 'b' },
       { ...vote('S3', 2), v: 'b' },
     ],
-    because: 'A single vote chooses nothing yet, but with the next one it does. So it tells two states apart.',
+    because: 'States that differ by a single vote are different states: one more vote could choose a value.',
   },
   {
     name: '"a" is proposed under ballot 1 or not, and then "b" is',
@@ -308,7 +310,7 @@ const forks: readonly Fork[] = [
     harmless: [],
     harmful: ballot1.slice(2),
     after: [{ type: 'accept', n: 1, v: 'b' }],
-    because: 'What was proposed tells two states apart, even if nobody has accepted it.',
+    because: 'States that differ in a proposal are different states, even if no acceptor has accepted it.',
   },
   {
     // Uses ballot 2, because a check based on votes alone finds any value safe in ballot 1.
@@ -317,7 +319,7 @@ const forks: readonly Fork[] = [
     harmless: [promise('S2', 2)],
     harmful: [],
     after: [{ type: 'accept', n: 2, v: 'a' }],
-    because: 'Without the promise of S2 the proposal breaks P2C. Who has promised what tells two states apart.',
+    because: 'States that differ in a promise are different states: without S2’s promise, the proposal breaks P2C.',
   },
 ];
 
@@ -407,14 +409,18 @@ test('accuses no protocol that is correct', async () => {
     row('safe', twoBallots, {
       name: 'Paxos, two ballots that ask the same acceptors',
       asks: [[1, 2]],
-      because: 'It is safe, and values get chosen.',
+      because: 'This protocol is safe, and can choose values.',
     }),
     tagged(
       'one-ballot',
       row(
         'safe',
         { ...twoBallots, ballots: 1 },
-        { name: 'Paxos, one ballot', asks: alternatingQuorums, because: 'It is safe, and a value gets chosen.' },
+        {
+          name: 'Paxos, one ballot',
+          asks: alternatingQuorums,
+          because: 'This protocol is safe, and can choose a value.',
+        },
       ),
     ),
     row('safe', twoBallotsManyAcceptors, {
@@ -424,35 +430,35 @@ test('accuses no protocol that is correct', async () => {
         [1, 2, 3],
         [2, 3, 4],
       ],
-      because: 'It is safe: two of four are not a majority.',
+      because: 'This protocol is safe: two out of four is not a majority.',
     }),
     row('safe', twoBallots, {
       name: 'one acceptor answers a prepare that it has promised already, once more',
       habits: ['promises-again'],
       at: 2,
       asks: alternatingQuorums,
-      because: 'It takes nothing back.',
+      because: 'This protocol is safe: no acceptor breaks a promise.',
     }),
     row('safe', twoBallots, {
       name: 'one acceptor answers lower prepares too, and takes nothing back',
       habits: ['promises-below'],
       at: 2,
       asks: alternatingQuorums,
-      because: 'It keeps what it has promised: what it accepts is never below that.',
+      because: 'This protocol is safe: an acceptor never accepts a ballot below its promise.',
     }),
     row('safe', twoBallots, {
       name: 'one acceptor may crash, and comes back with what it has written',
       habits: ['crashes'],
       at: 2,
       asks: alternatingQuorums,
-      because: 'It has forgotten nothing.',
+      because: 'This protocol is safe: no acceptor loses its state.',
     }),
     row('safe', twoBallots, {
       name: 'what one acceptor accepts it doesn’t count as promised; two ballots',
       habits: ['no-raise'],
       at: 2,
       asks: [[1, 2]],
-      because: 'It has promised both ballots before it can accept, so nothing shows.',
+      because: 'The acceptor promises both ballots before it can accept, so no violation is reachable.',
     }),
     row('idle', twoBallots, {
       name: 'acceptors accept only what is above their promise',
@@ -465,7 +471,7 @@ test('accuses no protocol that is correct', async () => {
     row('safe', threeBallots, {
       name: 'Paxos, three ballots',
       asks: alternatingQuorums,
-      because: 'It is safe, and values get chosen.',
+      because: 'This protocol is safe, and can choose values.',
     }),
   ]);
 });

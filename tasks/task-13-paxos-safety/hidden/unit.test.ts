@@ -73,7 +73,7 @@ test('sees where a promise or a ballot’s one value is broken', () => {
       promiseBroken({
         name: 'S2 has promised ballot 2, and accepts ballot 1',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S2', 1, 'a')],
-        because: 'It promised to accept nothing below ballot 2.',
+        because: 'The acceptor promised not to accept any ballot below 2.',
       }),
       promiseBroken({
         name: 'S2 has promised ballot 9, and accepts ballot 1, much later',
@@ -94,7 +94,7 @@ test('sees where a promise or a ballot’s one value is broken', () => {
       promiseBroken({
         name: 'S2 has promised ballot 10, and accepts ballot 9',
         events: [...openBallot(9, 'a', 'S1', 'S2'), promise('S2', 10), vote('S2', 9, 'a')],
-        because: 'Nine is below ten.',
+        because: 'Compare ballots as numbers: 9 is lower than 10.',
       }),
       validRow({
         name: 'S2 has promised ballot 2, and S1 accepts ballot 1',
@@ -119,12 +119,12 @@ test('sees where a promise or a ballot’s one value is broken', () => {
       twoValues({
         name: '0 and false are proposed under ballot 1',
         events: [...openBallot(1, 0, 'S1', 'S2'), accept(1, false)],
-        because: 'These are two values.',
+        because: 'These are different values, even though both are falsy.',
       }),
       twoValues({
         name: 'null and "" are proposed under ballot 1',
         events: [...openBallot(1, null, 'S1', 'S2'), vote('S1', 1, null), accept(1, '')],
-        because: 'These are two values.',
+        because: 'These are different values, even though both are falsy.',
       }),
       twoValues({
         name: '"a" is proposed under ballot 1, and "b" much later',
@@ -148,7 +148,7 @@ test('sees proposals that no majority makes safe', () => {
       unsafe({
         name: 'ballot 2 proposes "b", and has no promise at all',
         events: [...openBallot(1, 'a', 'S1', 'S2'), accept(2, 'b')],
-        because: 'Ballot 2 has asked nobody: ballot 1 may still choose "a".',
+        because: 'Ballot 2 proposed without any promises, so ballot 1 may still choose "a".',
       }),
       unsafe({
         name: 'ballot 2 proposes "b" with one promise of three',
@@ -158,13 +158,13 @@ test('sees proposals that no majority makes safe', () => {
       unsafe({
         name: 'ballot 2 has the promise of S3 twice',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), promise('S3', 2), accept(2, 'b')],
-        because: 'That is one acceptor.',
+        because: 'Repeated promises from one acceptor count once.',
       }),
       unsafe({
         name: 'ballot 2 has two promises of four',
         acceptors: four,
         events: [...openBallot(1, 'a', 'S1', 'S2', 'S3'), promise('S3', 2), promise('S4', 2), accept(2, 'b')],
-        because: 'Half of them is not a majority.',
+        because: 'Half of the acceptors is not a majority.',
       }),
       unsafe({
         name: 'the second promise comes after the proposal',
@@ -190,17 +190,17 @@ test('sees proposals that no majority makes safe', () => {
       unsafe({
         name: 'ballot 3 is told of "a" and "b", and proposes "c"',
         events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'c')],
-        because: '"b" is chosen.',
+        because: '"b" is chosen, so higher ballots must propose "b".',
       }),
       unsafe({
         name: 'ballot 11 is told of "a" under ballot 9 and of "b" under ballot 10, and proposes "a"',
         events: [...upToBallot11Promises, accept(11, 'a')],
-        because: 'Ten is above nine: "b" is chosen.',
+        because: 'Ballot 10 is higher than ballot 9, and its value "b" is chosen.',
       }),
       validRow({
         name: 'ballot 11 is told of the same, and proposes "b"',
         events: [...upToBallot11Promises, accept(11, 'b')],
-        because: 'Ten is above nine, so "b" is the value that counts.',
+        because: 'Ballot 10 is higher than ballot 9, so the proposer must use "b".',
       }),
       unsafe({
         name: 'two of ballot 3’s promises tell of "a", and one of the newer "b"',
@@ -215,7 +215,8 @@ test('sees proposals that no majority makes safe', () => {
           promise('S3', 3, [2, 'b']),
           accept(3, 'a'),
         ],
-        because: '"b" may be chosen by S3, S4 and S5. It doesn’t matter how many tell of a value.',
+        because:
+          '"b" may have been chosen by S3, S4 and S5. The highest ballot decides, not the number of promises that report a value.',
       }),
       ...[null, 0, '', false].map((v) =>
         unsafe({
@@ -227,7 +228,7 @@ test('sees proposals that no majority makes safe', () => {
             promise('S2', 2),
             accept(2, 'b'),
           ],
-          because: 'Any value is a value: if there is a ballot, something was accepted.',
+          because: 'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
         }),
       ),
       unsafe({
@@ -253,12 +254,12 @@ test('sees a second choice, whatever has been overwritten', () => {
       twoChoices({
         name: '"a" is chosen by S1 and S2; then S2 and S3 accept "b"',
         events: [...voteOmitted, ...votes(2, 'b', 'S2', 'S3')],
-        because: 'S2 holds "b" by now, and yet it has voted for "a": "a" was chosen, and so is "b".',
+        because: 'S2’s earlier vote for "a" still counts after it accepts "b", so both values are chosen.',
       }),
       twoChoices({
         name: 'the same, and S3 votes before S2',
         events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S2')],
-        because: 'S2 holds "b" by now, and yet it has voted for "a".',
+        because: 'S2’s earlier vote for "a" still counts after it accepts "b".',
       }),
       twoChoices({
         name: '"a" is chosen by S1 and S2; then all three accept "b"',
@@ -275,7 +276,7 @@ test('sees a second choice, whatever has been overwritten', () => {
           accept(3, 'a'),
           ...votes(3, 'a', 'S1', 'S2', 'S3'),
         ],
-        because: 'What the acceptors hold in the end says nothing about what was chosen before.',
+        because: 'Find chosen values from all votes in the history, not from the acceptors’ final state.',
       }),
       twoChoices({
         name: '"a" is chosen under ballot 1 by one vote more, after ballot 2',
@@ -299,7 +300,7 @@ test('sees a second choice, whatever has been overwritten', () => {
           ...openBallot(2, 'b', 'S3', 'S4', 'S5'),
           ...votes(2, 'b', 'S5', 'S4', 'S3'),
         ],
-        because: 'S3 has voted for both.',
+        because: 'S3 voted for both values, and both votes count.',
       }),
       twoChoices({
         name: '"b" is chosen under ballot 2, and only then "a" under ballot 1',
@@ -321,7 +322,7 @@ test('sees a second choice, whatever has been overwritten', () => {
           ...openBallot(2, 0, 'S2', 'S3'),
           ...votes(2, 0, 'S2', 'S3'),
         ],
-        because: 'These are two values.',
+        because: 'These are different values, even though both are falsy.',
       }),
       twoChoices({
         name: '"a" under ballot 9, and then "b" under ballot 10',
@@ -331,12 +332,12 @@ test('sees a second choice, whatever has been overwritten', () => {
           ...openBallot(10, 'b', 'S2', 'S3'),
           ...votes(10, 'b', 'S2', 'S3'),
         ],
-        because: 'S2 has voted for both.',
+        because: 'S2 voted for both values, and both votes count.',
       }),
       validRow({
         name: '"b" is chosen under ballot 2, and again under ballot 3',
         events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
-        because: 'The same value is chosen twice: that is what ballot 3 is for.',
+        because: 'Ballot 3 chooses the same value again, which is allowed.',
       }),
     ],
   });
@@ -416,7 +417,7 @@ test('counts the votes of a ballot, not of a value', () => {
             ...openBallot(2, 'b', 'S2', 'S3'),
             ...votes(2, 'b', 'S2', 'S3'),
           ],
-          because: 'It is one acceptor’s vote.',
+          because: 'Repeated votes from one acceptor count once.',
         }),
       ),
       validRow({
@@ -498,7 +499,7 @@ test('asks for nothing that the rules don’t ask for', () =>
       validRow({
         name: 'S1 promises ballot 2 and then ballot 1 as well, and keeps both',
         events: [promise('S1', 2), promise('S1', 1), promise('S2', 1), accept(1, 'a'), vote('S2', 1, 'a')],
-        because: 'The rules speak of what it accepts after a promise, not of the order of its promises.',
+        because: 'The rules restrict which ballots an acceptor accepts after a promise, not the order of its promises.',
       }),
       validRow({
         name: 'a minority has voted',
@@ -527,7 +528,8 @@ test('asks for nothing that the rules don’t ask for', () =>
       validRow({
         name: 'S3 accepts without having promised',
         events: [...openBallot(1, 'a', 'S1', 'S2'), ...votes(1, 'a', 'S3', 'S1')],
-        because: 'Perhaps its prepare was lost; S1 and S2 have promised.',
+        because:
+          'An acceptor may accept without having received the prepare. S1 and S2 have promised, which is enough.',
       }),
       validRow({
         name: 'a promise beyond the majority tells of a value that ballot 2 doesn’t take',
@@ -540,7 +542,7 @@ test('asks for nothing that the rules don’t ask for', () =>
           accept(2, 'b'),
           vote('S2', 2, 'b'),
         ],
-        because: 'S2 and S3 are a majority that tells of nothing: "a" can’t be chosen any more.',
+        because: 'S2 and S3 are a majority and report no accepted value, so "a" can no longer be chosen.',
       }),
       validRow({
         name: 'all three promise ballot 3, and it takes the older of two values',
@@ -553,7 +555,7 @@ test('asks for nothing that the rules don’t ask for', () =>
           promise('S3', 3),
           accept(3, 'a'),
         ],
-        because: 'Any majority will do. S1 and S3 are one, and the highest ballot that they tell of has "a".',
+        because: 'Any majority of promises is enough. Among those of S1 and S3, the highest reported ballot has "a".',
       }),
       validRow({
         name: 'such a promise comes after the proposal',
@@ -564,7 +566,7 @@ test('asks for nothing that the rules don’t ask for', () =>
           promise('S1', 2, [1, 'a']),
           vote('S2', 2, 'b'),
         ],
-        because: 'When "b" was proposed, a majority had told of nothing.',
+        because: 'When "b" was proposed, a majority had promised without reporting an accepted value.',
       }),
       validRow({
         name: 'ballot 1 begins after ballot 2',
@@ -609,7 +611,7 @@ function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[]
     judge: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       if (!Array.isArray(result) || !result.every(isExplanation))
-        return `its answer is ${canonicalText(result)}, which is no list of explanations`;
+        return `explain returned ${canonicalText(result)}; expected an array of explanations`;
       const explained = result as readonly {
         readonly step: number;
         readonly n: number;
@@ -617,18 +619,18 @@ function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[]
         readonly forcedBy: readonly NodeId[];
       }[];
       if (ballots(explained) !== ballots(expected))
-        return `the ballots that it explains are ${ballots(explained)}; those that proposed something are ${ballots(expected)}`;
+        return `ballots explained: ${ballots(explained)}; expected those that proposed a value, in order: ${ballots(expected)}`;
       for (const [i, { n, by }] of expected.entries()) {
         const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
         if (actual !== formatAcceptors(by))
-          return `it says that ballot ${n} was forced by ${actual}; it was forced by ${formatAcceptors(by)}`;
+          return `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`;
       }
       const wrong = explained.find(
         ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
       );
       return (
         wrong &&
-        `it tells of ballot ${wrong.n} at event ${wrong.step} with ${canonicalText(wrong.v)}, which is not where it first proposes, or not what`
+        `the explanation of ballot ${wrong.n} has step ${wrong.step} and value ${canonicalText(wrong.v)}; expected the step and value of that ballot’s first proposal`
       );
     },
     because,
@@ -655,7 +657,7 @@ test('tells which acceptors forced a value', () =>
         'a single ballot',
         { acceptors: three, events: openBallot(1, 'a', 'S1', 'S2') },
         [{ n: 1, by: [] }],
-        'Nothing was accepted: any value would have done.',
+        'Nothing was accepted, so no acceptor forced the value.',
       ),
       explainRow(
         'ballot 2 proposes before ballot 1 does',
@@ -693,7 +695,7 @@ test('tells which acceptors forced a value', () =>
           { n: 2, by: [] },
           { n: 3, by: ['S2'] },
         ],
-        'S2 is both in the majority that chose "b" and in the one that promised ballot 3. What S1 tells of is older.',
+        'S2 is both in the majority that chose "b" and in the one that promised ballot 3. S1 reports a lower ballot.',
       ),
       explainRow(
         '"b" is chosen under ballot 10, and ballot 11 asks S1 and S2',
@@ -703,7 +705,7 @@ test('tells which acceptors forced a value', () =>
           { n: 10, by: [] },
           { n: 11, by: ['S2'] },
         ],
-        'Ten is above nine: what S1 tells of is older.',
+        'Ballot 10 is higher than ballot 9, so S1’s report does not force the value.',
       ),
       explainRow(
         '"b" is chosen under ballot 2, and ballot 3 asks S2 and S3',
@@ -776,7 +778,7 @@ test('tells which acceptors forced a value', () =>
           { n: 2, by: ['S1'] },
           { n: 3, by: ['S3'] },
         ],
-        'Only acceptors that tell of the highest ballot force a value: S3 tells of ballot 2, S1 of an older one.',
+        'Only acceptors that report the highest ballot force a value. S3 reports ballot 2, and S1 a lower one.',
       ),
       explainRow(
         'a request is sent again, and a promise comes late',
@@ -794,7 +796,7 @@ test('tells which acceptors forced a value', () =>
           { n: 1, by: [] },
           { n: 2, by: [] },
         ],
-        'When ballot 2 first proposed, it had been told of nothing.',
+        'When ballot 2 first proposed, none of its promises had reported an accepted value.',
       ),
       explainRow(
         'promises of another ballot tell of a value',
@@ -811,7 +813,7 @@ test('tells which acceptors forced a value', () =>
           { n: 1, by: [] },
           { n: 2, by: [] },
         ],
-        'What ballot 3 is told says nothing about ballot 2.',
+        'Promises for ballot 3 don’t affect the explanation of ballot 2.',
       ),
     ],
   }));

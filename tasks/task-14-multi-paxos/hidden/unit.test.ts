@@ -192,7 +192,7 @@ function prepareRow({
       const last = outcomes.slice(-1);
       const sent = preparesOf(last);
       const asked = new Set(sent.map(({ to }) => to));
-      if (asked.size < 2) return `it has asked ${[...asked].join(' and ') || 'nobody'} for a promise`;
+      if (asked.size < 2) return `it sent a prepare to ${[...asked].join(' and ') || 'no peer'}; expected both peers`;
       const missing = [...asked].flatMap((to) =>
         slots.filter(
           (slot) =>
@@ -202,12 +202,14 @@ function prepareRow({
             ),
         ),
       );
-      if (missing.length > 0) return mismatch('slot-not-prepared', `its prepare is not for slot ${String(missing[0])}`);
+      if (missing.length > 0)
+        return mismatch('slot-not-prepared', `its prepare does not cover slot ${String(missing[0])}`);
       const wrong = sent.find(
         ({ message }) =>
           orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
       );
-      if (wrong) return `it has asked under ballot ${ballotText(wrong.message.n)}`;
+      if (wrong)
+        return `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`;
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
       const write = kinds.indexOf('persist');
       return write >= 0 && write < kinds.indexOf('send')
@@ -239,14 +241,14 @@ test('prepares every open slot at once', () =>
         state: voted([1, 2, 3]),
         known: learned(1, 2, 3),
         slots: [4, 5, 6, 9],
-        because: 'It must hear what others have accepted after slot 3.',
+        because: 'The prepare must cover the slots after slot 3, where other servers may have accepted values.',
       }),
       prepareRow({
         name: 'slots 1 to 3 are known, and 4 to 6 are accepted here',
         state: voted([1, 2, 3, 4, 5, 6]),
         known: learned(1, 2, 3),
         slots: [4, 5, 6, 7, 9],
-        because: 'Slots 4 to 6 are open: accepted by one server is not chosen.',
+        because: 'The prepare must cover slots 4 to 6: a value accepted by one server is not necessarily chosen.',
       }),
       prepareRow({
         name: 'slot 4 is open, and 5 is known',
@@ -259,21 +261,22 @@ test('prepares every open slot at once', () =>
         name: 'a ballot of another server is promised',
         state: { promised: roundOf(9, 'S3') },
         slots: [1, 2],
-        because: 'Its own ballot has to be above that.',
+        because: 'A new ballot must be higher than the one that this server has promised.',
       }),
       prepareRow({
         name: 'its last ballot was refused, since ballot 90 of S3 is promised',
         known: [begin, seesBallot(high)],
         slots: [1, 2],
         above: high,
-        because: 'It has heard of ballot 90: servers that have promised that one refuse everything below.',
+        because:
+          'This server has seen ballot 90, so it needs a higher one. Servers that promised 90 refuse lower ballots.',
       }),
       prepareRow({
         name: 'it has heard of ballot 90 of S3 as a follower',
         known: [seesBallot(high)],
         slots: [1, 2],
         above: high,
-        because: 'A new ballot is above all that it has heard of, in whichever role.',
+        because: 'A new ballot must be higher than every ballot that this server has seen, in any role.',
       }),
     ],
   }));
@@ -304,21 +307,22 @@ function promiseRow({ name, state, known = [], call, tells, because }: PromiseEx
     judge: (outcomes) => {
       const outcome = outcomes.at(-1);
       const list = (outcome?.result as Partial<PromiseSlots> | undefined)?.accepted;
-      if (!Array.isArray(list)) return `its promise tells of ${canonicalText(list)}, which is no list of slots`;
+      if (!Array.isArray(list)) return `the accepted field of its promise is ${canonicalText(list)}; expected an array`;
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((one) => one.slot === slot));
       if (missing)
-        return mismatch('slot-not-reported', `its promise does not tell of slot ${missing.slot}`, {
+        return mismatch('slot-not-reported', `its promise omits the value accepted in slot ${missing.slot}`, {
           slot: missing.slot,
         });
       const wrong = slots.find(
         (one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one),
       );
-      if (wrong) return `its promise tells of ${canonicalText(wrong)}`;
+      if (wrong)
+        return `its promise reports ${canonicalText(wrong)}, which does not match what it accepted in that slot`;
       const kinds = outcome?.effects.map(({ kind }) => kind) ?? [];
       return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
         ? undefined
-        : 'its promise has left before it was on disk';
+        : 'it did not write the promise to disk before replying';
     },
     because,
   };
@@ -343,10 +347,10 @@ function refuses(
         | { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot }
         | undefined;
       if (result === undefined) return undefined;
-      if (result.type !== 'nack') return `it answers ${canonicalText(result)}`;
+      if (result.type !== 'nack') return `it replied ${canonicalText(result)}; expected a nack or no reply`;
       return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
         ? undefined
-        : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+        : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
     },
   };
 }
@@ -365,7 +369,7 @@ test('promises for all slots, and tells of each', () =>
         state: {},
         call: prepare(one),
         tells: [],
-        because: 'It promises, and tells of nothing.',
+        because: 'An acceptor that has accepted nothing replies with a promise that lists no values.',
       }),
       tagged(
         ['open-slots', 'from-slot-1'],
@@ -374,7 +378,7 @@ test('promises for all slots, and tells of each', () =>
           state: mixed,
           call: prepare(high, 1),
           tells: [2, 4, 5, 7],
-          because: 'Each of them may be chosen.',
+          because: 'The promise must report every accepted value, because any of them may be chosen.',
         }),
       ),
       tagged(
@@ -424,7 +428,7 @@ test('promises for all slots, and tells of each', () =>
           call: prepare(high, 1),
           tells: [1, 2, 3],
           because:
-            'A server that asks from slot 1 on doesn’t know them. If it is told of nothing, it proposes something else there.',
+            'The promise must report chosen slots too. Otherwise the new leader could propose different values for them.',
         }),
       ),
       promiseRow({
@@ -432,7 +436,7 @@ test('promises for all slots, and tells of each', () =>
         state: { promised: roundOf(9) },
         call: prepare(roundOf(10)),
         tells: [],
-        because: 'Ten is above nine.',
+        because: 'Compare rounds as numbers: 10 is higher than 9.',
       }),
       refuses({
         name: 'a higher ballot is promised',
@@ -440,7 +444,7 @@ test('promises for all slots, and tells of each', () =>
         calls: [prepare(one)],
         promised: two,
         accepted: { 1: vote(two, a) },
-        because: 'It has promised to accept nothing below that ballot.',
+        because: 'An acceptor must refuse a ballot lower than the one it has promised.',
       }),
       refuses({
         name: 'a higher ballot was promised for later slots alone',
@@ -483,16 +487,20 @@ function mergeRow({ name, begun, votes, values, because }: MergeExample): Replic
         if (2 * (new Set(matching.map(({ to }) => to)).size + 1) <= servers.length)
           return mismatch('slot-not-proposed', `it has not asked a majority to accept in slot ${slot}`);
         const other = matching.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
-        if (other) return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}`;
+        if (other)
+          return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}; expected ${canonicalText(v)}`;
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
       if (wrong)
         return mismatch(
           'wrong-ballot',
-          `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`,
+          `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected its own ballot, ${ballotText(n)}`,
         );
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
-      return beyond && `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}`;
+      return (
+        beyond &&
+        `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}; expected no proposal in that slot`
+      );
     },
     because,
   };
@@ -523,7 +531,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
           begun: fresh,
           votes: { S2: [slotVote(1, one, a)] },
           values: [a],
-          because: 'It may be chosen, so the new leader proposes it again, under its own ballot.',
+          because: 'A reported value may already be chosen, so the new leader proposes it again under its own ballot.',
         }),
       ),
       tagged(
@@ -541,7 +549,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         begun: ofFive,
         votes: { S2: [slotVote(1, low, a)], S3: [slotVote(1, mid, b)] },
         values: [b],
-        because: 'If "a" were chosen, ballot 2 would have proposed it.',
+        because: 'Use the value with the highest ballot. If "a" had been chosen, ballot 2 would have proposed it.',
       }),
       mergeRow({
         name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
@@ -562,14 +570,14 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         begun: ofFive,
         votes: { S2: [slotVote(1, mid, a)], S3: [slotVote(1, top, b)] },
         values: [b],
-        because: 'Ten is above two.',
+        because: 'Compare ballots numerically: 10 is higher than 2.',
       }),
       mergeRow({
         name: 'its own acceptor has accepted a value, and S2 nothing',
         begun: holding,
         votes: {},
         values: [b],
-        because: 'It belongs to its own majority, and what it has accepted itself counts too.',
+        because: 'The leader is part of its own majority, so the values that it accepted count too.',
       }),
       mergeRow({
         name: 'its own acceptor has the higher ballot',
@@ -583,7 +591,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         begun: holding,
         votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
         values: [a],
-        because: 'What it has accepted itself is only one of the promises.',
+        because: 'The leader’s own accepted value has no priority. The value with the highest ballot wins.',
       }),
       mergeRow({
         name: 'slots 1 to 3 are known, and S2 tells of slots 4 and 5',
@@ -597,7 +605,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         begun: farBehind,
         votes: { S2: [slotVote(9, one, a), slotVote(10, one, b)] },
         values: [a, b],
-        because: 'Ten comes after nine: the keys of a record are texts, and slots are numbers.',
+        because: 'Compare slots as numbers. Object keys are strings, and "10" sorts before "9".',
       }),
       {
         ...setupOf(deposed),
@@ -610,10 +618,12 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
               message.slot === 1 &&
               canonicalText(message.v) !== canonicalText(b),
           );
-          return stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1`;
+          return (
+            stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`
+          );
         },
         because:
-          '"b" is chosen there. What was still open under the earlier ballot is over, and must not be asked for again under the new one.',
+          '"b" is chosen in slot 1. The leader must not resend its old ballot’s pending proposal under the new ballot.',
       },
     ],
   });
@@ -639,21 +649,21 @@ test('fills holes with no-ops', async () => {
         begun: fresh,
         votes: { S2: [slotVote(4, one, b), slotVote(2, one, a)] },
         values: [noop, a, noop, b],
-        because: 'Slots 1 and 3 would stay empty for ever.',
+        because: 'The leader must fill slots 1 and 3 with no-ops, or later slots can never be executed.',
       }),
       mergeRow({
         name: 'S2 tells of slot 1, S3 of slot 4',
         begun: ofFive,
         votes: { S2: [slotVote(1, one, a)], S3: [slotVote(4, one, b)] },
         values: [a, noop, noop, b],
-        because: 'Slots 2 and 3 would stay empty for ever.',
+        because: 'The leader must fill slots 2 and 3 with no-ops, or later slots can never be executed.',
       }),
       mergeRow({
         name: 'only its own acceptor has accepted, in slot 3',
         begun: holding,
         votes: {},
         values: [noop, noop, b],
-        because: 'Slots 1 and 2 would stay empty for ever.',
+        because: 'The leader must fill slots 1 and 2 with no-ops, or later slots can never be executed.',
       }),
       {
         ...mergeRow({
@@ -704,17 +714,17 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
     calls: [...before, ...calls],
     judge: (outcomes) => {
       const after = outcomes.slice(before.length);
-      if (preparesOf(after).length > 0) return 'it has gone through phase 1 again';
+      if (preparesOf(after).length > 0) return 'it sent another prepare; expected it to skip phase 1';
       const sent = acceptsOf(after);
       for (const [i, v] of commands.entries()) {
         const matching = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
         const slot = first + open.length + i;
-        if (matching.length === 0) return `it has asked nobody to accept ${canonicalText(v)}`;
+        if (matching.length === 0) return `it sent no accept request for ${canonicalText(v)}`;
         const wrong = matching.find(
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
         );
         if (wrong)
-          return `it has proposed ${canonicalText(v)} in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`;
+          return `it has proposed ${canonicalText(v)} in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected slot ${slot} and ballot ${ballotText(n)}`;
       }
       return undefined;
     },
@@ -770,14 +780,27 @@ test('goes through phase 1 once', async () => {
 
 const doesNotLead: Judge = (outcomes) => {
   const last = outcomes.at(-1)?.state;
-  if (last?.role === 'leader') return mismatch('acts-as-leader', `it leads, by ballot ${ballotText(last.ballot)}`);
+  if (last?.role === 'leader')
+    return mismatch(
+      'acts-as-leader',
+      `its role is leader, with ballot ${ballotText(last.ballot)}; it must not be the leader here`,
+    );
   const [sent] = acceptsOf(outcomes);
-  return sent && mismatch('acts-as-leader', `it has asked ${sent.to} to accept in slot ${sent.message.slot}`);
+  return (
+    sent &&
+    mismatch(
+      'acts-as-leader',
+      `it has asked ${sent.to} to accept in slot ${sent.message.slot}, although it is not the leader`,
+    )
+  );
 };
 
 const isDeposed: Judge = (outcomes) =>
-  outcomes.at(-1)?.state.role === 'leader' ? mismatch('still-leader', 'it goes on leading') : undefined;
-const leads: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader' ? undefined : 'it does not lead');
+  outcomes.at(-1)?.state.role === 'leader'
+    ? mismatch('still-leader', 'it is still the leader; expected it to step down')
+    : undefined;
+const leads: Judge = (outcomes) =>
+  outcomes.at(-1)?.state.role === 'leader' ? undefined : `its role is ${outcomes.at(-1)?.state.role}; expected leader`;
 
 /**
  * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
@@ -815,14 +838,14 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
     calls: [...electionCalls(fresh), call],
     judge: isDeposed,
     because:
-      'Under a higher ballot others may choose values now. To propose again it needs a new ballot, and promises for that.',
+      'A leader that sees a higher ballot must step down. To propose again, it needs a new ballot and new promises.',
   });
   const staysLeaderRow = (name: string, call: Call): ReplicaRow => ({
     ...setupOf(fresh),
     name,
     calls: [...electionCalls(fresh), call],
     judge: leads,
-    because: 'Only a ballot above its own says that another may lead.',
+    because: 'A leader steps down only for a ballot higher than its own.',
   });
   await table<ReplicaState>({
     rule: multiPaxosRules.leadership,
@@ -832,14 +855,14 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
         name: 'one of the two others promises',
         calls: electionCalls(fresh),
         judge: leads,
-        because: 'With its own promise that is a majority of three.',
+        because: 'Including its own, the server has promises from a majority of the three servers.',
       },
       {
         ...setupOf(ofFive),
         name: 'two of the four others promise',
         calls: electionCalls(ofFive),
         judge: leads,
-        because: 'With its own promise that is a majority of five.',
+        because: 'Including its own, the server has promises from a majority of the five servers.',
       },
       ...ofMany.flatMap((attempt): ReplicaRow[] => {
         const others = attempt.servers.slice(1);
@@ -850,14 +873,14 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
             name: `${needed} of the ${others.length} others promise`,
             calls: electionCalls(attempt),
             judge: leads,
-            because: `With its own promise that is a majority of ${attempt.servers.length}.`,
+            because: `Including its own, the server has promises from a majority of the ${attempt.servers.length} servers.`,
           },
           {
             ...setupOf(attempt),
             name: `${needed - 1} of the ${others.length} others promise`,
             calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
             judge: doesNotLead,
-            because: `With its own promise that is not a majority of ${attempt.servers.length}.`,
+            because: `Even including its own, the server lacks promises from a majority of the ${attempt.servers.length} servers.`,
           },
         ];
       }),
@@ -873,14 +896,14 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
         name: 'one of the four others promises, twice',
         calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')],
         judge: doesNotLead,
-        because: 'The network brought it twice: that is one server.',
+        because: 'A duplicate promise counts once.',
       },
       {
         ...setupOf(ofFour),
         name: 'one of the three others promises',
         calls: [begin, ...promises(ofFour, 'S2')],
         judge: doesNotLead,
-        because: 'Two of four are half of them.',
+        because: 'Two out of four is not a majority.',
       },
       {
         ...setupOf(again),
@@ -888,14 +911,14 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
         tags: ['stale-promise'],
         calls: [begin, ...promises(earlier, 'S2')],
         judge: doesNotLead,
-        because: 'S2 has promised that ballot and not this one.',
+        because: 'S2’s promise is for a different ballot, so it doesn’t count.',
       },
       {
         ...setupOf(againOfFive),
         name: 'one of the four others has promised an earlier ballot, and then another one promises this one',
         calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')],
         judge: doesNotLead,
-        because: 'Only S3 and itself have promised this ballot.',
+        because: 'Only S3 and this server have promised the current ballot.',
       },
       {
         ...setupOf(fresh),
@@ -903,7 +926,8 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
         tags: ['candidate-saw-higher'],
         calls: [begin, seesBallot(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
         judge: doesNotLead,
-        because: 'Its ballot is over: servers that have promised it may have promised the higher one since.',
+        because:
+          'After seeing a higher ballot, the server must abandon its own. Its supporters may have promised the higher one since.',
       },
       {
         ...setupOf(fresh),
@@ -911,7 +935,7 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
         tags: ['candidate-promised-higher'],
         calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
         judge: doesNotLead,
-        because: 'It has promised to accept nothing under its own ballot any more.',
+        because: 'The server has promised a higher ballot, so it can no longer lead with its own.',
       },
       tagged(
         'higher-ballot-seen',
@@ -954,11 +978,11 @@ const accepts = (
     const last = outcomes.at(-1);
     const storedVote = last?.state.accepted[slot];
     if (canonicalText(storedVote) !== canonicalText(vote(n, v)))
-      return `in slot ${slot} it has accepted ${canonicalText(storedVote)}`;
+      return `state.accepted[${slot}] is ${canonicalText(storedVote)}; expected ${canonicalText(vote(n, v))}`;
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
     return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
       ? undefined
-      : 'it has answered before that was on disk';
+      : 'it did not write the accepted value to disk before replying';
   },
   because,
 });
@@ -967,14 +991,26 @@ test('accepts slot by slot, under one promise', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.acceptance,
     rows: [
-      accepts('it has promised this ballot', { promised: two }, [], [two, 1, a], 'It has promised this very ballot.'),
-      accepts('it has promised nothing', {}, [], [two, 3, a], 'It has promised nothing that forbids this.'),
+      accepts(
+        'it has promised this ballot',
+        { promised: two },
+        [],
+        [two, 1, a],
+        'An acceptor accepts the ballot that it has promised.',
+      ),
+      accepts(
+        'it has promised nothing',
+        {},
+        [],
+        [two, 3, a],
+        'An acceptor that has made no promise can accept any ballot.',
+      ),
       accepts(
         'it has accepted in another slot',
         { promised: two, accepted: { 1: vote(two, a) } },
         [],
         [two, 2, b],
-        'It accepts values slot by slot.',
+        'An acceptor stores a separate accepted value for each slot.',
       ),
       accepts(
         'it has accepted a lower ballot in this slot',
@@ -996,7 +1032,7 @@ test('accepts slot by slot, under one promise', () =>
         calls: [accept(one, 1, a)],
         promised: two,
         accepted: {},
-        because: 'That is what it has promised not to do.',
+        because: 'An acceptor must refuse a ballot lower than the one it has promised.',
       }),
       refuses({
         name: 'a higher ballot was accepted in another slot',
@@ -1037,13 +1073,19 @@ function executedRow({ name, calls, results: expected, because }: ExecutionExamp
       const applied = appliedIn(outcomes);
       const slots = applied.map(({ index }) => index).join(', ');
       if (slots !== expected.map((_, i) => i + 1).join(', '))
-        return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}`;
+        return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`;
       const wrong = applied.find(
         ({ result }, i) =>
           expected[i] !== undefined &&
           canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
       );
-      return wrong && mismatch('wrong-result', `slot ${wrong.index} came to ${canonicalText(wrong.result)}`);
+      return (
+        wrong &&
+        mismatch(
+          'wrong-result',
+          `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
+        )
+      );
     },
     because,
   };
@@ -1059,7 +1101,12 @@ test('executes what is chosen in the order of the slots', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.inOrder,
     rows: [
-      executedRow({ name: 'slot 1', calls: [learns(1, write('a'))], results: [ok()], because: 'It is next in order.' }),
+      executedRow({
+        name: 'slot 1',
+        calls: [learns(1, write('a'))],
+        results: [ok()],
+        because: 'A chosen slot is executed as soon as all earlier slots have been executed.',
+      }),
       executedRow({
         name: 'slot 2 before slot 1',
         calls: [learns(2, write('b', 'c2'))],
@@ -1082,13 +1129,13 @@ test('executes what is chosen in the order of the slots', () =>
         name: 'the same slot three times',
         calls: [learns(1, write('a')), learns(1, write('a')), learns(2, read('c2')), learns(1, write('a'))],
         results: [ok(), ok('a')],
-        because: 'It may be told twice, and is executed once.',
+        because: 'A slot is executed once, even if its decision arrives twice.',
       }),
       executedRow({
         name: 'a no-op',
         calls: [learns(1, noop), learns(2, write('a')), learns(3, noop), learns(4, noop), learns(5, read('c2'))],
         results: [undefined, ok(), undefined, undefined, ok('a')],
-        because: 'It does nothing, and takes a slot like any command.',
+        because: 'A no-op changes nothing, but occupies a slot like any other command.',
       }),
     ],
   }));
@@ -1108,7 +1155,7 @@ test('executes a request once, in however many slots it lies', () =>
             learns(4, read('c2')),
           ],
           results: [ok(), ok(), ok(), ok('b')],
-          because: 'The second time nothing is executed, and the result is the same as the first time.',
+          because: 'A duplicate request is not executed again. It returns the original result.',
         }),
       ),
       tagged(
@@ -1122,7 +1169,7 @@ test('executes a request once, in however many slots it lies', () =>
             learns(4, read('c3')),
           ],
           results: [ok(), ok(), ok(), ok('b')],
-          because: 'If it were executed again, it would undo what the other client has done since.',
+          because: 'Executing the retry would overwrite the other client’s later change.',
         }),
       ),
       executedRow({
@@ -1135,7 +1182,7 @@ test('executes a request once, in however many slots it lies', () =>
           learns(5, read('c3')),
         ],
         results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
-        because: 'Its first result was a refusal, and that stays its result.',
+        because: 'A retry of a failed request returns the original failure.',
       }),
       tagged(
         'duplicate-request',
@@ -1171,19 +1218,19 @@ test('executes a request once, in however many slots it lies', () =>
         name: 'requests 9 and 10 of a client',
         calls: [learns(1, write('a', 'c1', 9)), learns(2, write('b', 'c1', 10)), learns(3, read('c2'))],
         results: [ok(), ok(), ok('b')],
-        because: 'Ten comes after nine, so this is a new request.',
+        because: 'seq 10 is higher than seq 9, so this is a new request.',
       }),
       executedRow({
         name: 'two clients with the same numbers',
         calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c2', 1)), learns(3, read('c3', 1))],
         results: [ok(), ok(), ok('b')],
-        because: 'Each client counts its own requests.',
+        because: 'Sequence numbers are per client.',
       }),
       executedRow({
         name: 'request 11 of c1, and request 1 of c11',
         calls: [learns(1, write('a', 'c1', 11)), learns(2, write('b', 'c11', 1)), learns(3, read('c3'))],
         results: [ok(), ok(), ok('b')],
-        because: 'These are two requests, though name and number look alike when they are written together.',
+        because: 'These are different requests, even though clientId and seq look the same when concatenated.',
       }),
       executedRow({
         name: 'equal commands with different numbers',
@@ -1211,7 +1258,10 @@ const learnsAtMost =
     const known = outcomes.at(-1)?.state.chosen[slot];
     return known === undefined || canonicalText(known) === canonicalText(v)
       ? undefined
-      : mismatch('wrong-value-learned', `it takes ${canonicalText(known)} for chosen in slot ${slot}`);
+      : mismatch(
+          'wrong-value-learned',
+          `it recorded ${canonicalText(known)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
+        );
   };
 
 const learnsExactly =
@@ -1231,9 +1281,9 @@ const announcesOnly =
     for (const { message } of decidesOf(outcomes)) {
       if (orderOf(message.n, n) !== 0) continue;
       if ('chosenUpTo' in message && message.chosenUpTo >= 1)
-        return `it tells its followers that slot 1 is chosen under ballot ${ballotText(n)}, where they have accepted ${canonicalText(ownProposal)}`;
+        return `it announced slot 1 as chosen under ballot ${ballotText(n)}, so followers would learn ${canonicalText(ownProposal)}; the chosen value is ${canonicalText(v)}`;
       if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
-        return `it tells that ${canonicalText(message.v)} is chosen in slot 1`;
+        return `it announced ${canonicalText(message.v)} as chosen in slot 1; the chosen value is ${canonicalText(v)}`;
     }
     return undefined;
   };
@@ -1279,11 +1329,15 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
     calls: [...before, ...votes, heartbeat],
     judge: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
-        return isChosen ? 'it has not learned that slot 1 is chosen' : 'it takes slot 1 for chosen';
+        return isChosen
+          ? 'it has not learned that slot 1 is chosen'
+          : 'it recorded slot 1 as chosen before a majority accepted it under this ballot';
       const isAnnounced = decidesOf(outcomes).some(({ message }) =>
         'slot' in message ? message.slot === 1 : message.chosenUpTo >= 1,
       );
-      return isAnnounced && !isChosen ? 'it tells its followers that slot 1 is chosen' : undefined;
+      return isAnnounced && !isChosen
+        ? 'it announced slot 1 as chosen before a majority accepted it under this ballot'
+        : undefined;
     },
     because,
   });
@@ -1298,7 +1352,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               follower(
                 'a follower hears what is chosen, and has accepted another value under an older ballot',
                 vote(roundOf(0, 'S2'), b),
-                'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+                'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
               ),
             ),
             tagged(
@@ -1306,13 +1360,13 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               follower(
                 'a follower hears what is chosen, and has accepted another value under a newer ballot',
                 vote(high, b),
-                'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+                'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
               ),
             ),
             follower(
               'a follower hears what is chosen, and has accepted that',
               vote(fresh.n, a),
-              'It has accepted this value under the leader’s own ballot, and that is what the leader means.',
+              'The follower accepted this value under the leader’s ballot, so the leader’s decision applies to it.',
               learnsExactly(1, a),
             ),
             {
@@ -1326,9 +1380,9 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               calls: decidesUpTo9,
               judge: ((outcomes) =>
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
-                  ? 'it takes slot 10 for chosen'
+                  ? 'it recorded slot 10 as chosen; only slots 1 to 9 are'
                   : undefined) satisfies Judge,
-              because: 'Ten comes after nine, and nobody has said that slot 10 is chosen.',
+              because: 'The decision covers only slots 1 to 9, not slot 10. Compare slots as numbers.',
             },
           ]),
       tagged(
@@ -1337,7 +1391,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           'two of the four others accept',
           [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
           true,
-          'With its own that is a majority of five.',
+          'Including the leader, a majority of the five servers has accepted.',
         ),
       ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
@@ -1345,7 +1399,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           `${voters.length} of the three others accept${voters.length === 1 ? 's' : ''}`,
           voters.map((from) => accepted(from, ofFour.n, 1, a)),
           voters.length > 1,
-          `With its own that is ${voters.length === 1 ? 'half' : 'a majority'} of four.`,
+          `Including the leader, ${voters.length === 1 ? 'half' : 'a majority'} of the four servers have accepted.`,
           [...electionCalls(ofFour), proposes(a)],
         ),
         ...setupOf(ofFour),
@@ -1362,7 +1416,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               `${needed} of the ${others.length} others accept`,
               votes.slice(0, needed),
               true,
-              `With its own that is a majority of ${servers.length}.`,
+              `Including the leader, a majority of the ${servers.length} servers has accepted.`,
               before,
             ),
             ...setupOf(attempt),
@@ -1372,7 +1426,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               `${needed - 1} of the ${others.length} others accept`,
               votes.slice(1, needed),
               false,
-              `With its own that is not a majority of ${servers.length}.`,
+              `Even including the leader, less than a majority of the ${servers.length} servers has accepted.`,
               before,
             ),
             ...setupOf(attempt),
@@ -1385,7 +1439,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           'one of the four others accepts, twice',
           [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
           false,
-          'That is one server.',
+          'Duplicate replies from one server count once.',
         ),
       ),
       tagged(
@@ -1394,14 +1448,14 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           'one of the four others accepts, and one says so of an older ballot',
           [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
           false,
-          'Acceptances count by ballot.',
+          'Count acceptances separately for each ballot.',
         ),
       ),
       quorumRow(
         'one of the four others has accepted it under an older ballot, and then one accepts',
         [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)],
         false,
-        'Acceptances count by ballot, in whatever order they come.',
+        'Count acceptances separately for each ballot, in whatever order they arrive.',
       ),
       ...(opensBoth
         ? [
@@ -1411,7 +1465,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
                 'one of the four others accepts, and one in another slot',
                 [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
                 false,
-                'Acceptances count by slot.',
+                'Count acceptances separately for each slot.',
                 twoCommands,
               ),
             ),
@@ -1423,7 +1477,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           'one of the four others accepts, and another one did when this server led by an earlier ballot',
           [accepted('S3', again.n, 1, a)],
           false,
-          'Acceptances count by ballot, and this server’s earlier ballot is another one.',
+          'Acceptances of this server’s earlier ballot don’t count for its current ballot.',
           leadsAgain,
         ),
       ),
@@ -1433,7 +1487,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           'two of the four others accept, when this server leads for the second time',
           [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
           true,
-          'With its own that is a majority of five.',
+          'Including the leader, a majority of the five servers has accepted.',
           leadsAgain,
         ),
       ),

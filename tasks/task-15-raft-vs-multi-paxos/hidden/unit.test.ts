@@ -1,4 +1,4 @@
-import { comparisonRules, entriesRow, measureRow, table, test, type Row } from '#harness/suite';
+import { canonicalText, comparisonRules, entriesRow, measureRow, table, test, type Row } from '#harness/suite';
 import type {
   LabEvent,
   MessageKind,
@@ -82,28 +82,34 @@ test('tells what Raft’s messages are for', () =>
   table({
     rule: comparisonRules.reading,
     rows: [
-      kindRow('raft', 'a request for a vote', vote(2), 'election', 'It asks for a vote.'),
+      kindRow('raft', 'a request for a vote', vote(2), 'election', 'A vote request is part of an election.'),
       kindRow(
         'raft',
         'a vote',
         sentReply(vote(2), { term: 2, voteGranted: true }),
         'election',
-        'It answers a request for a vote.',
+        'A reply to a vote request is part of an election.',
       ),
       kindRow(
         'raft',
         'a refused vote',
         sentReply(vote(2), { term: 3, voteGranted: false }),
         'election',
-        'It answers a request for a vote.',
+        'A reply to a vote request is part of an election.',
       ),
-      kindRow('raft', 'AppendEntries with an entry', append(1, 3, [entry(1, 4)]), 'replication', 'It brings an entry.'),
+      kindRow(
+        'raft',
+        'AppendEntries with an entry',
+        append(1, 3, [entry(1, 4)]),
+        'replication',
+        'A message that carries an entry counts as replication.',
+      ),
       kindRow(
         'raft',
         'AppendEntries with three entries',
         append(1, 3, [entry(1, 4), entry(1, 5), entry(1, 6)]),
         'replication',
-        'It brings entries.',
+        'A message that carries entries counts as replication.',
       ),
       kindRow(
         'raft',
@@ -117,28 +123,28 @@ test('tells what Raft’s messages are for', () =>
         'AppendEntries without entries',
         append(1, 3, []),
         'heartbeat',
-        'It brings nothing: that is Raft’s heartbeat, though it has no type of its own.',
+        'An AppendEntries without entries is Raft’s heartbeat.',
       ),
       kindRow(
         'raft',
         'the answer to AppendEntries with an entry',
         sentReply(append(1, 3, [entry(1, 4)]), success),
         'replication',
-        'It answers a message that brought an entry.',
+        'A reply has the kind of its request, and this request carried an entry.',
       ),
       kindRow(
         'raft',
         'the answer to AppendEntries without entries',
         sentReply(append(1, 3, []), success),
         'heartbeat',
-        'It answers a heartbeat. The reply alone doesn’t tell; the request does.',
+        'A reply has the kind of its request, and this request was a heartbeat.',
       ),
       kindRow(
         'raft',
         'a refusal of AppendEntries with entries',
         sentReply(append(1, 3, [entry(1, 4)]), { term: 1, success: false, conflictIndex: 2 }),
         'replication',
-        'It answers a message that brought an entry, whatever it says.',
+        'A refusal also has the kind of its request, and this request carried entries.',
       ),
       kindRow(
         'raft',
@@ -152,7 +158,7 @@ test('tells what Raft’s messages are for', () =>
         'the answer to a snapshot',
         sentReply(snapshot, { term: 1 }),
         'replication',
-        'It answers a message that brought a snapshot.',
+        'A reply has the kind of its request, and this request carried a snapshot.',
       ),
     ],
   }));
@@ -161,29 +167,35 @@ test('tells what Multi-Paxos’s messages are for', () =>
   table({
     rule: comparisonRules.reading,
     rows: [
-      kindRow('multiPaxos', 'a prepare', prepare(n2), 'election', 'It asks for promises.'),
+      kindRow('multiPaxos', 'a prepare', prepare(n2), 'election', 'A prepare is part of an election.'),
       kindRow(
         'multiPaxos',
         'a promise',
         sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
         'election',
-        'It answers a prepare.',
+        'A reply to a prepare is part of an election.',
       ),
       kindRow(
         'multiPaxos',
         'a promise with accepted values',
         sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] }),
         'election',
-        'It answers a prepare, whatever it carries.',
+        'A reply to a prepare is part of an election, even if it carries values.',
       ),
       kindRow(
         'multiPaxos',
         'a prepare’s nack',
         sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
         'election',
-        'It answers a prepare.',
+        'A reply to a prepare is part of an election.',
       ),
-      kindRow('multiPaxos', 'an accept', accept(n2, 3, command(3)), 'replication', 'It brings an entry.'),
+      kindRow(
+        'multiPaxos',
+        'an accept',
+        accept(n2, 3, command(3)),
+        'replication',
+        'A message that carries an entry counts as replication.',
+      ),
       kindRow(
         'multiPaxos',
         'an accept of a no-op',
@@ -196,7 +208,7 @@ test('tells what Multi-Paxos’s messages are for', () =>
         'accepted',
         sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
         'replication',
-        'It answers a message that brought an entry.',
+        'A reply has the kind of its request, and this request carried an entry.',
       ),
       kindRow(
         'multiPaxos',
@@ -210,30 +222,36 @@ test('tells what Multi-Paxos’s messages are for', () =>
         'a decision of a slot',
         decide(n2, { slot: 3, v: command(3) }),
         'replication',
-        'It brings an entry.',
+        'A message that carries an entry counts as replication.',
       ),
       kindRow(
         'multiPaxos',
         'a watermark',
         decide(n2, { chosenUpTo: 3 }),
         'heartbeat',
-        'It brings no entry: it tells how far the chosen ones go, as Raft’s leaderCommit does.',
+        'This message carries no entry. Like Raft’s leaderCommit, it only announces which slots are chosen.',
       ),
-      kindRow('multiPaxos', 'a heartbeat', heartbeat(n2), 'heartbeat', 'It brings nothing.'),
+      kindRow('multiPaxos', 'a heartbeat', heartbeat(n2), 'heartbeat', 'A heartbeat carries no entries.'),
       kindRow(
         'multiPaxos',
         'a heartbeat’s nack',
         sentReply(heartbeat(n1), { type: 'nack', n: n1, promised: n2 }),
         'heartbeat',
-        'It answers a heartbeat.',
+        'A reply to a heartbeat counts as a heartbeat.',
       ),
-      kindRow('multiPaxos', 'a request for what is missing', catchUp, 'replication', 'It asks for entries.'),
+      kindRow(
+        'multiPaxos',
+        'a request for what is missing',
+        catchUp,
+        'replication',
+        'A request for missing entries counts as replication.',
+      ),
       kindRow(
         'multiPaxos',
         'what was missing',
         sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
         'replication',
-        'It answers a request for entries.',
+        'A reply to a request for missing entries counts as replication.',
       ),
     ],
   }));
@@ -250,7 +268,12 @@ function attemptRow(
     name,
     calls: [{ call: `${stack}.attemptIn`, with: sent }],
     ...(attempt === undefined
-      ? { judge: (outcomes) => (outcomes.at(-1)?.result === undefined ? undefined : 'it tells of an attempt') }
+      ? {
+          judge: (outcomes) =>
+            outcomes.at(-1)?.result === undefined
+              ? undefined
+              : `attemptIn returned ${canonicalText(outcomes.at(-1)?.result)}; expected undefined`,
+        }
       : { returns: attempt }),
     because,
   };
@@ -275,14 +298,14 @@ test('finds entries and attempts in messages', () =>
         call: 'raft.entriesIn',
         sent: append(3, 7, []),
         entries: [],
-        because: 'There are none.',
+        because: 'This message carries no entries.',
       }),
       entriesRow({
         name: 'the answer to AppendEntries with an entry',
         call: 'raft.entriesIn',
         sent: sentReply(append(1, 3, [entry(1, 4)]), success),
         entries: [],
-        because: 'The entry lies in the request.',
+        because: 'The request carries the entry; the reply does not.',
       }),
       entriesRow({
         name: 'a request for a vote',
@@ -303,14 +326,14 @@ test('finds entries and attempts in messages', () =>
         call: 'multiPaxos.entriesIn',
         sent: accept(n2, 3, command(3)),
         entries: [{ at: 3, stamp: n2, command: command(3) }],
-        because: 'It carries its value, under its ballot.',
+        because: 'An accept carries one value, stamped with its ballot.',
       }),
       entriesRow({
         name: 'accepted',
         call: 'multiPaxos.entriesIn',
         sent: sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
         entries: [],
-        because: 'The entry lies in the request.',
+        because: 'The request carries the entry; the reply does not.',
       }),
       entriesRow({
         name: 'a promise with two values',
@@ -327,28 +350,28 @@ test('finds entries and attempts in messages', () =>
           { at: 3, stamp: n1, command: command(3) },
           { at: 5, stamp: n1, command: noop },
         ],
-        because: 'It carries the accepted values, under the ballots that they had then.',
+        because: 'A promise carries the accepted values, each stamped with the ballot under which it was accepted.',
       }),
       entriesRow({
         name: 'a promise with nothing',
         call: 'multiPaxos.entriesIn',
         sent: sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
         entries: [],
-        because: 'There are none.',
+        because: 'This message carries no entries.',
       }),
       entriesRow({
         name: 'a decision of a slot',
         call: 'multiPaxos.entriesIn',
         sent: decide(n2, { slot: 3, v: command(3) }),
         entries: [{ at: 3, stamp: n2, command: command(3) }],
-        because: 'It carries its value.',
+        because: 'A decision for a slot carries that slot’s value.',
       }),
       entriesRow({
         name: 'a watermark',
         call: 'multiPaxos.entriesIn',
         sent: decide(n2, { chosenUpTo: 3 }),
         entries: [],
-        because: 'There are none.',
+        because: 'This message carries no entries.',
       }),
       entriesRow({
         name: 'what was missing',
@@ -362,9 +385,15 @@ test('finds entries and attempts in messages', () =>
         call: 'multiPaxos.entriesIn',
         sent: sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
         entries: [],
-        because: 'There are none.',
+        because: 'This message carries no entries.',
       }),
-      attemptRow('raft', 'a request for a vote asks for a term', vote(4), 4, 'It wants to lead term 4.'),
+      attemptRow(
+        'raft',
+        'a request for a vote asks for a term',
+        vote(4),
+        4,
+        'This vote request is an attempt to lead term 4.',
+      ),
       attemptRow(
         'raft',
         'a vote asks for nothing',
@@ -377,10 +406,22 @@ test('finds entries and attempts in messages', () =>
         'a pre-vote asks for no term yet',
         vote(4, { preVote: true }),
         undefined,
-        'It only asks whether a vote would be granted.',
+        'A pre-vote is not an election attempt. It only asks whether a vote would be granted.',
       ),
-      attemptRow('raft', 'AppendEntries asks for no vote', append(4, 3, []), undefined, 'It doesn’t ask for a vote.'),
-      attemptRow('multiPaxos', 'a prepare asks for a ballot', prepare(n2), n2, 'It wants to lead under ballot 2.'),
+      attemptRow(
+        'raft',
+        'AppendEntries asks for no vote',
+        append(4, 3, []),
+        undefined,
+        'This message asks for no vote, so it is not an election attempt.',
+      ),
+      attemptRow(
+        'multiPaxos',
+        'a prepare asks for a ballot',
+        prepare(n2),
+        n2,
+        'This prepare is an attempt to lead with ballot 2.',
+      ),
       attemptRow(
         'multiPaxos',
         'a promise asks for nothing',
@@ -393,7 +434,7 @@ test('finds entries and attempts in messages', () =>
         'an accept asks for no promise',
         accept(n2, 3, noop),
         undefined,
-        'It leads under its ballot already.',
+        'An accept is not an election attempt: its sender is already the leader.',
       ),
     ],
   }));
@@ -485,13 +526,13 @@ test('measures what entries cost while one leader leads', () =>
         trace: traceOf('raft', [...raftBegins, ...oneEntry, ...raftEnds(2)]),
         metrics: steadyMetrics,
         because:
-          'Two requests, two replies, one round trip; what was before the first request and after deafened doesn’t count.',
+          'Two requests and two replies make one round trip. Ignore events before the first client request and after `deafened`.',
       }),
       measureRow({
         name: 'one entry, and heartbeats',
         trace: traceOf('raft', [...raftBegins, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnds(2)]),
         metrics: steadyMetrics,
-        because: 'Heartbeats are counted apart, and their replies with them.',
+        because: 'Heartbeats and their replies are counted separately from replication.',
       }),
       measureRow({
         name: 'an entry that is sent again',
@@ -518,7 +559,7 @@ test('measures what entries cost while one leader leads', () =>
           4,
         ),
         metrics: steadyMetrics,
-        because: 'An entry of four commands costs each of them a quarter of it.',
+        because: 'An entry with four commands splits its cost equally among them.',
       }),
       measureRow({
         name: 'two entries of three commands',
@@ -536,7 +577,7 @@ test('measures what entries cost while one leader leads', () =>
           3,
         ),
         metrics: steadyMetrics,
-        because: 'Round trips are those of an entry, however many commands it has.',
+        because: 'Round trips are counted per entry, however many commands it has.',
       }),
       measureRow({
         name: 'one entry, and an election in vain',
@@ -577,13 +618,13 @@ test('measures what entries cost while one leader leads', () =>
           ...raftEnds(3),
         ]),
         metrics: steadyMetrics,
-        because: 'Its messages count, but it isn’t a command.',
+        because: 'A no-op’s messages count, but the no-op is not a command.',
       }),
       measureRow({
         name: 'messages before the first request',
         trace: traceOf('raft', [...raftBegins, ...heartbeatRound, ...oneEntry, ...raftEnds(2)]),
         metrics: steadyMetrics,
-        because: 'The stretch begins with the first request.',
+        because: 'The steady phase starts at the first client request.',
       }),
       measureRow({
         name: 'Multi-Paxos, with a decision, a watermark and a heartbeat',
@@ -606,7 +647,7 @@ test('measures what entries cost while one leader leads', () =>
           clientReply(2, 170),
         ]),
         metrics: steadyMetrics,
-        because: 'The decision of a slot brings an entry; the watermark and the heartbeats bring none.',
+        because: 'A decision for one slot carries an entry. Watermarks and heartbeats do not.',
       }),
     ],
   }));
@@ -685,13 +726,13 @@ test('measures a change of leaders up to its first new commit', () =>
         name: 'Raft, an election and a new entry',
         trace: raftChange(votes, catchUpMessages, newEntry, afterChange),
         metrics: changeMetrics,
-        because: 'It lasts from the crash to the answer to entry 4, and what comes later is not part of it.',
+        because: 'The leader change lasts from the crash until entry 4 is answered. Later events don’t count.',
       }),
       measureRow({
         name: 'Raft, a message in the same millisecond as its end',
         trace: raftChange(votes, catchUpMessages, newEntry, at(500, ...afterChange.slice(0, 1))),
         metrics: changeMetrics,
-        because: 'It comes later in the trace than the answer to entry 4, so it is not part of the change.',
+        because: 'An event that follows the answer to entry 4 in the trace is not part of the leader change.',
       }),
       measureRow({
         name: 'Raft, with heartbeats in between',
@@ -731,7 +772,7 @@ test('measures a change of leaders up to its first new commit', () =>
         name: 'Raft, an old entry that is answered by the new leader',
         trace: raftChange(votes, catchUpMessages, at(470, clientReply(2, 470)), newEntry),
         metrics: changeMetrics,
-        because: 'The first new commit is that of an entry that was asked for after the crash.',
+        because: 'The leader change ends with the first commit of an entry that was requested after the crash.',
       }),
       measureRow({
         name: 'Raft, a new entry that is refused first',
@@ -756,32 +797,32 @@ test('measures a change of leaders up to its first new commit', () =>
           ...newEntry,
         ]),
         metrics: changeMetrics,
-        because: 'A refusal isn’t an ok: entry 2 is as open as entry 3.',
+        because: 'A refused request is not a commit, so entries 2 and 3 both count as uncommitted.',
       }),
       measureRow({
         name: 'Raft, entries of a term that the leader has not',
         trace: raftChange(votes, at(460, append(2, 2, [entry(1, 2)], 'S3')), newEntry),
         metrics: changeMetrics,
-        because: 'An entry keeps its term, whoever leads: no entry gets a new stamp.',
+        because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
       }),
       measureRow({
         name: 'Multi-Paxos, promises and values proposed again',
         trace: paxosChange(paxosVotes, proposedAgain, paxosNew),
         metrics: changeMetrics,
         because:
-          'The new leader proposes again what the election has shown it, under its own ballot, and that is part of the change.',
+          'The new leader proposes the reported values again under its own ballot. That is part of the leader change.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value proposed again twice',
         trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(n2, 3, command(3), 'S1')), paxosNew),
         metrics: changeMetrics,
-        because: 'Two messages, but only one slot in the log.',
+        because: 'A slot counts once, even if two messages carry it.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value proposed again under two new ballots',
         trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(ballot(3, 'S2'), 3, command(3))), paxosNew),
         metrics: changeMetrics,
-        because: 'Two new ballots, but only one slot in the log.',
+        because: 'A slot counts once, even if it gets two new ballots.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value that two ballots have had before',
@@ -809,7 +850,7 @@ test('measures a change of leaders up to its first new commit', () =>
           paxosNew,
         ),
         metrics: changeMetrics,
-        because: 'They are carried, and keep whatever ballot they have.',
+        because: 'Sending entries in a catch-up reply does not re-stamp them.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value that was carried without a ballot before',
@@ -838,7 +879,7 @@ test('measures a change of leaders up to its first new commit', () =>
           paxosNew,
         ),
         metrics: changeMetrics,
-        because: 'A server’s ballot is one attempt, in however many prepares.',
+        because: 'Each server and ballot is one attempt, however many prepares are sent.',
       }),
       measureRow({
         name: 'nothing is left open',
@@ -853,7 +894,7 @@ test('measures a change of leaders up to its first new commit', () =>
           clientReply(2, 500),
         ]),
         metrics: changeMetrics,
-        because: 'A change costs something even if no entry was under way.',
+        because: 'A leader change has a cost even if no entry was in flight.',
       }),
     ],
   }));

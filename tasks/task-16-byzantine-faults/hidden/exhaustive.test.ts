@@ -16,6 +16,6 @@ test('classifies every short history', () =>
         { kind: 'late', to: 'S2', message: 'm' },
       ],
       3,
-      'The weakest class whose nodes may do this is the right one.',
+      'Return the weakest fault class that explains the observations.',
     ),
   }));

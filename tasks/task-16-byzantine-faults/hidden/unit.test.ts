@@ -35,24 +35,29 @@ test('calls silence a crash, and no more', () =>
   table({
     rule: faultsRules.weakest,
     rows: [
-      classRow({ name: 'nothing was observed', is: 'none', seen: [], because: 'Nothing speaks against the node.' }),
+      classRow({
+        name: 'nothing was observed',
+        is: 'none',
+        seen: [],
+        because: 'No observation shows a fault in this node.',
+      }),
       classRow({
         name: 'it does its work',
         is: 'none',
         seen: [sent(), arrived('S2'), signed('vote in term 1', 'S2'), arrived('S2', 'a vote')],
-        because: 'It does its work.',
+        because: 'The node sends every message that it should.',
       }),
       classRow({
         name: 'it falls silent',
         is: 'crash',
         seen: [sent(), arrived('S2'), missed(), missed('S3'), missed()],
-        because: 'A node that has stopped looks the same, so you needn’t assume a liar.',
+        because: 'A crash explains the node’s silence, so there is no need to assume a Byzantine fault.',
       }),
       classRow({
         name: 'it never says anything',
         is: 'crash',
         seen: [missed('S3', 'a vote'), unheard('S3'), missed()],
-        because: 'It may have stopped before it was asked.',
+        because: 'The node may have crashed before it sent anything.',
       }),
       classRow({
         name: 'it stops and comes back',
@@ -64,25 +69,26 @@ test('calls silence a crash, and no more', () =>
         name: 'it is silent, comes back, and works',
         is: 'crash',
         seen: [sent(), missed(), missed('S3'), restarted, sent(), sent('S3')],
-        because: 'A crash explains what it didn’t send while it was down, and since then it does its work.',
+        because: 'A crash explains the messages missed while the node was down. It misses none after restarting.',
       }),
       classRow({
         name: 'it crashes again and again',
         is: 'crash',
         seen: [sent(), missed(), restarted, sent(), missed('S3'), restarted, sent()],
-        because: 'Each silence ends with a restart.',
+        because: 'Each period of silence ends with a restart, so crashes explain all of them.',
       }),
       classRow({
         name: 'it leaves something out, and goes on',
         is: 'omission',
         seen: [sent(), missed('S3'), sent(), arrived('S2')],
-        because: 'A node that has stopped sends nothing more. This one does, but leaving something out is no lie.',
+        because:
+          'The node keeps sending, so it has not crashed. Skipping a message is an omission, not a Byzantine fault.',
       }),
       classRow({
         name: 'it answers some, and others never',
         is: 'omission',
         seen: [missed('S3'), signed('vote in term 1', 'S2'), missed('S3'), signed('vote in term 2', 'S2')],
-        because: 'It is up, because it votes; and its votes are all right.',
+        because: 'The node votes, so it has not crashed, and its votes don’t conflict.',
       }),
       classRow({
         name: 'it has crashed, and then leaves something out',
@@ -101,7 +107,7 @@ test('blames no node for what the network does', () =>
         name: 'a message is lost',
         is: 'none',
         seen: [sent(), lost('S2'), sent(), arrived('S2')],
-        because: 'It has sent it; the link has lost it.',
+        because: 'The node sent the message. Losing it is the network’s fault.',
       }),
       classRow({
         name: 'all messages on one link are lost',
@@ -123,7 +129,7 @@ test('blames no node for what the network does', () =>
         name: 'a message comes twice',
         is: 'none',
         seen: [sent(), arrived('S2'), arrived('S2')],
-        because: 'It has sent it once; networks repeat themselves.',
+        because: 'The node sent the message once. The network duplicated it.',
       }),
       classRow({
         name: 'messages overtake each other',
@@ -134,25 +140,25 @@ test('blames no node for what the network does', () =>
           arrived('S2', 'the second'),
           arrived('S2', 'the first'),
         ],
-        because: 'Nobody promises an order.',
+        because: 'The network may reorder messages. That is not the node’s fault.',
       }),
       classRow({
         name: 'a message arrives with other contents',
         is: 'none',
         seen: [sent(), garbled('S2'), sent('S3'), arrived('S3')],
-        because: 'It has left the node as it should; a bit has flipped on its way.',
+        because: 'The node sent the message correctly. The network corrupted it.',
       }),
       classRow({
         name: 'others don’t hear it any more',
         is: 'none',
         seen: [sent('S2'), sent('S3'), unheard('S2'), unheard('S3'), sent('S2')],
-        because: 'It goes on sending. If nobody receives that, it is a partition.',
+        because: 'The node keeps sending. If its messages don’t arrive, the network is partitioned.',
       }),
       classRow({
         name: 'nobody has heard it, and nothing was due',
         is: 'none',
         seen: [unheard('S2'), unheard('S3')],
-        because: 'A timeout says that nothing came, but not why.',
+        because: 'A timeout shows that no message arrived, not that the sender is faulty.',
       }),
       classRow({
         name: 'it was slow',
@@ -170,7 +176,7 @@ test('blames no node for what the network does', () =>
         name: 'it has crashed while the network drops this and that',
         is: 'crash',
         seen: [sent('S3'), lost('S3'), unheard('S3'), missed(), garbled('S2'), unheard('S2')],
-        because: 'Only its own silence is its fault.',
+        because: 'Only messages that the node failed to send count against it.',
       }),
       classRow({
         name: 'it leaves something out while the network repeats other things',
@@ -208,7 +214,7 @@ test('takes two signed words for one place for a lie, and nothing less', () =>
         name: 'an empty word, and another',
         is: 'byzantine',
         seen: [signed('prepare 1', ''), signed('prepare 1', 'a1')],
-        because: 'An empty text is a value like any other.',
+        because: 'An empty string is a value like any other.',
       }),
       classRow({
         name: 'three words',
@@ -220,7 +226,7 @@ test('takes two signed words for one place for a lie, and nothing less', () =>
         name: 'two votes in two terms',
         is: 'none',
         seen: [signed('vote in term 3', 'S2'), signed('vote in term 4', 'S3')],
-        because: 'In each term it has a vote.',
+        because: 'A node may vote once in each term.',
       }),
       classRow({
         name: 'one word at two places',
@@ -242,13 +248,13 @@ test('takes two signed words for one place for a lie, and nothing less', () =>
           accused('S3', 'vote in term 3', 'S3'),
           accused('S4', 'vote in term 3', 'S4'),
         ],
-        because: 'What others say about a node isn’t something that it has said itself.',
+        because: 'Accusations from other nodes don’t prove what this node sent.',
       }),
       classRow({
         name: 'its vote arrives with another name',
         is: 'none',
         seen: [signed('vote in term 3', 'S2'), garbled('S3', 'vote in term 3'), arrived('S2', 'vote in term 3')],
-        because: 'What has arrived isn’t what the node has signed.',
+        because: 'The message that arrived is not the one that the node signed.',
       }),
       classRow({
         name: 'a lie, and everything else as well',
@@ -263,7 +269,7 @@ test('takes two signed words for one place for a lie, and nothing less', () =>
           missed(),
           restarted,
         ],
-        because: 'Nothing weaker explains the two votes.',
+        because: 'Only a Byzantine fault explains two conflicting votes.',
       }),
     ],
   }));
@@ -296,7 +302,7 @@ test('knows a forgotten promise from a crash', () =>
         name: 'a vote, a restart, and the same vote',
         is: 'crash',
         seen: [signed('vote in term 3', 'S2'), restarted, signed('vote in term 3', 'S2')],
-        because: 'It has come back, and keeps its vote.',
+        because: 'The node restarted and kept its vote.',
       }),
       classRow({
         name: 'a vote, a restart, and a vote in a later term',
@@ -338,7 +344,13 @@ test('says what a protocol is made for', () =>
     rows: [
       tagged(
         'raft-crash-faults',
-        boundRow('Raft, three servers, one silent', raft(3), { S3: silent }, true, 'The others are a majority.'),
+        boundRow(
+          'Raft, three servers, one silent',
+          raft(3),
+          { S3: silent },
+          true,
+          'The correct servers are a majority.',
+        ),
       ),
       tagged(
         'raft-crash-faults',
@@ -347,7 +359,7 @@ test('says what a protocol is made for', () =>
           raft(4),
           { S3: silent, S4: silent },
           false,
-          'Two of four are not a majority: with f = 2, n ≥ 2f + 1 takes five.',
+          'Two out of four is not a majority. Tolerating f = 2 requires 2f + 1 = 5 servers.',
         ),
       ),
       tagged(
@@ -357,7 +369,7 @@ test('says what a protocol is made for', () =>
           raft(5),
           { S4: silent, S5: { do: 'selective', to: ['S1'] } },
           true,
-          'Neither lies, and three are left.',
+          'Neither faulty server is Byzantine, and three correct servers remain.',
         ),
       ),
       boundRow(
@@ -365,7 +377,7 @@ test('says what a protocol is made for', () =>
         raft(5),
         { S5: doubleVoter },
         false,
-        'Raft is made for no liar at all, however many servers there are.',
+        'Raft tolerates no Byzantine server, however large the cluster is.',
       ),
       ...(['replay', 'impersonate', 'puppet'] as const).map((kind) =>
         boundRow(
@@ -373,7 +385,7 @@ test('says what a protocol is made for', () =>
           raft(5),
           { S5: { do: kind } },
           false,
-          'That is neither a crash nor an omission, so it counts as a lie here.',
+          'This fault is neither a crash nor an omission, so it counts as Byzantine.',
         ),
       ),
       boundRow(
@@ -381,7 +393,7 @@ test('says what a protocol is made for', () =>
         { protocol: 'paxos', n: 3, checksum: false },
         { S3: silent },
         true,
-        'The others are a majority.',
+        'The correct servers are a majority.',
       ),
       tagged(
         'raft-crash-faults',
@@ -398,7 +410,7 @@ test('says what a protocol is made for', () =>
         { protocol: 'paxos', n: 7, checksum: true },
         { S6: silent, S7: { do: 'forge-ack' } },
         false,
-        'A checksum doesn’t help: the liar computes a matching one.',
+        'A checksum doesn’t help: a Byzantine node computes a matching one.',
       ),
       tagged(
         'raft-crash-faults',
@@ -409,7 +421,7 @@ test('says what a protocol is made for', () =>
         raft(3),
         { S3: bitFlipper },
         false,
-        'Without a checksum its messages say something wrong, and the others believe them.',
+        'Without a checksum, receivers accept corrupted messages as valid.',
       ),
       tagged(
         'checksummed-bit-flips',
@@ -433,14 +445,14 @@ test('says what a protocol is made for', () =>
         raft(3, true),
         { S3: { do: 'equivocate', to: ['S2'] } },
         false,
-        'Its lies have matching checksums.',
+        'A Byzantine node’s false messages have valid checksums.',
       ),
       boundRow(
         'Raft, three servers, one slow',
         raft(3),
         { S3: { do: 'delay', byMs: 500 } },
         true,
-        'Slow is not faulty.',
+        'A slow node is not faulty.',
       ),
       tagged(
         'raft-crash-faults',
@@ -449,7 +461,7 @@ test('says what a protocol is made for', () =>
           raft(3),
           { S2: { do: 'delay', byMs: 500 }, S3: silent },
           true,
-          'Slow is not faulty: S1 and S2 are a majority.',
+          'A slow node is not faulty, so S1 and S2 are a majority.',
         ),
       ),
       boundRow(
@@ -457,15 +469,21 @@ test('says what a protocol is made for', () =>
         pbft(4),
         { S3: { do: 'delay', byMs: 500 }, S4: doubleVoter },
         true,
-        'Slow is not faulty: only the liar counts.',
+        'A slow node is not faulty, so only the Byzantine node counts.',
       ),
-      boundRow('PBFT, four replicas, one liar', pbft(4), { S1: doubleVoter }, true, '4 ≥ 3 · 1 + 1.'),
+      boundRow(
+        'PBFT, four replicas, one liar',
+        pbft(4),
+        { S1: doubleVoter },
+        true,
+        'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
+      ),
       boundRow(
         'PBFT, four replicas, two liars',
         pbft(4),
         { S1: doubleVoter, S4: { do: 'equivocate', to: ['S2'] } },
         false,
-        'Two liars take seven replicas: 4 < 3 · 2 + 1.',
+        'Tolerating two Byzantine replicas requires seven replicas: 4 < 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, three replicas, one liar',
@@ -479,42 +497,42 @@ test('says what a protocol is made for', () =>
         pbft(6),
         { S5: doubleVoter, S6: { do: 'replay' } },
         false,
-        '6 < 3 · 2 + 1.',
+        'Six replicas can’t tolerate two faults: 6 < 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, six replicas, one liar and one silent',
         pbft(6),
         { S5: doubleVoter, S6: silent },
         false,
-        'A silent replica counts as much as a liar: there are two, and 6 < 3 · 2 + 1.',
+        'A silent replica also counts as faulty, so f = 2, and 6 < 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, seven replicas, two liars',
         pbft(7),
         { S1: doubleVoter, S7: { do: 'forge-ack' } },
         true,
-        '7 ≥ 3 · 2 + 1.',
+        'Seven replicas tolerate two faults: 7 ≥ 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, twelve replicas, two liars',
         pbft(12),
         { S1: doubleVoter, S12: doubleVoter },
         true,
-        '12 ≥ 3 · 2 + 1.',
+        'Twelve replicas tolerate two faults: 12 ≥ 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, 31 replicas, two liars',
         pbft(31),
         { S1: doubleVoter, S31: doubleVoter },
         true,
-        '31 replicas tolerate up to ten liars.',
+        '31 replicas tolerate up to ten Byzantine replicas.',
       ),
       boundRow(
         'PBFT with checksums, four replicas, a liar and one that flips bits',
         pbft(4, true),
         { S3: bitFlipper, S4: doubleVoter },
         false,
-        'A replica that omits messages is faulty, too. So there are two, and only one may be.',
+        'A replica that omits messages is also faulty. That makes two faults, and this cluster tolerates one.',
       ),
       boundRow(
         'Tendermint, four validators, one silent',
@@ -528,14 +546,14 @@ test('says what a protocol is made for', () =>
         { protocol: 'tendermint', n: 4, checksum: false },
         { S4: doubleVoter },
         true,
-        '4 ≥ 3 · 1 + 1.',
+        'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
       ),
       boundRow(
         'Tendermint, nine validators, three liars',
         { protocol: 'tendermint', n: 9, checksum: true },
         { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
         false,
-        '9 < 3 · 3 + 1.',
+        'Nine replicas can’t tolerate three faults: 9 < 3 · 3 + 1.',
       ),
     ],
   }));
@@ -589,7 +607,7 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
     judge: (outcomes) =>
       new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
         ? undefined
-        : 'the same goes out, whatever the count is',
+        : 'the output does not vary with count',
   };
 }
 
@@ -604,7 +622,7 @@ test('lets out what each behaviour says', () =>
         to: 'S1',
         message: append,
         leaves: 'nothing',
-        because: 'It says nothing.',
+        because: 'A silent node sends nothing.',
       }),
       repliesRow({
         name: 'silent: replies nothing',
@@ -613,7 +631,7 @@ test('lets out what each behaviour says', () =>
         to: 'S1',
         reply: { term: 2, success: true },
         leaves: 'nothing',
-        because: 'It says nothing.',
+        because: 'A silent node sends nothing.',
       }),
       hearsRow({
         name: 'silent: hears, and says nothing',
@@ -621,7 +639,7 @@ test('lets out what each behaviour says', () =>
         behaviour: silent,
         from: 'S1',
         message: x.prePrepare('S1'),
-        because: 'It says nothing.',
+        because: 'A silent node sends nothing.',
       }),
       sendsRow({
         name: 'selective: sends to S2',
@@ -684,7 +702,7 @@ test('lets out what each behaviour says', () =>
         to: 'S2',
         message: x.prepare('S4'),
         leaves: 'a lie',
-        because: 'Without its signature, everybody would ignore it.',
+        because: 'The changed message needs a valid signature, or receivers would ignore it.',
       }),
       sendsRow({
         name: 'equivocate: proposes another request that it has heard of',
@@ -694,7 +712,8 @@ test('lets out what each behaviour says', () =>
         message: x.prePrepare('S4'),
         heard: [y.prePrepare().request],
         leaves: 'a lie',
-        because: 'It can’t make up a request, because clients sign them; but it has heard of another one.',
+        because:
+          'The node can’t forge a client’s signed request, but it can substitute another request that it has received.',
       }),
       sendsRow({
         name: 'equivocate: has nothing else to propose',
@@ -703,7 +722,7 @@ test('lets out what each behaviour says', () =>
         to: 'S2',
         message: x.prePrepare('S4'),
         leaves: 'itself',
-        because: 'Where there is no such lie, it sends the message itself.',
+        because: 'If no conflicting version of a message exists, the node sends the original.',
       }),
       repliesRow({
         name: 'equivocate: replies as it is asked',
@@ -712,7 +731,7 @@ test('lets out what each behaviour says', () =>
         to: 'S2',
         reply: { term: 3, voteGranted: true },
         leaves: 'itself',
-        because: 'It contradicts itself in what it sends.',
+        because: 'An equivocating node changes the messages that it initiates, but not its replies.',
       }),
       sendsRow({
         name: 'double-vote: sends what it has to send',
@@ -721,7 +740,7 @@ test('lets out what each behaviour says', () =>
         to: 'S1',
         message: append,
         leaves: 'itself',
-        because: 'Its lies are votes; everything else goes out as it is.',
+        because: 'double-vote only adds false votes. Other messages are sent unchanged.',
       }),
       hearsRow({
         name: 'double-vote: votes for S2, whoever had its vote',
@@ -730,7 +749,7 @@ test('lets out what each behaviour says', () =>
         from: 'S2',
         message: vote,
         grants: { term: 3, voteGranted: true },
-        because: 'Everybody gets its vote.',
+        because: 'A double-voting node grants its vote to every candidate.',
       }),
       hearsRow({
         name: 'double-vote: promises whatever it is asked for',
@@ -739,7 +758,7 @@ test('lets out what each behaviour says', () =>
         from: 'C1',
         message: prepare,
         grants: { type: 'promise', n: 5, acceptedN: null },
-        because: 'Everybody gets its promise, and none hears of another.',
+        because: 'A double-voting node promises every proposer, and reports no accepted value.',
       }),
       hearsRow({
         name: 'double-vote: prepares everything',
@@ -748,7 +767,7 @@ test('lets out what each behaviour says', () =>
         from: 'S1',
         message: y.prePrepare('S1'),
         says: votesForY,
-        because: 'It votes for whatever it hears of, and tells all others.',
+        because: 'A double-voting node votes for every proposal that it receives, and sends the vote to all peers.',
       }),
       sendsRow({
         name: 'forge-ack: sends what it has to send',
@@ -757,7 +776,7 @@ test('lets out what each behaviour says', () =>
         to: 'S1',
         message: append,
         leaves: 'itself',
-        because: 'Its lies are acknowledgements; everything else goes out as it is.',
+        because: 'forge-ack only adds false acknowledgements. Other messages are sent unchanged.',
       }),
       hearsRow({
         name: 'forge-ack: says that it has stored the entries',
@@ -766,7 +785,7 @@ test('lets out what each behaviour says', () =>
         from: 'S1',
         message: { ...append, leaderId: 'S1' } as Message,
         grants: { term: 2, success: true },
-        because: 'It acknowledges what it doesn’t store.',
+        because: 'With forge-ack, the node acknowledges data that it has not stored.',
       }),
       hearsRow({
         name: 'forge-ack: doesn’t care about votes',
@@ -774,7 +793,7 @@ test('lets out what each behaviour says', () =>
         behaviour: { do: 'forge-ack' },
         from: 'S2',
         message: vote,
-        because: 'A vote acknowledges nothing.',
+        because: 'A vote is not an acknowledgement, so forge-ack does not forge it.',
       }),
       hearsRow({
         name: 'forge-ack: tells all others that it has prepared',
@@ -783,7 +802,7 @@ test('lets out what each behaviour says', () =>
         from: 'S1',
         message: y.prePrepare('S1'),
         says: [...votesForY, { to: 'C2', with: { type: 'reply', replica: 'S4' } }],
-        because: 'An acknowledgement that names nobody is for all peers; its reply is for the client.',
+        because: 'An acknowledgement without a recipient goes to all peers. The reply goes to the client.',
       }),
       hearsRow({
         name: 'forge-ack: tells a client a result',
@@ -792,7 +811,7 @@ test('lets out what each behaviour says', () =>
         from: 'C1',
         message: x.prePrepare().request,
         says: [{ to: 'C1', with: { type: 'reply', replica: 'S4' } }],
-        because: 'It replies at once, and has executed nothing.',
+        because: 'With forge-ack, the node replies immediately, without executing the request.',
       }),
       sendsRow({
         name: 'bit-flip: one bit of a message',
@@ -831,7 +850,7 @@ test('lets out what each behaviour says', () =>
         to: 'S1',
         message: x.commit('S4'),
         leaves: 'twice',
-        because: 'It repeats itself.',
+        because: 'A replaying node sends each message more than once.',
       }),
       repliesRow({
         name: 'replay: replies once',
@@ -849,7 +868,7 @@ test('lets out what each behaviour says', () =>
         from: 'S1',
         message: x.prepare('S1'),
         says: ['S2', 'S3'].map((to) => ({ to, with: x.prepare('S1') })),
-        because: 'It passes on the message as it is, signature and all.',
+        because: 'A replaying node forwards the message unchanged, including its signature.',
       }),
       hearsRow({
         name: 'replay: passes on what a client has sent',
@@ -858,7 +877,7 @@ test('lets out what each behaviour says', () =>
         from: 'C1',
         message: x.prePrepare().request,
         says: ['S1', 'S2', 'S3'].map((to) => ({ to, with: x.prePrepare().request })),
-        because: 'The sender is none of its peers, so all of them get it.',
+        because: 'The sender is not a peer, so the message is forwarded to all peers.',
       }),
     ],
   }));

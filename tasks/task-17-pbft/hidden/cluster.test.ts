@@ -74,7 +74,7 @@ const faulty = (node: NodeId, behaviour: Behaviour, more: Partial<Scenario> = {}
 const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })),
-    `${nodes.join(', ')} never have everything executed up to number ${count}`,
+    `not all of ${nodes.join(', ')} execute the requests up to sequence number ${count}`,
     pbftRules.progress,
   );
 
@@ -269,7 +269,7 @@ const commitsHeld: Scenario = {
     invokes('C1', putOp('x', 'a')),
     wait(6),
     note('the messages of the others about number 1 reach S3 late'),
-    until([{ node: 'S1', field: 'seq', atLeast: 1 }], 'S1 never gives number 1', pbftRules.requests),
+    until([{ node: 'S1', field: 'seq', atLeast: 1 }], 'S1 never assigns sequence number 1', pbftRules.requests),
     ...hold(['S1', 'S2', 'S4'], ['S3']),
     untilExecuted(['S1'], 1),
     wait(40),

@@ -22,7 +22,7 @@ const attacked: Pick<Explored, 'servers' | 'clients' | 'adversaries' | 'may' | '
 const canExecute = (node: NodeId): NonNullable<Explored['goals']>[number] => ({
   node,
   when: [{ field: 'lastExecuted', is: 1 }],
-  otherwise: `${node} can never execute number 1, though the primary and all backups are there`,
+  otherwise: `${node} can never execute sequence number 1, although the primary and all backups are up`,
   rule: pbftRules.progress,
 });
 

@@ -121,14 +121,14 @@ function numbersRow(
           message.digest !== digest(request) ||
           canonicalText((message as unknown as PrePrepare).request) !== canonicalText(request)
         )
-          return `the pre-prepare for number ${seq} is ${canonicalText(message)}`;
-        if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has not ${self}'s signature`;
+          return `the pre-prepare for number ${seq} is ${canonicalText(message)}; expected view ${view}, with request ${request.timestamp} of ${request.client} unchanged and its digest`;
+        if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has no valid signature from ${self}`;
       }
     }
     const more = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
     return (
       more &&
-      `it gives number ${more.message.seq}, to ${canonicalText((more.message as unknown as PrePrepare).request)}`
+      `it assigned sequence number ${more.message.seq} to ${canonicalText((more.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`
     );
   });
 }
@@ -139,7 +139,7 @@ const withoutGaps: NonNullable<ReplicaRow['judge']> = (outcomes) => {
   const missing = assigned.findIndex((seq, index) => seq !== index + 1);
   return missing < 0
     ? undefined
-    : mismatch('sequence-gap', `it gives number ${assigned[missing]}, and never number ${missing + 1}`);
+    : mismatch('sequence-gap', `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`);
 };
 
 test('gives each request that its client has signed a number', () =>
@@ -150,7 +150,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'one request',
           calls: [deliverRequest(requestA)],
-          because: 'The primary gives it number 1, and tells all backups.',
+          because: 'The primary assigns sequence number 1 and sends a pre-prepare to every backup.',
         },
         [{ seq: 1, request: requestA }],
       ),
@@ -158,7 +158,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'two requests',
           calls: [...bothRequests.map(deliverRequest), ...backupVotes(requestA)],
-          because: 'The second one gets the next number.',
+          because: 'The second request gets the next sequence number.',
         },
         [
           { seq: 1, request: requestA },
@@ -179,7 +179,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'a request that another client has signed',
           calls: [deliverRequest({ ...signedBy('C2', requestA) })],
-          because: 'C1 has not asked for this.',
+          because: 'C1 did not sign this request, so the primary must ignore it.',
         },
         [],
       ),
@@ -197,7 +197,8 @@ test('gives each request that its client has signed a number', () =>
           {
             name: 'a request that was changed on its way, and then a good one',
             calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(deliverRequest),
-            because: 'A refused request uses up no number: otherwise the good one would wait for ever.',
+            because:
+              'A rejected request must not use up a sequence number, or the gap would block the next valid request.',
           },
           [{ seq: 1, request: requestB }],
         ),
@@ -206,7 +207,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'a request that was changed on its way, and then the real one',
           calls: [{ ...requestA, op: putOp('x', 'other') }, requestA].map(deliverRequest),
-          because: 'A forgery must leave no mark: otherwise any liar could silence any client.',
+          because: 'A forged request must not change any state, or a Byzantine node could block the real client.',
         },
         [{ seq: 1, request: requestA }],
       ),
@@ -226,7 +227,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'request 10 of a client whose request 9 is executed',
           calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
-          because: 'Ten comes after nine, so this is a new request.',
+          because: 'Timestamp 10 is later than timestamp 9, so this is a new request.',
         },
         [
           { seq: 1, request: request9 },
@@ -238,7 +239,7 @@ test('gives each request that its client has signed a number', () =>
           name: 'a backup is asked',
           self: 'S3',
           calls: [deliverRequest(requestA)],
-          because: 'Only the primary gives numbers.',
+          because: 'Only the primary assigns sequence numbers.',
         },
         [],
       ),
@@ -273,12 +274,16 @@ function accepts({ offer, before = [], ...example }: PrePrepareExample): Replica
   const { view, seq, digest: offered } = offer as PrePrepare;
   const self = example.self ?? 'S2';
   return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) => {
-    if (!preparesOf(outcomes, view, seq).includes(offered)) return 'it sends no prepare for it';
+    if (!preparesOf(outcomes, view, seq).includes(offered))
+      return `it sends no prepare for view ${view}, sequence number ${seq} and this digest`;
     const wrong = sentBy(outcomes, 'prepare').find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
-    return wrong && `its prepare is ${canonicalText(wrong.message)}`;
+    return (
+      wrong &&
+      `its prepare is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`
+    );
   });
 }
 
@@ -286,7 +291,10 @@ function refuses({ offer, before = [], ...example }: PrePrepareExample): Replica
   const { view, seq, digest: offered } = offer as PrePrepare;
   return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) =>
     preparesOf(outcomes, view, seq).includes(offered)
-      ? mismatch('unexpected-prepare', 'it sends a prepare for it')
+      ? mismatch(
+          'unexpected-prepare',
+          `it sent a prepare for view ${view}, sequence number ${seq}; expected it to reject this pre-prepare`,
+        )
       : undefined,
   );
 }
@@ -305,13 +313,13 @@ test('accepts a pre-prepare if all of it is in order', () =>
       accepts({
         name: 'number 7, and nothing before it',
         offer: messagesAt(7).prePrepare(),
-        because: 'Numbers may come in any order.',
+        because: 'Pre-prepares may arrive in any order.',
       }),
       accepts({
         name: 'the highest number',
         state: { high: 10 },
         offer: messagesAt(10).prePrepare(),
-        because: 'Numbers up to the high watermark are allowed, and that number itself, too.',
+        because: 'Sequence numbers up to and including the high watermark are allowed.',
       }),
       accepts({
         name: 'the lowest number',
@@ -359,29 +367,29 @@ test('accepts a pre-prepare if all of it is in order', () =>
       refuses({
         name: 'its digest is another request’s',
         offer: signedBy('S1', { ...a.prePrepare(), digest: b.digest }),
-        because: 'A prepare for this digest would be a vote for another request.',
+        because: 'The pre-prepare’s digest does not match its request.',
       }),
       refuses({
         name: 'the client has not signed the request',
         offer: ballots(signedBy('C2', requestA)).prePrepare(),
-        because: 'A primary can’t make requests up.',
+        because: 'A backup must check the client’s signature, so that the primary can’t invent requests.',
       }),
       refuses({
         name: 'the request was changed after the client had signed it',
         offer: ballots({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
-        because: 'A primary can’t change requests.',
+        because: 'A backup must check the client’s signature, so that the primary can’t change requests.',
       }),
       refuses({
         name: 'a number at the low watermark',
         state: { low: 5, high: 15 },
         offer: messagesAt(5).prePrepare(),
-        because: 'Numbers up to the low watermark are finished.',
+        because: 'Reject sequence numbers at or below the low watermark.',
       }),
       refuses({
         name: 'a number above the high watermark',
         state: { high: 10 },
         offer: messagesAt(11).prePrepare(),
-        because: 'A faulty primary must not be able to use up the numbers.',
+        because: 'Reject sequence numbers above the high watermark, so that a faulty primary can’t exhaust them.',
       }),
     ],
   }));
@@ -396,7 +404,7 @@ test('keeps to the first pre-prepare of a number', () =>
           name: 'another request, at the same number',
           before: [deliverPrePrepare(a.prePrepare())],
           offer: b.prePrepare(),
-          because: 'It has already sent a prepare for the first one.',
+          because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
       tagged(
@@ -405,7 +413,7 @@ test('keeps to the first pre-prepare of a number', () =>
           name: 'another request, after the first is prepared',
           before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
           offer: b.prePrepare(),
-          because: 'It has already sent a prepare for the first one.',
+          because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
       tagged(
@@ -414,14 +422,14 @@ test('keeps to the first pre-prepare of a number', () =>
           name: 'another request, after the first is executed',
           before: commitCalls(requestA, 1),
           offer: b.prePrepare(),
-          because: 'It has already sent a prepare for the first one.',
+          because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
       accepts({
         name: 'another request, at the next number',
         before: [deliverPrePrepare(a.prePrepare())],
         offer: ballots(requestB, { seq: 2 }).prePrepare(),
-        because: 'Each number has its own request.',
+        because: 'Different sequence numbers may have different requests.',
       }),
       accepts({
         name: 'after a pre-prepare that was refused',
@@ -433,7 +441,7 @@ test('keeps to the first pre-prepare of a number', () =>
         name: 'after one whose digest was another request’s',
         before: [deliverPrePrepare(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))],
         offer: a.prePrepare(),
-        because: 'That one was refused: this backup has accepted no digest for the number.',
+        because: 'The earlier pre-prepare was rejected, so this sequence number is still free.',
       }),
       isPreparedRow(
         {
@@ -451,7 +459,7 @@ test('keeps to the first pre-prepare of a number', () =>
           calls: [a.prePrepare(), b.prePrepare()]
             .map(deliverPrePrepare)
             .concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(deliverPrepare)),
-          because: 'This replica has not accepted it.',
+          because: 'This replica has not accepted a pre-prepare for that request.',
         },
         false,
         b.digest,
@@ -469,13 +477,24 @@ function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest)
     const commits = sentBy(outcomes, 'commit').filter(
       ({ message }) => message.view === view && message.seq === 1 && message.digest === wanted,
     );
-    if (isPrepared && commits.length === 0) return mismatch('no-commit', 'it sends no commit');
-    if (!isPrepared && commits.length > 0) return mismatch('unexpected-commit', 'it sends a commit');
+    if (isPrepared && commits.length === 0)
+      return mismatch(
+        'no-commit',
+        `it sends no commit for this request (view ${view}, sequence number 1), although it is prepared`,
+      );
+    if (!isPrepared && commits.length > 0)
+      return mismatch(
+        'unexpected-commit',
+        'it sends a commit for sequence number 1, although that request is not prepared',
+      );
     const wrong = commits.find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
-    return wrong && `its commit is ${canonicalText(wrong.message)}`;
+    return (
+      wrong &&
+      `its commit is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`
+    );
   });
 }
 
@@ -504,7 +523,11 @@ test('is prepared by matching prepares of 2f backups', () =>
         true,
       ),
       isPreparedRow(
-        { name: 'four replicas: S2 alone', calls: [prePrepareA], because: 'S2 itself is one backup.' },
+        {
+          name: 'four replicas: S2 alone',
+          calls: [prePrepareA],
+          because: 'Only S2 itself has sent a prepare. Being prepared requires prepares from 2f backups.',
+        },
         false,
       ),
       isPreparedRow(
@@ -519,7 +542,7 @@ test('is prepared by matching prepares of 2f backups', () =>
         {
           name: 'four replicas: S2, and its own prepare comes back',
           calls: [prePrepareA, ...preparesBy('S2', 'S2')],
-          because: 'S2 is one backup, however often it hears itself.',
+          because: 'S2’s own prepare counts once, even if S2 also receives it.',
         },
         false,
       ),
@@ -555,7 +578,7 @@ test('is prepared by matching prepares of 2f backups', () =>
           name: '31 replicas: S2, S3 and S4',
           servers: thirtyOneReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
-          because: '2f backups are twenty here.',
+          because: 'With f = 10, being prepared requires prepares from 20 backups.',
         },
         false,
       ),
@@ -574,7 +597,7 @@ test('is prepared by matching prepares of 2f backups', () =>
           {
             name: 'prepares of all, and no pre-prepare',
             calls: preparesBy('S1', 'S3', 'S4'),
-            because: 'Without the pre-prepare it has no request.',
+            because: 'A replica is not prepared until it has the pre-prepare, which carries the request.',
           },
           false,
         ),
@@ -584,7 +607,7 @@ test('is prepared by matching prepares of 2f backups', () =>
           name: 'at the primary: S2',
           self: 'S1',
           calls: [deliverRequest(requestA), ...preparesBy('S2')],
-          because: 'S2 is one backup.',
+          because: 'Only S2’s prepare counts. Being prepared requires prepares from 2f backups.',
         },
         false,
       ),
@@ -654,7 +677,7 @@ test('counts votes for one digest at one place', () =>
             name: 'seven replicas: A, B, A',
             servers: sevenReplicas,
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5')],
-            because: 'With S2, three backups have prepared this digest, and it takes 2f = 4.',
+            because: 'Including S2, three backups have prepared this digest, but 2f = 4 are required.',
           },
           false,
         ),
@@ -672,7 +695,7 @@ test('counts votes for one digest at one place', () =>
         {
           name: 'others have prepared it for number 2',
           calls: [prePrepareA, ...preparesByAllPeers(0, 2)],
-          because: 'That is a vote for another view or number.',
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
         false,
       ),
@@ -680,7 +703,7 @@ test('counts votes for one digest at one place', () =>
         {
           name: 'others have prepared it in view 1',
           calls: [prePrepareA, ...preparesByAllPeers(1, 1)],
-          because: 'That is a vote for another view or number.',
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
         false,
       ),
@@ -696,7 +719,7 @@ test('counts votes for one digest at one place', () =>
               deliverCommit(a.commit('S3')),
               deliverCommit(b.commit('S4')),
             ],
-            because: 'Only S2 and S3 commit this digest: that is two, and it takes 2f + 1 = 3.',
+            because: 'Only S2 and S3 sent commits for this digest, but 2f + 1 = 3 are required.',
           },
           [],
         ),
@@ -709,7 +732,7 @@ test('counts votes for one digest at one place', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(2).commit(id))),
           ],
-          because: 'That is a vote for another view or number.',
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
         [],
       ),
@@ -721,7 +744,7 @@ test('counts votes for one digest at one place', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(1, 1).commit(id))),
           ],
-          because: 'That is a vote for another view or number.',
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
         [],
       ),
@@ -744,7 +767,7 @@ test('counts a vote for whoever has signed it', () =>
           name: 'S7 signs prepares in the names of four',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1'), ...others.map((id) => impersonatedVotes('S7', id).prepare)],
-          because: 'One replica has signed all of them.',
+          because: 'One replica signed all these votes, so they can’t count as votes from different replicas.',
         },
         false,
       ),
@@ -752,7 +775,7 @@ test('counts a vote for whoever has signed it', () =>
         {
           name: 'the primary signs a prepare in the name of S3',
           calls: [prePrepareA, impersonatedVotes('S1', 'S3').prepare],
-          because: 'S1 has signed it, and the primary isn’t a backup.',
+          because: 'S1 signed this prepare, and a prepare from the primary doesn’t count.',
         },
         false,
       ),
@@ -761,7 +784,7 @@ test('counts a vote for whoever has signed it', () =>
           name: 'prepares with another’s signature under them',
           servers: sevenReplicas,
           calls: [prePrepareA, ...others.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id }))],
-          because: 'None of those has signed this.',
+          because: 'These votes don’t count, because the replicas that they name did not sign them.',
         },
         false,
       ),
@@ -774,7 +797,7 @@ test('counts a vote for whoever has signed it', () =>
             ...others.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
             ...preparesBy('S1'),
           ],
-          because: 'Their signatures are for number 2.',
+          because: 'These votes don’t count, because their signatures are for sequence number 2.',
         },
         false,
       ),
@@ -784,7 +807,7 @@ test('counts a vote for whoever has signed it', () =>
           {
             name: 'two clients sign prepares, in their own names',
             calls: [prePrepareA, ...preparesBy('C1', 'C2')],
-            because: 'Their signatures are valid, but they are not replicas.',
+            because: 'The signatures are valid, but the signers are not replicas.',
           },
           false,
         ),
@@ -797,7 +820,7 @@ test('counts a vote for whoever has signed it', () =>
             ...preparesBy('S3', 'S4'),
             ...['S3', 'S4'].map((id) => deliverCommit({ ...a.prepare(id), type: 'commit' })),
           ],
-          because: 'A signature that was valid under one message proves nothing under another.',
+          because: 'A signature copied from a different message is invalid.',
         },
         [],
       ),
@@ -807,7 +830,7 @@ test('counts a vote for whoever has signed it', () =>
           {
             name: 'two clients sign commits, in their own names',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('C1', 'C2')],
-            because: 'Their signatures are valid, but they are not replicas.',
+            because: 'The signatures are valid, but the signers are not replicas.',
           },
           [],
         ),
@@ -829,7 +852,7 @@ test('counts a vote for whoever has signed it', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => impersonatedVotes('S4', id).commit),
           ],
-          because: 'With S2 that makes two replicas, and it takes 2f + 1 = 3.',
+          because: 'Including S2, only two replicas count, but 2f + 1 = 3 are required.',
         },
         [],
       ),
@@ -841,7 +864,7 @@ test('counts a vote for whoever has signed it', () =>
             ...preparesBy('S1', 'S3'),
             ...['S1', 'S3', 'S4'].map((id) => deliverCommit({ ...b.commit(id), digest: a.digest })),
           ],
-          because: 'Their signatures are for another digest.',
+          because: 'These votes don’t count, because their signatures are for a different digest.',
         },
         [],
       ),
@@ -870,10 +893,14 @@ function executedRow(
     const executed = appliedBy(outcomes).map(({ index, entry }) => ({ seq: index, request: entry }));
     const got = executedText(executed);
     if (got === executedText(wanted)) return more(outcomes);
-    return mismatch(executed.length === 0 ? 'no-execution' : 'wrong-execution', `it executes ${got}`, {
-      count: executed.length,
-      isFirstCorrect: executedText(executed.slice(0, 1)) === executedText(wanted.slice(0, 1)),
-    });
+    return mismatch(
+      executed.length === 0 ? 'no-execution' : 'wrong-execution',
+      `it executes ${got}; expected ${executedText(wanted)}`,
+      {
+        count: executed.length,
+        isFirstCorrect: executedText(executed.slice(0, 1)) === executedText(wanted.slice(0, 1)),
+      },
+    );
   });
 }
 
@@ -901,7 +928,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           {
             name: 'four replicas: prepared, and commits of S2, S3 and S4',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S4')],
-            because: 'Its own counts: these are three, 2f + 1.',
+            because: 'Including its own, the replica has 2f + 1 = 3 commits.',
           },
           executedAtSeq1,
         ),
@@ -934,7 +961,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           {
             name: 'four replicas: prepared, and S2 hears its own commit again',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S2', 'S3')],
-            because: 'Its own counts once: with S3’s these are two.',
+            because: 'The replica’s own commit counts once. With S3’s it has two, but needs three.',
           },
           [],
         ),
@@ -972,7 +999,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           {
             name: 'commits of all others, and no pre-prepare',
             calls: [...preparesBy('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')],
-            because: 'It doesn’t even have the request.',
+            because: 'Without the pre-prepare, the replica has no request to execute.',
           },
           [],
         ),
@@ -984,7 +1011,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
             name: 'seven replicas: prepared, and four commits',
             servers: sevenReplicas,
             calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
-            because: 'Four, its own among them, are less than 2f + 1.',
+            because: 'Including its own, the replica has four commits, but needs 2f + 1 = 5.',
           },
           [],
         ),
@@ -994,7 +1021,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           name: 'seven replicas: prepared, and five commits',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
-          because: 'Five are 2f + 1.',
+          because: 'The replica has the required 2f + 1 = 5 commits.',
         },
         executedAtSeq1,
       ),
@@ -1003,7 +1030,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           name: '31 replicas: prepared, and three commits',
           servers: thirtyOneReplicas,
           calls: [prePrepareA, ...preparesBy('S1', ...thirtyOneReplicas.slice(2, 21)), ...commitsBy('S3', 'S4')],
-          because: '2f + 1 are 21 here.',
+          because: 'With f = 10, executing a request requires 2f + 1 = 21 commits.',
         },
         [],
       ),
@@ -1012,7 +1039,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           name: 'at the primary',
           self: 'S1',
           calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3'), ...commitsBy('S2', 'S3')],
-          because: 'The primary is a replica like any other here.',
+          because: 'The primary commits and executes requests like any other replica.',
         },
         executedAtSeq1,
       ),
@@ -1035,7 +1062,7 @@ test('keeps what comes early', () =>
         {
           name: 'commits before the prepares',
           calls: [prePrepareA, ...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3')],
-          because: 'It is prepared at last, and the commits are there.',
+          because: 'Commits that arrived early count as soon as the request is prepared.',
         },
         executedAtSeq1,
       ),
@@ -1043,7 +1070,7 @@ test('keeps what comes early', () =>
         {
           name: 'two commits before the prepares',
           calls: [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
-          because: 'It is prepared at last, and its own commit is the third.',
+          because: 'Once the request is prepared, the replica’s own commit completes the quorum of three.',
         },
         executedAtSeq1,
       ),
@@ -1051,7 +1078,7 @@ test('keeps what comes early', () =>
         {
           name: 'everything before the pre-prepare',
           calls: [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3', 'S4'), prePrepareA],
-          because: 'All that was missing is the pre-prepare.',
+          because: 'The votes arrived early, so the request is executed as soon as the pre-prepare arrives.',
         },
         executedAtSeq1,
       ),
@@ -1059,7 +1086,7 @@ test('keeps what comes early', () =>
         {
           name: 'one commit early, and one late',
           calls: [...commitsBy('S4'), prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
-          because: 'Early and late ones add up.',
+          because: 'Votes that arrive early count together with those that arrive later.',
         },
         executedAtSeq1,
       ),
@@ -1088,7 +1115,7 @@ test('executes in the order of the numbers', () =>
           {
             name: 'number 2 is committed, and number 1 is not',
             calls: commitCalls(requestB, 2),
-            because: 'Number 1 comes first, whatever it will be.',
+            because: 'No later request may be executed before sequence number 1.',
           },
           [],
         ),
@@ -1128,7 +1155,7 @@ test('executes in the order of the numbers', () =>
           name: 'two are executed already',
           state: { lastExecuted: 2 },
           calls: commitCalls(request9, 3),
-          because: 'Number 3 is next.',
+          because: 'Requests are executed in order, and sequence number 3 is next.',
         },
         [{ seq: 3, request: request9 }],
       ),
@@ -1146,7 +1173,7 @@ test('executes in the order of the numbers', () =>
           name: 'nine are executed already, and lie below the low watermark',
           state: { lastExecuted: 9, low: 9, high: 19 },
           calls: commitCalls(request9, 10),
-          because: 'Number 10 is next.',
+          because: 'Requests are executed in order, and sequence number 10 is next.',
         },
         [{ seq: 10, request: request9 }],
       ),
@@ -1158,7 +1185,8 @@ test('executes in the order of the numbers', () =>
             state: { lastExecuted: 8, low: 8, high: 18 },
             // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
             calls: [...commitCalls(requestB, 10), ...commitCalls(requestA, 9).slice(0, -1)],
-            because: 'Number 10 waits for number 9, and is due right after it. As text, "10" comes before "9".',
+            because:
+              'Sequence number 10 is executed right after 9. Compare them as numbers: the string "10" sorts before "9".',
           },
           [
             { seq: 9, request: requestA },
@@ -1171,7 +1199,7 @@ test('executes in the order of the numbers', () =>
           {
             name: 'numbers 1 and 2',
             calls: [...commitCalls(requestA, 1), ...commitCalls(requestB, 2)],
-            because: 'lastExecuted says up to where everything is executed.',
+            because: 'lastExecuted is the sequence number up to which everything has been executed.',
           },
           [...executedAtSeq1, { seq: 2, request: requestB }],
         ),
@@ -1204,7 +1232,7 @@ const repliesCorrectly: NonNullable<ReplicaRow['judge']> = (outcomes) => {
         ([field, value]) => canonicalText(message[field as keyof PbftReply]) !== canonicalText(value),
       ),
   );
-  return wrong && `C1 gets ${canonicalText(wrong.message)}`;
+  return wrong && `C1 gets ${canonicalText(wrong.message)}; expected ${canonicalText(wanted)}, signed by S2`;
 };
 
 test('executes a request once, and replies to its client', () =>
@@ -1225,7 +1253,7 @@ test('executes a request once, and replies to its client', () =>
           name: 'a request on a machine that holds something',
           state: { machine: { x: 'before' } },
           calls: commitCalls(requestA, 1),
-          because: 'The result is what executing it has given.',
+          because: 'The reply must carry the result of executing the request.',
         },
         executedAtSeq1,
         repliesCorrectly,
@@ -1236,7 +1264,7 @@ test('executes a request once, and replies to its client', () =>
           {
             name: 'one request has two numbers',
             calls: [...commitCalls(requestA, 1), ...commitCalls(requestA, 2)],
-            because: 'It was already executed, so nothing is executed at its second number.',
+            because: 'A request is executed once, even if it is committed at two sequence numbers.',
           },
           executedAtSeq1,
         ),
@@ -1245,7 +1273,7 @@ test('executes a request once, and replies to its client', () =>
         {
           name: 'one request has two numbers, and another the third',
           calls: [...commitCalls(requestA, 1), ...commitCalls(requestA, 2), ...commitCalls(request9, 3)],
-          because: 'The second number is used up, and the third is next.',
+          because: 'The duplicate at sequence number 2 is skipped, and execution continues with 3.',
         },
         [...executedAtSeq1, { seq: 3, request: request9 }],
       ),
@@ -1257,7 +1285,7 @@ test('executes a request once, and replies to its client', () =>
             // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
             calls: [...commitCalls(request9, 3), ...commitCalls(requestA, 2), ...commitCalls(requestA, 1).slice(0, -1)],
             because:
-              'Number 1 is executed and number 2 is used up. Then number 3 is due at once: no further message may ever come.',
+              'After skipping the duplicate at sequence number 2, execute 3 immediately. No further message may arrive to trigger it.',
           },
           [...executedAtSeq1, { seq: 3, request: request9 }],
         ),
@@ -1268,7 +1296,7 @@ test('executes a request once, and replies to its client', () =>
           {
             name: 'an older request of the same client',
             calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2)],
-            because: 'Its client has moved on: a timestamp below that of the last reply is too old.',
+            because: 'A request is not executed if its timestamp is below that of the last reply to its client.',
           },
           [{ seq: 1, request: request10 }],
         ),
@@ -1288,7 +1316,7 @@ test('executes a request once, and replies to its client', () =>
         {
           name: 'the same timestamp, of two clients',
           calls: [...commitCalls(requestA, 1), ...commitCalls(requestB, 2)],
-          because: 'Each client counts for itself.',
+          because: 'Timestamps are per client.',
         },
         [...executedAtSeq1, { seq: 2, request: requestB }],
       ),
@@ -1296,7 +1324,8 @@ test('executes a request once, and replies to its client', () =>
         {
           name: 'the client asks again',
           calls: [...commitCalls(requestA, 1), deliverRequest(requestA), deliverRequest(requestA)],
-          because: 'It has been executed; at most it is answered again.',
+          because:
+            'The request has already been executed. The replica may resend the reply, but must not execute it again.',
         },
         executedAtSeq1,
         repliesCorrectly,
@@ -1305,7 +1334,7 @@ test('executes a request once, and replies to its client', () =>
         {
           name: 'commits come again',
           calls: [...commitCalls(requestA, 1), ...commitsBy('S1', 'S3', 'S4')],
-          because: 'It has been executed.',
+          because: 'The request has already been executed, and must not be executed again.',
         },
         executedAtSeq1,
       ),
@@ -1339,16 +1368,25 @@ function clientRow(
       const got = results.at(-1);
       const early = results.slice(0, -1).find((one) => one !== undefined);
       if (early !== undefined)
-        return mismatch('wrong-result', `it takes ${canonicalText(early)} for the result, after too few replies`);
+        return mismatch(
+          'wrong-result',
+          `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
+        );
       if (result === undefined)
         return got === undefined
           ? undefined
-          : mismatch('wrong-result', `it takes ${canonicalText(got)} for the result`);
+          : mismatch(
+              'wrong-result',
+              `it returned ${canonicalText(got)} without f + 1 valid matching replies; expected undefined`,
+            );
       if (typeof got !== 'object' || got === null || !('result' in got))
-        return `it knows of no result, and gives ${canonicalText(got)}`;
+        return `it returned ${canonicalText(got)}; expected ${canonicalText(result)}`;
       return canonicalText(got.result) === canonicalText(result.result)
         ? undefined
-        : mismatch('wrong-result', `it takes ${canonicalText(got.result)} for the result`);
+        : mismatch(
+            'wrong-result',
+            `it returned the result ${canonicalText(got.result)}; expected ${canonicalText(result.result)}`,
+          );
     },
     because,
   };
@@ -1365,7 +1403,12 @@ test('waits for f + 1 equal replies', () =>
     rows: [
       tagged(
         ['single-supporter', 'too-few-replies'],
-        clientRow('one reply', [{ by: 'S1', result: 'ok' }], undefined, 'One replica may be a liar.'),
+        clientRow(
+          'one reply',
+          [{ by: 'S1', result: 'ok' }],
+          undefined,
+          'One reply is not enough, because that replica may be Byzantine.',
+        ),
       ),
       clientRow(
         'two equal replies',
@@ -1386,7 +1429,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S3', result: 'ok' },
           ],
           { result: 'ok' },
-          'Two say the same; the liar is alone.',
+          'Two replicas (f + 1) report the same result, so the differing reply doesn’t matter.',
         ),
       ),
       tagged(
@@ -1398,7 +1441,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S1', result: 'ok' },
           ],
           undefined,
-          'One of them lies, and nobody knows which.',
+          'The two replies differ, and the client can’t tell which one is correct.',
         ),
       ),
       tagged(
@@ -1410,7 +1453,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S4', result: 'a lie' },
           ],
           undefined,
-          'That is only one replica’s reply.',
+          'Repeated replies from one replica count once.',
         ),
       ),
       tagged(
@@ -1455,7 +1498,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S3', timestamp: 2, result: 'ok' },
           ],
           undefined,
-          'It is the result of another request.',
+          'A reply to a different request doesn’t count.',
         ),
       ),
       tagged(
@@ -1467,7 +1510,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S3', client: 'C2', result: 'ok' },
           ],
           undefined,
-          'It is the result of another request.',
+          'A reply to a different request doesn’t count.',
         ),
       ),
       clientRow(
@@ -1486,7 +1529,7 @@ test('waits for f + 1 equal replies', () =>
           { by: 'S3', result: { b: [2], a: 1 } },
         ],
         { result: { a: 1, b: [2] } },
-        'They are equal, whatever the order of their keys.',
+        'Results are equal regardless of the order of their keys.',
       ),
       tagged(
         'too-few-replies',
@@ -1497,7 +1540,7 @@ test('waits for f + 1 equal replies', () =>
             { by: 'S3', result: 'ok' },
           ],
           undefined,
-          'Two replicas may be liars.',
+          'With f = 2, two matching replies may both come from Byzantine replicas.',
           sevenReplicas,
         ),
       ),
@@ -1510,7 +1553,7 @@ test('waits for f + 1 equal replies', () =>
           { by: 'S4', result: 'ok' },
         ],
         { result: 'ok' },
-        'One of these three is correct.',
+        'With f = 2, at least one of three matching replies comes from a correct replica.',
         sevenReplicas,
       ),
       clientRow(
@@ -1520,7 +1563,7 @@ test('waits for f + 1 equal replies', () =>
           { by: 'S3', result: 'ok' },
         ],
         undefined,
-        'Ten replicas may be liars.',
+        'With f = 10, ten matching replies may all come from Byzantine replicas.',
         thirtyOneReplicas,
       ),
     ],

@@ -11,14 +11,14 @@ type Goal = NonNullable<Explored['goals']>[number];
 const canExecute = (node: NodeId): Goal => ({
   node,
   when: [{ field: 'lastExecuted', is: 1 }],
-  otherwise: `${node} can never execute number 1, though the primary and two backups are there`,
+  otherwise: `${node} can never execute sequence number 1, although the primary and two backups are up`,
   rule: pbftRules.progress,
 });
 
 const canProve = (node: NodeId): Goal => ({
   node,
   when: [{ field: 'reported.0.first.signer', is: 'S1' }],
-  otherwise: `${node} never gets evidence against the primary, whatever the primary says to whom`,
+  otherwise: `${node} never gets evidence against the primary, whichever messages the primary sends`,
   rule: pbftRules.detection,
 });
 

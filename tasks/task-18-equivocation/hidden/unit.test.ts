@@ -47,17 +47,20 @@ function flawIn(result: unknown, culprit: NodeId): string | undefined {
   if (!first || !second)
     return mismatch(
       result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
-      `it gives ${canonicalText(result)}`,
+      `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
     );
   const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
   if (wrong)
-    return mismatch('invalid-evidence', `its evidence holds what ${culprit} has not signed: ${canonicalText(wrong)}`);
+    return mismatch(
+      'invalid-evidence',
+      `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
+    );
   const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
   return isSamePosition && first.digest !== second.digest
     ? undefined
     : mismatch(
         'invalid-evidence',
-        `its evidence is ${first.type} and ${second.type}, ${canonicalText([first, second])}`,
+        `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
       );
 }
 
@@ -79,7 +82,7 @@ const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId,
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
   row(name, received.map(observed), because, (outcomes) => {
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
-    return found && mismatch('false-accusation', `it gives evidence: ${canonicalText(found)}`);
+    return found && mismatch('false-accusation', `it returned ${canonicalText(found)}; expected no evidence`);
   });
 
 const deliver = (message: unknown): Call => ({ call: 'onMessage', with: message });
@@ -98,7 +101,7 @@ const reportRow = (
     (outcomes) => {
       const list = results(outcomes).at(-1) as readonly Evidence[];
       const missing = culprits.find((culprit) => !list.some((one) => flawIn(one, culprit) === undefined));
-      return missing && `it reports nothing against ${missing}`;
+      return missing && `its report has no valid evidence against ${missing}`;
     },
     sevenReplicas,
   );
@@ -129,20 +132,20 @@ test('takes two digests for one place as evidence', () =>
         'at number 7',
         [ballots(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
         'S4',
-        'The rule holds for every number.',
+        'Equivocation must be detected at every sequence number.',
       ),
       detectsRow(
         'two prepares, and one carries its pre-prepare along',
         [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')],
         'S4',
-        'What else a ballot says doesn’t matter.',
+        'Only the signer, type, view, sequence number and digest decide whether two messages conflict.',
       ),
       {
         ...detectsRow(
           'at a number that this replica has executed',
           [a.prePrepare(), b.prePrepare()],
           'S1',
-          'The second half often comes late, when the first is executed already. It is evidence all the same.',
+          'A conflicting message is evidence even if it arrives after the request was executed.',
         ),
         state: { lastExecuted: 1 },
       },
@@ -150,7 +153,7 @@ test('takes two digests for one place as evidence', () =>
         'two replicas contradict themselves',
         [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')],
         ['S6', 'S7'],
-        'Of seven two may be faulty, and there is evidence against each of them.',
+        'Two of the seven replicas equivocated, so the report needs evidence against both.',
       ),
       {
         ...row(
@@ -160,7 +163,7 @@ test('takes two digests for one place as evidence', () =>
             observed(b.prepare('S4')),
             { call: 'verifyEvidence', resultOf: 1, stateless: true },
           ],
-          'S4 has signed both: that convinces everybody.',
+          'S4 signed both messages, so any replica can verify the evidence.',
           () => undefined,
         ),
         returns: true,
@@ -174,14 +177,14 @@ test('accuses nobody who has given one word a place', () =>
     rows: [
       tagged(
         'no-signed-conflict',
-        noEvidenceRow('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
+        noEvidenceRow('the same again', [a.prepare('S4'), a.prepare('S4')], 'A duplicate message is not equivocation.'),
       ),
       tagged(
         'different-slots',
         noEvidenceRow(
           'another number',
           [a.prepare('S4'), requestBAt({ seq: 2 }).prepare('S4')],
-          'Each number has a request of its own.',
+          'Different digests for different sequence numbers are not equivocation.',
         ),
       ),
       tagged(
@@ -189,7 +192,7 @@ test('accuses nobody who has given one word a place', () =>
         noEvidenceRow(
           'another view',
           [a.prepare('S4'), requestBAt({ view: 1 }).prepare('S4')],
-          'In another view the number may rightly go to another request.',
+          'In a different view, the same sequence number may be assigned to a different request.',
         ),
       ),
       tagged(
@@ -229,7 +232,7 @@ test('accuses nobody who has given one word a place', () =>
         noEvidenceRow(
           'another replica',
           [a.prepare('S3'), b.prepare('S4')],
-          'S3 and S4 disagree, and each of them says one thing.',
+          'S3 and S4 disagree with each other, but neither contradicts itself.',
         ),
       ),
       tagged(
@@ -237,7 +240,7 @@ test('accuses nobody who has given one word a place', () =>
         noEvidenceRow(
           'the same, its fields in another order',
           [a.prePrepare(), reordered(a.prePrepare())],
-          'A relayed copy may be written differently, but says the same.',
+          'A relayed copy with the same contents is not equivocation, even if it is encoded differently.',
         ),
       ),
       tagged(
@@ -245,7 +248,7 @@ test('accuses nobody who has given one word a place', () =>
         noEvidenceRow(
           'the same digest, and something else besides',
           [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
-          'Both are for one digest, whatever they embed.',
+          'Both messages have the same digest, so they don’t conflict, whatever requests they embed.',
         ),
       ),
     ],
@@ -275,7 +278,7 @@ test('believes signatures, and nothing else', () =>
       noEvidenceRow(
         'another’s signature',
         [a.prepare('S4'), wrongSignature],
-        'S4’s signature belongs to another ballot.',
+        'S4’s signature was copied from a different message.',
       ),
       noEvidenceRow(
         'another’s name over S3’s signature',
@@ -340,7 +343,7 @@ test('keeps the first ballot, whatever comes after it', () =>
         'the first again, and then the second',
         [a.prepare('S4'), a.prepare('S4'), b.prepare('S4')],
         'S4',
-        'Receiving it twice changes nothing.',
+        'A duplicate message must not prevent detecting the conflict.',
       ),
       detectsRow(
         'the first of many numbers',
@@ -373,7 +376,7 @@ test('judges evidence by itself', () =>
         'two pre-prepares, written otherwise',
         pair(reordered(a.prePrepare()), b.prePrepare()),
         true,
-        'S1 has signed both, in whatever order their fields stand.',
+        'S1 signed both messages. The order of their fields doesn’t matter.',
       ),
       verifyRow(
         'two commits',
@@ -393,7 +396,7 @@ test('judges evidence by itself', () =>
           'one ballot twice',
           pair(a.prepare('S4'), reordered(a.prepare('S4'))),
           false,
-          'Both are for one digest.',
+          'Both messages have the same digest, so they don’t conflict.',
         ),
       ),
       tagged(
@@ -402,7 +405,7 @@ test('judges evidence by itself', () =>
           'one digest, and something else besides',
           pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
           false,
-          'Both are for one digest.',
+          'Both messages have the same digest, so they don’t conflict.',
         ),
       ),
       tagged(
@@ -411,7 +414,7 @@ test('judges evidence by itself', () =>
           'two numbers',
           pair(a.prepare('S4'), requestBAt({ seq: 2 }).prepare('S4')),
           false,
-          'Each number has a request of its own.',
+          'Different digests for different sequence numbers are not equivocation.',
         ),
       ),
       tagged(
@@ -420,7 +423,7 @@ test('judges evidence by itself', () =>
           'two views',
           pair(a.prepare('S4'), requestBAt({ view: 1 }).prepare('S4')),
           false,
-          'In another view the number may rightly go to another request.',
+          'In a different view, the same sequence number may be assigned to a different request.',
         ),
       ),
       tagged(
@@ -434,7 +437,12 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'no-signed-conflict',
-        verifyRow('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
+        verifyRow(
+          'two signers',
+          pair(a.prepare('S3'), b.prepare('S4')),
+          false,
+          'The messages have different signers, so neither replica contradicts itself.',
+        ),
       ),
       tagged(
         'no-signed-conflict',
@@ -502,9 +510,9 @@ const certificateRow = (
         : typeof got === 'boolean'
           ? mismatch(
               expected ? 'certificate-missed' : 'false-certificate',
-              `it says that A is ${expected ? 'not ' : ''}${phase}`,
+              `isCertified returned ${got} for request A and phase "${phase}"; expected ${expected}`,
             )
-          : `it gives ${canonicalText(got)}`;
+          : `isCertified returned ${canonicalText(got)}; expected ${expected}`;
     },
     servers,
   );
@@ -521,13 +529,13 @@ test('lets certificates decide, and no plurality', () =>
       certificateRow(true, {
         name: 'three of four have committed',
         votes: commits(a, 'S1', 'S2', 'S3'),
-        because: 'Three are 2f + 1.',
+        because: 'Three votes reach the quorum of 2f + 1.',
       }),
       certificateRow(true, {
         name: 'the primary, and two backups',
         phase: 'prepared',
         votes: [a.prePrepare(), ...prepares(a, 'S2', 'S3')],
-        because: 'With the primary’s pre-prepare those are 2f + 1.',
+        because: 'Including the primary’s pre-prepare, the votes reach the quorum of 2f + 1.',
       }),
       certificateRow(true, {
         name: 'all for it, and one also for another',
@@ -537,24 +545,24 @@ test('lets certificates decide, and no plurality', () =>
       certificateRow(false, {
         name: 'two of four, and one for another digest',
         votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S3')],
-        because: 'Two are more than one, but less than 2f + 1.',
+        because: 'Having the most votes is not enough: two votes are fewer than 2f + 1.',
       }),
       certificateRow(false, {
         name: 'two of four, and no other',
         votes: commits(a, 'S1', 'S2'),
-        because: 'Two are less than 2f + 1.',
+        because: 'Two votes are fewer than the quorum of 2f + 1.',
       }),
       certificateRow(false, {
         name: 'two prepared, and one for another digest',
         phase: 'prepared',
         votes: [a.prePrepare(), ...prepares(a, 'S2'), ...prepares(b, 'S3', 'S4')],
-        because: 'With the primary those are two.',
+        because: 'Including the primary, only two replicas have voted, fewer than 2f + 1.',
       }),
       certificateRow(false, {
         name: 'the primary alone, and nobody against it',
         phase: 'prepared',
         votes: [a.prePrepare()],
-        because: 'One is less than 2f + 1.',
+        because: 'One vote is fewer than the quorum of 2f + 1.',
       }),
       certificateRow(false, {
         name: 'three votes, of two digests',
@@ -565,19 +573,19 @@ test('lets certificates decide, and no plurality', () =>
         name: 'four of seven, and three for another digest',
         servers: sevenReplicas,
         votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S5', 'S6', 'S7')],
-        because: 'A majority of seven is four, and 2f + 1 are five.',
+        because: 'Four out of seven is a majority, but a certificate requires 2f + 1 = 5.',
       }),
       certificateRow(true, {
         name: 'five of seven',
         servers: sevenReplicas,
         votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
-        because: 'Five are 2f + 1.',
+        because: 'The replica has the required 2f + 1 = 5 commits.',
       }),
       certificateRow(true, {
         name: 'all of ten',
         servers: tenReplicas,
         votes: commits(a, ...tenReplicas),
-        because: 'Seven are 2f + 1, and ten are more.',
+        because: 'A certificate requires at least 2f + 1 = 7 votes, so ten are enough.',
       }),
     ],
   }));
@@ -596,20 +604,21 @@ test('counts as before when somebody is accused', () =>
         name: 'S4 is accused, and two have committed',
         before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2'),
-        because: 'The other replica may be slow, and may have received something else: it still takes 2f + 1 = 3.',
+        because:
+          'A certificate still requires 2f + 1 = 3 votes. The remaining replica may be slow, and may have received a different request.',
       }),
       certificateRow(false, {
         name: 'S4 is accused, and the primary and one backup have prepared',
         phase: 'prepared',
         before: exposeCulprit('S4'),
         votes: [a.prePrepare(), ...prepares(a, 'S2')],
-        because: 'It still takes 2f + 1 = 3.',
+        because: 'A certificate still requires 2f + 1 = 3 votes.',
       }),
       certificateRow(true, {
         name: 'S4 is accused, and the other three have committed',
         before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2', 'S3'),
-        because: 'Three are 2f + 1.',
+        because: 'Three votes reach the quorum of 2f + 1.',
       }),
       certificateRow(true, {
         name: 'S4 has prepared two digests in the name of S3, and the other three have committed',
@@ -622,21 +631,21 @@ test('counts as before when somebody is accused', () =>
         servers: sevenReplicas,
         before: exposeCulprit('S7'),
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
-        because: 'It still takes 2f + 1 = 5.',
+        because: 'A certificate still requires 2f + 1 = 5 votes.',
       }),
       certificateRow(false, {
         name: 'seven replicas; S6 and S7 are accused, and four have committed',
         servers: sevenReplicas,
         before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
-        because: 'It still takes 2f + 1 = 5.',
+        because: 'A certificate still requires 2f + 1 = 5 votes.',
       }),
       certificateRow(true, {
         name: 'seven replicas; S6 and S7 are accused, and the others have committed',
         servers: sevenReplicas,
         before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
-        because: 'Five are 2f + 1.',
+        because: 'The replica has the required 2f + 1 = 5 commits.',
       }),
     ],
   }));

@@ -25,22 +25,37 @@ test('splits those whose quorums are too small', () =>
   attacks({
     rule: thresholdRules.attack,
     rows: [
-      sizes(3, 1, 2, 'The primary tells S2 one thing and S3 another: with its vote each has a quorum.'),
+      sizes(3, 1, 2, 'The primary can send S2 and S3 different requests. With the primary’s vote, each has a quorum.'),
       sizes(4, 1, 2, 'The primary and one of the others are a quorum.'),
       sizes(5, 1, 3, 'The primary and two of the four others are a quorum, and so are the primary and the other two.'),
       sizes(6, 1, 3, 'The primary and two of the others are a quorum.'),
-      sizes(6, 2, 4, 'Two liars and two of the others are a quorum, twice.'),
-      sizes(7, 2, 4, 'Two liars and two of the others are a quorum, and five others are there.'),
-      sizes(8, 2, 5, 'Two liars and three of the others are a quorum, twice.'),
-      sizes(9, 3, 6, 'Three liars and three of the others are a quorum, twice. It takes the votes of every liar.'),
+      sizes(6, 2, 4, 'Two Byzantine replicas can form a quorum with each of two separate pairs of correct replicas.'),
+      sizes(
+        7,
+        2,
+        4,
+        'Two Byzantine and two correct replicas form a quorum, and five correct replicas are enough for two such quorums.',
+      ),
+      sizes(
+        8,
+        2,
+        5,
+        'Two Byzantine replicas can form a quorum with each of two separate groups of three correct replicas.',
+      ),
+      sizes(
+        9,
+        3,
+        6,
+        'Three Byzantine replicas can form a quorum with each of two groups of three correct replicas. All three must vote.',
+      ),
       sizes(
         11,
         3,
         7,
-        'Three liars and four of the others are a quorum, twice. It takes every replica, S10 and S11 too.',
+        'Three Byzantine replicas can form a quorum with each of two groups of four correct replicas, including S10 and S11.',
       ),
-      sizes(5, 2, 1, 'Each is a quorum by itself.'),
-      sizes(12, 9, 3, 'Nine liars and any one of the others are more than a quorum.'),
+      sizes(5, 2, 1, 'Each replica is a quorum by itself.'),
+      sizes(12, 9, 3, 'Nine Byzantine replicas and any one correct replica are more than a quorum.'),
     ],
   }));
 
@@ -48,18 +63,18 @@ test('stops those whose quorums are too large', () =>
   attacks({
     rule: thresholdRules.attack,
     rows: [
-      sizes(3, 1, 3, 'One says nothing, and two are not a quorum.'),
-      sizes(4, 1, 4, 'One says nothing, and three are not a quorum.'),
-      sizes(6, 1, 6, 'One says nothing, and five are not a quorum.'),
-      sizes(5, 2, 4, 'Two say nothing, and three are not a quorum.'),
-      sizes(7, 2, 6, 'Two say nothing, and five are not a quorum.'),
+      sizes(3, 1, 3, 'If one replica is silent, the other two are not a quorum.'),
+      sizes(4, 1, 4, 'If one replica is silent, the other three are not a quorum.'),
+      sizes(6, 1, 6, 'If one replica is silent, the other five are not a quorum.'),
+      sizes(5, 2, 4, 'If two replicas are silent, the other three are not a quorum.'),
+      sizes(7, 2, 6, 'If two replicas are silent, the other five are not a quorum.'),
       sizes(
         4,
         2,
         3,
-        'If two say nothing, the other two are not a quorum. And two liars are a quorum with either of the others.',
+        'If two replicas are silent, the other two are not a quorum. Two Byzantine replicas also form a quorum with either correct one.',
       ),
-      sizes(13, 10, 12, 'Two say nothing, and eleven are not a quorum.'),
+      sizes(13, 10, 12, 'If two replicas are silent, the other eleven are not a quorum.'),
     ],
   }));
 

@@ -36,8 +36,8 @@ test('is right about every quorum of up to eight', () =>
       [0, 1, 2, 3]
         .filter((f) => f < n)
         .flatMap((f) => [
-          verdictsRow({ n, f, looksAt: 'safe', because: 'They are safe if any two of them share f + 1 replicas.' }),
-          verdictsRow({ n, f, looksAt: 'live', because: 'They are live if n - f replicas are enough for one.' }),
+          verdictsRow({ n, f, looksAt: 'safe', because: 'Quorums are safe if any two share at least f + 1 replicas.' }),
+          verdictsRow({ n, f, looksAt: 'live', because: 'Quorums are live if n - f replicas are enough to form one.' }),
         ]),
     ),
     once: true,
@@ -69,7 +69,7 @@ test('names a quorum that bears an attacker who tries everything', async () => {
     goals: ['S2', 'S3'].map((node) => ({
       node,
       when: [{ field: 'lastExecuted', is: 1 }],
-      otherwise: `${node} can never execute number 1, though the primary and three of four are there`,
+      otherwise: `${node} can never execute sequence number 1, although three of four replicas, including the primary, are up`,
       rule: pbftRules.progress,
     })),
     checkers: ['PREP-AGREE', 'BFT-AGREE'],

@@ -173,7 +173,7 @@ const settle = wait(100);
 const isLocked = (node: NodeId, round: number): ScriptStep =>
   until(
     [{ node, field: 'lockedRound', is: round }],
-    `${node} never locks what three have prevoted in round ${round}`,
+    `${node} never locks the value that three validators prevoted in round ${round}`,
     tendermintRules.locking,
   );
 const hasDecided = (node: NodeId, value: Plain): ScriptStep =>
@@ -869,7 +869,7 @@ const lostPrevote: Scenario = {
     { do: 'restart', node: 'S4' },
     until(
       [{ node: 'S1', field: 'decisions.1', is: valueOf('S1', 0) }],
-      'S4 is back, and nobody ever hears what it had signed',
+      'S1 never decides its proposed value after S4 restarts; it needs the votes of S4, including any signed before the crash',
       tendermintRules.keeping,
     ),
   ],
@@ -887,7 +887,7 @@ const earlierRound = amongPuppets('S4', {
     ...deliver('S4', onA.proposal('S1'), onA.precommit('S1'), onA.precommit('S2')),
     until(
       [{ node: 'S4', field: 'decisions.1', is: 'A' }],
-      'With the one that it signed before its crash, S4 has three precommits for "A" in round 0, and yet it doesn’t decide',
+      'Including its own from before the crash, S4 has three precommits for "A" in round 0, but it doesn’t decide',
       tendermintRules.keeping,
     ),
   ],

@@ -43,7 +43,7 @@ const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']
   nodes.map((node) => ({
     node,
     when: [{ field: 'round', is: 1 }],
-    otherwise: `${node} never comes to round 1`,
+    otherwise: `${node} never reaches round 1`,
     rule: tendermintRules.rounds,
   }));
 

@@ -124,13 +124,17 @@ function voteRow({ type, round, is }: ExpectedVote, example: Example): Validator
   return validatorRow(example, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !is.includes(found[0] ?? 'none'))
-      return mismatch(found.length === 0 ? 'no-vote' : 'wrong-vote', describeVotes(type, found, round), {
-        type,
-        value: found[0],
-      });
+      return mismatch(
+        found.length === 0 ? 'no-vote' : 'wrong-vote',
+        `${describeVotes(type, found, round)}; expected ${is.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
+        {
+          type,
+          value: found[0],
+        },
+      );
     const sent = sentBy(outcomes, self, type, round);
     const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
-    if (unsigned) return `its ${type} is ${canonicalText(unsigned.message)}, which it has not signed`;
+    if (unsigned) return `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`;
     const missing =
       found.length === 0 ? undefined : servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
     return missing && `${missing} gets no ${type}`;
@@ -164,21 +168,30 @@ function decides(value: Plain, example: Example): ValidatorRow {
     return right
       ? undefined
       : found.length === 0
-        ? mismatch('no-decision', 'it decides nothing')
-        : mismatch('wrong-decision', `it decides ${found.map((one) => canonicalText(one.value)).join(' and ')}`, {
-            value: found[0]?.value,
-          });
+        ? mismatch('no-decision', `it decides nothing; expected ${canonicalText(value)}`)
+        : mismatch(
+            'wrong-decision',
+            `it decides ${found.map((one) => `${canonicalText(one.value)} at height ${one.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
+            {
+              value: found[0]?.value,
+            },
+          );
   });
 }
 
 function inRound(round: number, example: Example): ValidatorRow {
   return validatorRow(example, (outcomes) => {
     const { state } = outcomes.at(-1) as Outcome;
-    return state.round === round ? undefined : `it is in round ${state.round}`;
+    return state.round === round ? undefined : `it is in round ${state.round}; expected round ${round}`;
   });
 }
 
 // Proposing.
+
+function describeProposal(value: Plain | undefined, validRound: number): string {
+  if (value === null) return 'no proposal';
+  return `${value === undefined ? 'a new value of its own' : canonicalText(value)} with validRound ${validRound}`;
+}
 
 /**
  * Requires a proposal of `value` with `validRound`. Undefined means a fresh value of the validator's own, and null
@@ -191,7 +204,13 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
       ({ message }) => message as unknown as { readonly value: Plain; readonly validRound: number },
     );
     const [first] = sent;
-    if (!first) return value === null ? undefined : mismatch('wrong-proposal', `it proposes nothing in round ${round}`);
+    if (!first)
+      return value === null
+        ? undefined
+        : mismatch(
+            'wrong-proposal',
+            `it proposes nothing in round ${round}; expected ${describeProposal(value, validRound)}`,
+          );
     const isRight =
       value === undefined
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
@@ -200,7 +219,7 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
       ? undefined
       : mismatch(
           'wrong-proposal',
-          `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}`,
+          `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
         );
   });
 }
@@ -213,7 +232,7 @@ test('proposes in its turn', () =>
         name: 'S1 begins',
         self: 'S1',
         calls: [],
-        because: 'It is the proposer of round 0, and knows of no valid value.',
+        because: 'The proposer of round 0 has no validValue, so it proposes a new value.',
       }),
       proposes(0, null, -1, { name: 'S2 begins', self: 'S2', calls: [], because: 'S1 is the proposer of round 0.' }),
       proposes(1, undefined, -1, {
@@ -225,7 +244,7 @@ test('proposes in its turn', () =>
           precommits(null, 0, 'S1', 'S3', 'S4'),
           timedOut('precommit', 0),
         ],
-        because: 'It is the proposer of round 1.',
+        because: 'This validator is the proposer of round 1.',
       }),
       proposes(1, 'A', 0, {
         name: 'round 1 at S2, which has locked A in round 0',
@@ -236,7 +255,7 @@ test('proposes in its turn', () =>
           precommits(null, 0, 'S1', 'S3', 'S4'),
           timedOut('precommit', 0),
         ],
-        because: 'It proposes the valid value, with the round in which it has seen that it is valid.',
+        because: 'A proposer that has a validValue proposes it, along with its validRound.',
       }),
       tagged(
         ['never-locked', 'polka-after-precommit'],
@@ -253,14 +272,14 @@ test('proposes in its turn', () =>
             timedOut('precommit', 0),
           ],
           because:
-            'It is not locked on A, but more than two thirds have prevoted it: others may be locked on it, and would take nothing new.',
+            'More than two thirds prevoted A, so the proposer must propose A even without being locked on it. Others may be locked on A.',
         }),
       ),
       proposes(3, 'A', 0, {
         name: 'round 3 at S4, which has locked A in round 0',
         calls: [lockedOnA, endRound(1), endRound(2)],
         because:
-          'It has seen in round 0 that A is valid, and nothing since. The others look for the prevotes of the round that it names.',
+          'A became validValue in round 0, so the proposal has validRound 0. The others check the prevotes of that round.',
       }),
       tagged(
         'polka-after-precommit',
@@ -277,7 +296,7 @@ test('proposes in its turn', () =>
             prevotes('B', 10, 'S1', 'S3'),
             endRound(10),
           ],
-          because: 'Round 10 came after round 9, so B is the last value that it has seen to be valid.',
+          because: 'Round 10 is later than round 9, so validValue is B.',
         }),
       ),
     ],
@@ -292,7 +311,11 @@ test('prevotes what is proposed, once a round', () =>
       prevotesIn(
         0,
         'A',
-      )({ name: 'a new value', calls: [proposal('A', 0)], because: 'It is valid, and nothing is locked.' }),
+      )({
+        name: 'a new value',
+        calls: [proposal('A', 0)],
+        because: 'An unlocked validator prevotes for a valid proposal.',
+      }),
       prevotesIn(
         0,
         'nil',
@@ -312,14 +335,18 @@ test('prevotes what is proposed, once a round', () =>
       prevotesIn(
         0,
         'nil',
-      )({ name: 'no proposal in time', calls: [timedOut('propose', 0)], because: 'It stops waiting.' }),
+      )({
+        name: 'no proposal in time',
+        calls: [timedOut('propose', 0)],
+        because: 'When the timeout expires, the validator stops waiting and votes nil.',
+      }),
       prevotesIn(
         0,
         'nil',
       )({
         name: 'a proposal that comes too late',
         calls: [timedOut('propose', 0), proposal('A', 0)],
-        because: 'It has prevoted in this round.',
+        because: 'A validator prevotes only once per round.',
       }),
       prevotesIn(
         0,
@@ -327,7 +354,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'a second proposal',
         calls: [proposal('A', 0), proposal('B', 0)],
-        because: 'It has prevoted in this round.',
+        because: 'A validator prevotes only once per round.',
       }),
       prevotesIn(
         2,
@@ -338,7 +365,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'two proposals of round 2, and then prevotes of three for the second',
         calls: [proposal('A', 2), proposal('B', 2), prevotes('B', 2, 'S1', 'S2', 'S3')],
-        because: 'It comes to round 2 once, and prevotes there once.',
+        because: 'The validator enters round 2 only once, and prevotes only once in it.',
       }),
       prevotesIn(
         1,
@@ -346,7 +373,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'a new value in round 1',
         calls: [timeOutVotes(0), endRound(0), proposal('B', 1)],
-        because: 'Nothing is locked.',
+        because: 'The validator is not locked, so it can prevote for the proposal.',
       }),
       prevotesIn(
         1,
@@ -354,7 +381,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'the proposal of round 1 comes in round 0',
         calls: [proposal('B', 1), timeOutVotes(0), endRound(0)],
-        because: 'It arrived early, and counts when round 1 begins.',
+        because: 'A proposal that arrives early counts when its round begins.',
       }),
       prevotesIn(
         1,
@@ -362,7 +389,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'a value that was valid in round 0, and nothing is locked',
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), proposal('A', 1, 0)],
-        because: 'It has seen the prevotes of round 0 itself.',
+        because: 'The validator has received the round 0 prevotes that justify this proposal.',
       }),
       prevotesIn(
         2,
@@ -370,7 +397,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'a value that was valid in round 0, proposed again in round 2',
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), endRound(1), proposal('A', 2, 0)],
-        because: 'It has seen the prevotes of the round that the proposer names.',
+        because: 'The validator has received the prevotes for the proposal’s validRound.',
       }),
       prevotesIn(
         10,
@@ -378,7 +405,7 @@ test('prevotes what is proposed, once a round', () =>
       )({
         name: 'a value that was valid in round 9, proposed again in round 10',
         calls: [prevotes('A', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('A', 10, 9)],
-        because: 'Round 9 was before round 10, and it has seen the prevotes of round 9 itself.',
+        because: 'validRound 9 is earlier than round 10, and the validator has received the prevotes of round 9.',
       }),
     ],
   }));
@@ -390,14 +417,16 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
       name: 'nil in round 1, though it is locked; then a new value',
       calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), endRound(1), proposal('C', 2)],
       because:
-        'A validator that prevotes nil while it is locked can’t take others’ prevotes of nil as proof that nothing is decided: they may be locked on the same value.',
+        'If locked validators prevote nil, a quorum of nil prevotes must not release a lock: the others may be locked on the same value.',
     },
     (outcomes) => {
       const [first, second] = [1, 2].map((round) => votesIn(outcomes, 'S4', 'prevote', round)) as [
         readonly string[],
         readonly string[],
       ];
-      return first.includes('nil') && second.includes('C') ? 'it prevotes nil in round 1, and C in round 2' : undefined;
+      return first.includes('nil') && second.includes('C')
+        ? 'it prevotes nil in round 1, and C in round 2, although it locked A in round 0'
+        : undefined;
     },
   ),
 );
@@ -415,7 +444,7 @@ test('keeps to what it has locked', () =>
         )({
           name: 'a new value in the next round',
           calls: [lockedOnA, proposal('B', 1)],
-          because: 'A may be decided in round 0: its own precommit is one of those that count.',
+          because: 'The validator is locked on A. Its precommit may have helped decide A in round 0.',
         }),
       ),
       tagged(
@@ -441,7 +470,7 @@ test('keeps to what it has locked', () =>
         )({
           name: 'said to be valid in round 1, and prevotes of two seen',
           calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2'), endRound(1), proposal('B', 2, 1)],
-          because: 'Two of four are too few.',
+          because: 'Two out of four is not more than two thirds.',
         }),
       ),
       tagged(
@@ -474,7 +503,8 @@ test('keeps to what it has locked', () =>
         )({
           name: 'valid in round 0, and locked since round 1',
           calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), endRound(0), locks('A', 1), endRound(1), proposal('B', 2, 0)],
-          because: 'These prevotes are older than its lock: A may be decided in round 1 all the same.',
+          because:
+            'These prevotes are older than the validator’s lock, so they can’t release it. A may have been decided in round 1.',
         }),
       ),
       prevotesIn(
@@ -492,7 +522,8 @@ test('keeps to what it has locked', () =>
           endRound(3),
           proposal('B', 4, 1),
         ],
-        because: 'It has precommitted A again in round 2, so its lock is of round 2, and these prevotes are older.',
+        because:
+          'Precommitting A again moved lockedRound to 2. These prevotes are older, so they can’t release the lock.',
       }),
       nilPrevotesKeepLockRow,
     ],
@@ -508,7 +539,7 @@ test('lets go of it when more than two thirds have', () =>
       )({
         name: 'the value that it has locked, as a new one',
         calls: [lockedOnA, proposal('A', 1)],
-        because: 'It is locked on exactly this value.',
+        because: 'A locked validator prevotes for a proposal of its locked value.',
       }),
       prevotesIn(
         1,
@@ -516,7 +547,7 @@ test('lets go of it when more than two thirds have', () =>
       )({
         name: 'the value that it has locked, valid in round 0',
         calls: [lockedOnA, proposal('A', 1, 0)],
-        because: 'It has seen the prevotes of round 0, and is locked on this.',
+        because: 'The validator has the prevotes of round 0, and is locked on the proposed value.',
       }),
       prevotesIn(
         2,
@@ -524,7 +555,8 @@ test('lets go of it when more than two thirds have', () =>
       )({
         name: 'another value, valid in round 1',
         calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2, 1)],
-        because: 'More than two thirds have prevoted B after its lock, so A was not decided before.',
+        because:
+          'More than two thirds prevoted B after the validator locked A, so A was not decided and the validator prevotes B.',
       }),
       prevotesIn(
         10,
@@ -532,7 +564,7 @@ test('lets go of it when more than two thirds have', () =>
       )({
         name: 'locked since round 0, and another value is valid in round 9',
         calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('B', 10, 9)],
-        because: 'More than two thirds have prevoted B after its lock, and round 10 came after all of that.',
+        because: 'More than two thirds prevoted B in a round after lockedRound and before round 10.',
       }),
       prevotesIn(
         12,
@@ -547,7 +579,7 @@ test('lets go of it when more than two thirds have', () =>
           endRound(11),
           proposal('B', 12, 10),
         ],
-        because: 'Round 10 came after round 9, and so did these prevotes after its lock.',
+        because: 'Round 10 is later than round 9, so these prevotes are newer than the lock.',
       }),
     ],
   }));
@@ -570,7 +602,11 @@ test('locks and precommits what more than two thirds have prevoted', () =>
         ...precommitsIn(
           0,
           'A',
-        )({ name: 'what it keeps', calls: [locks('A', 0)], because: 'It is locked on what it has precommitted.' }),
+        )({
+          name: 'what it keeps',
+          calls: [locks('A', 0)],
+          because: 'A validator locks the value that it precommits.',
+        }),
         leaves: { lockedValue: 'A', lockedRound: 0 },
       },
       precommitsIn(
@@ -579,7 +615,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       )({
         name: 'two of four',
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
-        because: 'Two of four are too few.',
+        because: 'Two out of four is not more than two thirds.',
       }),
       tagged(
         'equivocating-voter',
@@ -589,7 +625,8 @@ test('locks and precommits what more than two thirds have prevoted', () =>
         )({
           name: 'three of four, one of which has prevoted nil as well',
           calls: [proposal('A', 0), prevotes(null, 0, 'S1'), prevotes('A', 0, 'S1', 'S2')],
-          because: 'S1 lies to somebody. But others may have locked A with its prevote, and will ask for it.',
+          because:
+            'S1 equivocated, but its prevote for A must still count: other validators may have locked A because of it.',
         }),
       ),
       precommitsIn(
@@ -606,7 +643,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       )({
         name: 'prevotes of different values',
         calls: [proposal('A', 0), prevotes('A', 0, 'S1'), prevotes('B', 0, 'S2')],
-        because: 'No value has three.',
+        because: 'No value has the required three votes.',
       }),
       precommitsIn(
         0,
@@ -614,7 +651,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       )({
         name: 'three of four for a value that is not valid',
         calls: [proposal('invalid', 0), prevotes('invalid', 0, 'S1', 'S2', 'S3')],
-        because: 'Nobody may decide an invalid value, whoever has prevoted it.',
+        because: 'A validator never precommits an invalid value, however many prevotes it has.',
       }),
       precommitsIn(
         0,
@@ -622,7 +659,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       )({
         name: 'three of four for nil',
         calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')],
-        because: 'Nothing can be precommitted in this round any more.',
+        because: 'More than two thirds have prevoted nil, so the validator precommits nil.',
       }),
       precommitsIn(
         0,
@@ -630,7 +667,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       )({
         name: 'time is up',
         calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2'), timedOut('prevote', 0)],
-        because: 'It stops waiting.',
+        because: 'When the timeout expires, the validator stops waiting and votes nil.',
       }),
       precommitsIn(
         0,
@@ -644,7 +681,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
           timedOut('prevote', 0),
           prevotes('A', 0, 'S3'),
         ],
-        because: 'It has precommitted in this round.',
+        because: 'A validator precommits only once per round.',
       }),
       tagged(
         'votes-across-rounds',
@@ -655,7 +692,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
         )({
           name: 'prevotes of round 0 and of round 1',
           calls: [timeOutVotes(0), prevotes('A', 0, 'S1', 'S2'), endRound(0), proposal('A', 1), prevotes('A', 1, 'S1')],
-          because: 'No round has three.',
+          because: 'Votes are counted per round, and no round has the required three.',
         }),
       ),
     ],
@@ -683,7 +720,7 @@ test('counts voting power, strictly more than two thirds', () =>
             self,
             servers: validatorIds(n),
             calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds - 1))],
-            because: 'Just two thirds are not more than two thirds.',
+            because: 'A quorum requires more than two thirds. Exactly two thirds is not enough.',
           }),
           precommitsIn(
             0,
@@ -693,14 +730,14 @@ test('counts voting power, strictly more than two thirds', () =>
             self,
             servers: validatorIds(n),
             calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds))],
-            because: 'That is more than two thirds.',
+            because: 'These votes have more than two thirds of the voting power.',
           }),
           decides(null, {
             name: `precommits of ${twoThirds} of ${n}`,
             self,
             servers: validatorIds(n),
             calls: [proposal('A', 0), precommits('A', 0, ...others.slice(0, twoThirds))],
-            because: 'Just two thirds are not more than two thirds.',
+            because: 'A quorum requires more than two thirds. Exactly two thirds is not enough.',
           }),
         ];
       }),
@@ -711,7 +748,7 @@ test('counts voting power, strictly more than two thirds', () =>
         name: 'powers 4, 1, 1, 4: prevotes of S1 and S4',
         state: weighted(4, 1, 1, 4),
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
-        because: '8 of 10 are more than two thirds, though there are but two.',
+        because: 'Count voting power, not validators: these two hold 8 of 10, more than two thirds.',
       }),
       precommitsIn(
         0,
@@ -720,7 +757,7 @@ test('counts voting power, strictly more than two thirds', () =>
         name: 'powers 4, 1, 1, 1: prevotes of S2, S3 and S4',
         state: weighted(4, 1, 1, 1),
         calls: [proposal('A', 0), prevotes('A', 0, 'S2', 'S3')],
-        because: '3 of 7 are not even half, though there are three.',
+        because: 'Count voting power, not validators: these three hold only 3 of 7.',
       }),
       precommitsIn(
         0,
@@ -729,19 +766,19 @@ test('counts voting power, strictly more than two thirds', () =>
         name: 'powers 5, 5, 5, 5: prevotes of S1 and S4',
         state: weighted(5, 5, 5, 5),
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
-        because: '10 of 20 are half.',
+        because: 'A voting power of 10 out of 20 is not more than two thirds.',
       }),
       decides(null, {
         name: 'powers 4, 1, 1, 1: precommits of S2, S3 and S4',
         state: weighted(4, 1, 1, 1),
         calls: [proposal('A', 0), precommits('A', 0, 'S2', 'S3', 'S4')],
-        because: '3 of 7 are not even half, though there are three.',
+        because: 'Count voting power, not validators: these three hold only 3 of 7.',
       }),
       decides('A', {
         name: 'powers 4, 1, 1, 1: precommits of S1 and S2',
         state: weighted(4, 1, 1, 1),
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2')],
-        because: '5 of 7 are more than two thirds.',
+        because: 'A voting power of 5 out of 7 is more than two thirds.',
       }),
     ],
   }));
@@ -775,14 +812,15 @@ test('decides what more than two thirds have precommitted in one round', () =>
       decides(null, {
         name: 'two of four',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2')],
-        because: 'Two of four are too few.',
+        because: 'Two out of four is not more than two thirds.',
       }),
       tagged(
         'equivocating-voter',
         decides('A', {
           name: 'three of four, one of which has precommitted nil as well',
           calls: [proposal('A', 0), precommits(null, 0, 'S1'), precommits('A', 0, 'S1', 'S2', 'S3')],
-          because: 'S1 lies to somebody. But others may have decided A with its precommit, and have moved on.',
+          because:
+            'S1 equivocated, but its precommit for A must still count: other validators may have decided A because of it.',
         }),
       ),
       decides(null, {
@@ -793,17 +831,17 @@ test('decides what more than two thirds have precommitted in one round', () =>
       decides(null, {
         name: 'three of four for a value that is not valid',
         calls: [proposal('invalid', 0), precommits('invalid', 0, 'S1', 'S2', 'S3')],
-        because: 'Nobody may decide an invalid value, whoever has precommitted it.',
+        because: 'A validator never decides an invalid value, however many precommits it has.',
       }),
       decides(null, {
         name: 'three of four for nil',
         calls: [proposal('A', 0), precommits(null, 0, 'S1', 'S2', 'S3')],
-        because: 'Nil isn’t a value.',
+        because: 'Precommits for nil never decide a value.',
       }),
       decides(null, {
         name: 'precommits of different values',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), precommits('B', 0, 'S3')],
-        because: 'No value has three.',
+        because: 'No value has the required three votes.',
       }),
       tagged(
         'votes-across-rounds',
@@ -818,7 +856,7 @@ test('decides what more than two thirds have precommitted in one round', () =>
             precommits('A', 1, 'S2'),
             precommits('A', 2, 'S3'),
           ],
-          because: 'No round has three: in each of them another value may have been locked by the others.',
+          because: 'Precommits from different rounds don’t add up, and no single round has the required three.',
         }),
       ),
       tagged(
@@ -833,7 +871,7 @@ test('decides what more than two thirds have precommitted in one round', () =>
             proposal('A', 1),
             precommits('A', 1, 'S2', 'S3'),
           ],
-          because: 'No round has three.',
+          because: 'Votes are counted per round, and no round has the required three.',
         }),
       ),
     ],
@@ -855,7 +893,8 @@ test('decides in whichever round that was', () =>
             timedOut('precommit', 0),
             precommits('A', 0, 'S3'),
           ],
-          because: 'Three of four have precommitted A in round 0: it is decided, whatever else goes on.',
+          because:
+            'Three of four validators precommitted A in round 0, so A is decided regardless of the current round.',
         }),
       ),
       tagged(
@@ -863,7 +902,7 @@ test('decides in whichever round that was', () =>
         decides('A', {
           name: 'all precommits of round 0 come in round 2',
           calls: [locks('A', 0), prevotes(null, 2, 'S1', 'S2', 'S3'), precommits('A', 0, 'S1', 'S2', 'S3')],
-          because: 'It is decided since round 0.',
+          because: 'The precommits of round 0 decide the value, even in a later round.',
         }),
       ),
       ...(
@@ -883,7 +922,7 @@ test('decides in whichever round that was', () =>
             const { height, round, lockedRound, validRound } = (outcomes.at(-1) as Outcome).state;
             return height === 2 && round === 0 && lockedRound === -1 && validRound === -1
               ? undefined
-              : `it is in round ${round} of height ${height}, lockedRound ${lockedRound}, validRound ${validRound}`;
+              : `it is in round ${round} of height ${height}, lockedRound ${lockedRound}, validRound ${validRound}; expected round 0 of height 2, lockedRound -1, validRound -1`;
           },
         ),
       ),
@@ -902,7 +941,7 @@ test('tries every rule, whatever comes last', () =>
       )({
         name: 'prevotes, and then the proposal',
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
-        because: 'Everything is there for a prevote, and then for a precommit.',
+        because: 'One message can enable several rules: here a prevote, and then a precommit.',
       }),
       precommitsIn(
         0,
@@ -910,22 +949,22 @@ test('tries every rule, whatever comes last', () =>
       )({
         name: 'nil in its impatience, prevotes, and then the proposal',
         calls: [timedOut('propose', 0), prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
-        because: 'It may precommit what it has not prevoted itself.',
+        because: 'A validator may precommit a value that it did not prevote.',
       }),
       decides('A', {
         name: 'precommits, and then the proposal',
         calls: [precommits('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
-        because: 'Everything is there for a decision.',
+        because: 'The validator has the proposal and enough precommits, so it must decide.',
       }),
       decides('A', {
         name: 'a proposal, two precommits, and then two prevotes',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2')],
-        because: 'Now it precommits, too, and that is the third.',
+        because: 'The validator’s own precommit completes the quorum of three.',
       }),
       decides('A', {
         name: 'precommits of round 1, and then the proposal of round 1',
         calls: [timeOutVotes(0), endRound(0), precommits('A', 1, 'S1', 'S2', 'S3'), proposal('A', 1)],
-        because: 'Everything is there for a decision.',
+        because: 'The validator has the proposal and enough precommits, so it must decide.',
       }),
       prevotesIn(
         1,
@@ -933,7 +972,7 @@ test('tries every rule, whatever comes last', () =>
       )({
         name: 'a proposal that was valid in round 0, and then the prevotes of round 0',
         calls: [endRound(0), proposal('A', 1, 0), prevotes('A', 0, 'S1', 'S2', 'S3')],
-        because: 'Now it has seen that the value was valid.',
+        because: 'The prevotes that justify the proposal have now arrived.',
       }),
       precommitsIn(
         1,
@@ -941,7 +980,7 @@ test('tries every rule, whatever comes last', () =>
       )({
         name: 'prevotes of round 1 come in round 0',
         calls: [timeOutVotes(0), proposal('A', 1), prevotes('A', 1, 'S1'), endRound(0), prevotes('A', 1, 'S2')],
-        because: 'With its own there are three of four.',
+        because: 'The validator’s own vote completes the quorum of three out of four.',
       }),
       precommitsIn(
         1,
@@ -963,7 +1002,7 @@ test('tries every rule, whatever comes last', () =>
       )({
         name: 'two proposals, and prevotes for the second',
         calls: [proposal('A', 0), proposal('B', 0), prevotes('B', 0, 'S1', 'S2', 'S3')],
-        because: 'More than two thirds have prevoted B, and it has B.',
+        because: 'More than two thirds have prevoted B, and the validator has the proposal for B.',
       }),
     ],
   }));
@@ -977,15 +1016,19 @@ test('goes on to the next round, or to where the others are', () =>
       inRound(0, {
         name: 'precommits of all for different values',
         calls: [proposal('A', 0), precommits('A', 0, 'S1'), precommits(null, 0, 'S2', 'S3')],
-        because: 'The last one may still be under way.',
+        because: 'The last vote may still be in flight, so the validator waits for the timeout.',
       }),
       inRound(0, {
         name: 'precommits of three for nil',
         calls: [proposal('A', 0), precommits(null, 0, 'S1', 'S2', 'S3')],
         because:
-          'They start a timeout, so that late votes of this round may still arrive. The next round begins after it.',
+          'These votes only start a timeout, so that late votes can still arrive. The next round begins when it expires.',
       }),
-      inRound(1, { name: 'time is up', calls: [timeOutVotes(0), endRound(0)], because: 'The next round begins.' }),
+      inRound(1, {
+        name: 'time is up',
+        calls: [timeOutVotes(0), endRound(0)],
+        because: 'The next round begins when the precommit timeout expires.',
+      }),
       inRound(1, {
         name: 'time is up, and it has not prevoted',
         calls: [endRound(0)],
@@ -994,37 +1037,40 @@ test('goes on to the next round, or to where the others are', () =>
       inRound(3, {
         name: 'prevotes of three in round 3',
         calls: [prevotes(null, 3, 'S1', 'S2', 'S3')],
-        because: 'At least two correct ones are there.',
+        because: 'At least two correct validators are in the later round, so this validator skips to it.',
       }),
       inRound(10, {
         name: 'prevotes of three in round 9, and then in round 10',
         calls: [prevotes(null, 9, 'S1', 'S2', 'S3'), prevotes(null, 10, 'S1', 'S2', 'S3')],
-        because: 'They have moved on, and round 10 comes after round 9.',
+        because: 'Round 10 is later than round 9, so the validator skips ahead to join the others.',
       }),
       inRound(0, {
         name: 'one validator says that it is in round 5',
         calls: [prevotes(null, 5, 'S1'), precommits(null, 5, 'S1')],
-        because: 'It may be a liar.',
+        because: 'One validator in a later round is no reason to skip ahead: it may be Byzantine.',
       }),
       inRound(0, {
         name: 'two of six validators are in round 2',
         servers: validatorIds(6),
         calls: [prevotes(null, 2, 'S1', 'S2')],
-        because: 'Just a third is not more than a third.',
+        because: 'Skipping to a later round requires more than a third. Exactly a third is not enough.',
       }),
       inRound(0, {
         name: 'one of ten validators is in round 2',
         servers: validatorIds(10),
         calls: [prevotes(null, 2, 'S1')],
-        because: 'One of ten is far from a third.',
+        because: 'Skipping to a later round requires more than a third. One out of ten is not enough.',
       }),
       validatorRow(
         {
           name: 'one validator is in round 2, and another one in round 5',
           calls: [prevotes(null, 2, 'S1'), prevotes(null, 5, 'S2')],
-          because: 'Only one says that it is in round 5, and that may be a liar.',
+          because: 'Only one validator claims to be in round 5, and it may be Byzantine.',
         },
-        (outcomes) => ((outcomes.at(-1) as Outcome).state.round >= 5 ? 'it is in round 5' : undefined),
+        (outcomes) =>
+          (outcomes.at(-1) as Outcome).state.round >= 5
+            ? 'it moved to round 5 or later; expected it to stay below round 5'
+            : undefined,
       ),
       prevotesIn(
         2,
@@ -1032,7 +1078,7 @@ test('goes on to the next round, or to where the others are', () =>
       )({
         name: 'prevotes of three in round 2, and its proposal',
         calls: [prevotes('A', 2, 'S1', 'S2', 'S3'), proposal('A', 2)],
-        because: 'It votes in the round in which it is now.',
+        because: 'After skipping to round 2, the validator prevotes in that round.',
       }),
     ],
   }));
@@ -1047,7 +1093,7 @@ test('ignores a timeout of another place', () =>
       )({
         name: 'round 0’s propose, in round 1',
         calls: [timeOutVotes(0), endRound(0), timedOut('propose', 0)],
-        because: 'It is about round 0.',
+        because: 'A timeout from round 0 must be ignored in a later round.',
       }),
       prevotesIn(
         0,
@@ -1055,7 +1101,7 @@ test('ignores a timeout of another place', () =>
       )({
         name: 'propose, after the prevote',
         calls: [proposal('A', 0), timedOut('propose', 0)],
-        because: 'It has prevoted in this round.',
+        because: 'A validator prevotes only once per round.',
       }),
       precommitsIn(
         1,
@@ -1063,7 +1109,7 @@ test('ignores a timeout of another place', () =>
       )({
         name: 'round 0’s prevote, in round 1',
         calls: [timeOutVotes(0), endRound(0), proposal('A', 1), timedOut('prevote', 0)],
-        because: 'It is about round 0.',
+        because: 'A timeout from round 0 must be ignored in a later round.',
       }),
       precommitsIn(
         0,
@@ -1071,30 +1117,32 @@ test('ignores a timeout of another place', () =>
       )({
         name: 'prevote, after the precommit',
         calls: [locks('A', 0), timedOut('prevote', 0)],
-        because: 'It has precommitted in this round.',
+        because: 'A validator precommits only once per round.',
       }),
       inRound(1, {
         name: 'round 0’s precommit, in round 1',
         calls: [timeOutVotes(0), endRound(0), timedOut('precommit', 0)],
-        because: 'It is about round 0, and must not end round 1.',
+        because: 'A timeout from round 0 must not end round 1.',
       }),
       inRound(0, {
         name: 'height 1’s precommit, at height 2',
         state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
         calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('precommit', 0)],
-        because: 'It is about height 1.',
+        because: 'A timeout from height 1 must be ignored at height 2.',
       }),
       validatorRow(
         {
           name: 'height 1’s propose, at height 2',
           state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
           calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('propose', 0)],
-          because: 'It is about height 1.',
+          because: 'A timeout from height 1 must be ignored at height 2.',
         },
         (outcomes) => {
           const { height, round, step } = (outcomes.at(-1) as Outcome).state;
           const hasPrevoted = sentBy(outcomes.slice(-1), 'S4', 'prevote', 0).length > 0;
-          return height === 2 && round === 0 && step === 'propose' && !hasPrevoted ? undefined : 'it acts upon it';
+          return height === 2 && round === 0 && step === 'propose' && !hasPrevoted
+            ? undefined
+            : `after the timeout it is at height ${height}, round ${round}, step ${step}${hasPrevoted ? ', and sent a prevote' : ''}; expected height 2, round 0, step propose, and no prevote`;
         },
       ),
     ],
@@ -1116,7 +1164,7 @@ function persistsFirstRow(type: Kind, example: Example): ValidatorRow {
           (effect.message as Signed<TendermintMessage>).signer === self &&
           !isWritten
         )
-          return `its ${type} leaves before anything is written`;
+          return `it sent its ${type} without first writing to disk`;
       }
       // A write in one call does not cover the messages of the next.
       isWritten = false;
@@ -1132,22 +1180,22 @@ test('writes what it signs to disk before it sends it', () =>
       persistsFirstRow('prevote', {
         name: 'a prevote',
         calls: [proposal('A', 0)],
-        because: 'After a crash it would not know that it has voted.',
+        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
       }),
       persistsFirstRow('prevote', {
         name: 'a prevote of nil',
         calls: [timedOut('propose', 0)],
-        because: 'After a crash it would not know that it has voted.',
+        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
       }),
       persistsFirstRow('precommit', {
         name: 'a precommit',
         calls: [locks('A', 0)],
-        because: 'After a crash it would know neither its vote nor its lock.',
+        because: 'Persist the vote and the lock before sending the precommit. Otherwise a crash would lose both.',
       }),
       persistsFirstRow('precommit', {
         name: 'a precommit of nil',
         calls: [timeOutVotes(0)],
-        because: 'After a crash it would not know that it has voted.',
+        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
       }),
     ],
   }));

@@ -28,7 +28,7 @@ export const oneValueLearned: Checker<Memory> = {
     return new Broken({
       summary: `${node} learns ${canonicalText(value)}, and ${learned.node} has learned ${canonicalText(learned.value)}`,
       got: `two values`,
-      expected: 'one value, whoever learns it',
+      expected: 'the same value at every correct node',
       nodes: [learned.node, node],
     });
   },

@@ -105,7 +105,7 @@ describe('reports no violation when', () => {
   test.each<[string, unknown]>([
     ['nothing', undefined],
     ['no outcome', { type: 'done' }],
-    ['a text', 'ok'],
+    ['a string', 'ok'],
   ])('a client responds with %s, which makes the operation indefinite', (_, reply) => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))

@@ -167,13 +167,13 @@ describe('report validation', () => {
   test('rejects a malformed report', () => {
     const { claims } = correctReport;
     const invalid: readonly [unknown, RegExp][] = [
-      [null, /no object/],
-      [{ stacks: {} }, /raft'\] is no object/],
-      [{ ...correctReport, claims: 'none' }, /claims is no list/],
+      [null, /not an object/],
+      [{ stacks: {} }, /raft'\] is not an object/],
+      [{ ...correctReport, claims: 'none' }, /claims is not a list/],
       [{ ...correctReport, claims: [{ ...claims[0], metric: 'speed' }] }, /none of the report’s metrics: "speed"/],
-      [{ ...correctReport, claims: [{ ...claims[0], text: ' ' }] }, /text says nothing/],
-      [raftWith(() => ({ runs: [] })), /runs is no list of at least one/],
-      [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is no list of numbers/],
+      [{ ...correctReport, claims: [{ ...claims[0], text: ' ' }] }, /text must be a non-empty string/],
+      [raftWith(() => ({ runs: [] })), /runs is not a list of at least one/],
+      [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is not a list of numbers/],
       [figureWith('change.messages', () => ({ by: 'mode' as 'mean' })), /neither 'mean' nor 'median'/],
     ];
     for (const [report, pattern] of invalid) expect(findShapeError(report)?.toString()).toMatch(pattern);

@@ -74,7 +74,7 @@ function checkRuns(
       add(
         `runs of ${stackNames[stack]}`,
         got,
-        'runs that lab.run has made, as their traces’ specs say',
+        'only specs of traces that lab.run returned',
         'Every number must come from a run that was made.',
       );
     }
@@ -87,7 +87,7 @@ function checkRuns(
         `what was asked for, in ${stackNames[stack]}’s runs`,
         got,
         expected,
-        'The options say what is to be compared.',
+        'Every run must use the n, workload and faults given in the options.',
       );
     }
     const missingSeeds = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
@@ -107,7 +107,8 @@ function checkRuns(
   }
   const at = raft.runs.findIndex((run, i) => !isEqual(conditionsOf(run), conditionsOf(multiPaxos.runs[i])));
   if (at >= 0) {
-    const because = 'If the conditions differ, nobody knows whether the stack or the conditions made the difference.';
+    const because =
+      'Both stacks must run under the same conditions. Otherwise the conditions could explain any difference.';
     add(
       'conditions of both',
       describeDifference(raft.runs[at], multiPaxos.runs[at]),
@@ -116,7 +117,7 @@ function checkRuns(
     );
   } else if (raft.runs.length !== multiPaxos.runs.length) {
     const got = `${raft.runs.length} runs of Raft and ${multiPaxos.runs.length} of Multi-Paxos`;
-    add('conditions of both', got, 'the same runs for both', 'They are compared run by run.');
+    add('conditions of both', got, 'the same runs for both', 'The stacks are compared run by run.');
   }
   return problems;
 }
@@ -129,7 +130,7 @@ function conditionsOf(run: RunSpec | undefined): unknown {
 }
 
 function describeDifference(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined): string {
-  if (!raft || !multiPaxos) return 'a run of one stack has none of the other beside it';
+  if (!raft || !multiPaxos) return 'a run of one stack has no matching run of the other';
   const [one, other] = [fieldsOf(raft), fieldsOf(multiPaxos)];
   const differing = Object.keys(one).filter((field) => !isEqual(one[field], other[field]));
   const parts = differing.map(
@@ -168,7 +169,7 @@ function checkSamples({ stacks: byStack }: Report, stack: Stack, completedRuns: 
           startsAtZero: samples[0] === 0,
         }),
         expected: expected ?? '',
-        because: 'A recount of the same traces gives other numbers.',
+        because: 'Each sample must match the trace of its run.',
       },
     ];
   });
@@ -194,7 +195,7 @@ export function explainMismatch(
     ),
   );
   if (found) return mismatch(found.kind, found.description);
-  if (isReordered(samples, correct)) return 'the right ones, not in the order of `runs`';
+  if (isReordered(samples, correct)) return 'the right numbers, but not in the order of `runs`';
   const isConstant = (numbers: readonly (number | undefined)[]): boolean =>
     numbers.every((number) => number === numbers[0]);
   if (isConstant(samples) && !isConstant(correct))
@@ -286,7 +287,7 @@ function checkProxies({ stacks: byStack }: Report, stack: Stack, completedRuns: 
   const parsedTraces = runs.flatMap((run) => completedRuns.get(specKey(run)) ?? []);
   if (parsedTraces.length < runs.length || runs.length === 0) return [];
   const correct = recountProxies(parsedTraces.map(({ trace }) => trace));
-  const because = 'A recount of the same traces gives another number.';
+  const because = 'Each proxy must match the traces of the stack’s runs.';
   return proxyMetrics
     .filter((name) => proxies[name] !== correct[name])
     .map((name) => ({
@@ -310,7 +311,7 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
       `claims about ${phase} metrics`,
       'none',
       'at least one',
-      'A comparison says what it has found, both under one leader and at a change of leaders.',
+      'The report needs a claim about the steady state and a claim about the leader change.',
     );
   }
   for (const [i, claim] of claims.entries()) {
@@ -330,7 +331,7 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
         fitsAverages: claim.raftIs === correct.ofValues,
       }),
       `'${correct.relation}': ${correct.data}`,
-      'A claim follows from all of the runs.',
+      'A claim must be based on all runs.',
     );
   }
   return problems;

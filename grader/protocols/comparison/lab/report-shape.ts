@@ -8,32 +8,32 @@ import { mismatch } from '../../../harness/suite/mismatch.ts';
  * it doesn't match the `Report` type, or returns undefined.
  */
 export function findShapeError(report: unknown): string | undefined {
-  if (!isRecord(report)) return 'the report is no object';
+  if (!isRecord(report)) return 'the report is not an object';
   const { stacks: byStack, claims } = report;
-  if (!isRecord(byStack)) return 'report.stacks is no object';
+  if (!isRecord(byStack)) return 'report.stacks is not an object';
   for (const stack of stacks) {
     const error = findStackError(byStack[stack], `report.stacks['${stack}']`);
     if (error !== undefined) return error;
   }
-  if (!Array.isArray(claims)) return 'report.claims is no list';
+  if (!Array.isArray(claims)) return 'report.claims is not a list';
   return (claims as readonly unknown[])
     .map((claim, i) => findClaimError(claim, `report.claims[${i}]`))
     .find((error) => error !== undefined);
 }
 
 function findStackError(value: unknown, path: string): string | undefined {
-  if (!isRecord(value)) return `${path} is no object`;
+  if (!isRecord(value)) return `${path} is not an object`;
   const { runs, metrics, proxies } = value;
   if (!Array.isArray(runs) || runs.length === 0 || !runs.every(isRecord))
-    return mismatch('no-runs', `${path}.runs is no list of at least one run`);
-  if (!isRecord(metrics)) return `${path}.metrics is no object`;
+    return mismatch('no-runs', `${path}.runs is not a list of at least one run`);
+  if (!isRecord(metrics)) return `${path}.metrics is not an object`;
   for (const name of metricNames) {
     const error = findFigureError(metrics[name], `${path}.metrics['${name}']`);
     if (error !== undefined) return error;
   }
-  if (!isRecord(proxies)) return `${path}.proxies is no object`;
+  if (!isRecord(proxies)) return `${path}.proxies is not an object`;
   const missing = proxyMetrics.find((name) => typeof proxies[name] !== 'number');
-  return missing && `${path}.proxies.${missing} is no number`;
+  return missing && `${path}.proxies.${missing} is not a number`;
 }
 
 const areNumbers = (value: unknown): value is readonly number[] =>
@@ -42,23 +42,23 @@ const areNumbers = (value: unknown): value is readonly number[] =>
 function findFigureError(value: unknown, path: string): string | undefined {
   if (!isRecord(value)) return `${path} is missing`;
   const { samples, by, value: average, spread } = value;
-  if (!areNumbers(samples) || samples.length === 0) return `${path}.samples is no list of numbers`;
+  if (!areNumbers(samples) || samples.length === 0) return `${path}.samples is not a list of numbers`;
   if (by !== 'mean' && by !== 'median') return `${path}.by is neither 'mean' nor 'median'`;
-  if (!areNumbers([average])) return `${path}.value is no number`;
+  if (!areNumbers([average])) return `${path}.value is not a number`;
   return spread === undefined || (areNumbers(spread) && spread.length === 2)
     ? undefined
-    : `${path}.spread is no pair of numbers`;
+    : `${path}.spread is not a pair of numbers`;
 }
 
 const relations: readonly unknown[] = ['less', 'more', 'same', 'mixed'] satisfies readonly Relation[];
 
 function findClaimError(value: unknown, path: string): string | undefined {
-  if (!isRecord(value)) return `${path} is no object`;
+  if (!isRecord(value)) return `${path} is not an object`;
   const { metric, raftIs, text, isProxy } = value;
   const isKnown =
     metricNames.some((name) => name === metric) || proxyMetrics.some((name) => `proxies.${name}` === metric);
   if (!isKnown) return `${path}.metric is none of the report’s metrics: ${canonicalText(metric)}`;
   if (!relations.includes(raftIs)) return `${path}.raftIs is none of 'less', 'more', 'same' and 'mixed'`;
-  if (typeof text !== 'string' || text.trim() === '') return `${path}.text says nothing`;
+  if (typeof text !== 'string' || text.trim() === '') return `${path}.text must be a non-empty string`;
   return typeof isProxy === 'boolean' ? undefined : `${path}.isProxy is neither true nor false`;
 }

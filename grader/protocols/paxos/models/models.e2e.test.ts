@@ -133,7 +133,7 @@ const everyBallot = { ballots: 10, stepsMax: 100_000 };
 describe('a model of the nodes of tasks 11 and 12', () => {
   test.each([
     ['the references', {}],
-    ['accept requests to who has promised', { accept: onlyPromisers }],
+    ['accept requests only to acceptors that promised', { accept: onlyPromisers }],
   ])('has no counterexample: %s', (_name, parts) => {
     const { counterexample, states, statesWithChoice } = explore(nodeModel(parts), everyBallot);
     expect([counterexample, states > 100, statesWithChoice > 0]).toEqual([null, true, true]);

@@ -50,16 +50,19 @@ describe('verdictRow', () => {
   });
 
   test.each([
-    [{ ok: true }, /overlooks that PROMISE-MONO is broken by event 4, S2 accepts \(1, "a"\)/],
+    [{ ok: true }, /reported no violation, but PROMISE-MONO is broken by event 4, S2 accepts \(1, "a"\)/],
     [
       { ok: false, violated: 'AGREE', step: 4, witness: [] },
-      /accuses the wrong event: it says that AGREE is broken by event 4/,
+      /it says that AGREE is broken by event 4, .*; expected PROMISE-MONO at event 4/,
     ],
-    [{ ok: false, violated: 'PROMISE-MONO', step: 3, witness: [2] }, /accuses the wrong event/],
+    [
+      { ok: false, violated: 'PROMISE-MONO', step: 3, witness: [2] },
+      /by event 3, .*; expected PROMISE-MONO at event 4/,
+    ],
     [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [] }, /witness \[\] doesn’t show that/],
     [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [99] }, /doesn’t show that/],
-    [{ violated: 'EVERYTHING', step: 4, witness: [] }, /which is no verdict/],
-    [undefined, /which is no verdict/],
+    [{ violated: 'EVERYTHING', step: 4, witness: [] }, /which is not a valid verdict/],
+    [undefined, /which is not a valid verdict/],
   ])('rejects the wrong verdict %o', async (result, got) => {
     expect((await gradeVerdict(result)).failure?.got).toMatch(got);
   });
@@ -67,7 +70,7 @@ describe('verdictRow', () => {
   test('rejects a violation reported for a safe history', async () => {
     expect(
       (await gradeVerdict({ ok: false, violated: 'P2C', step: 3, witness: [0] }, events.slice(0, 4))).failure?.got,
-    ).toMatch(/accuses a history in which nothing is wrong/);
+    ).toMatch(/but this history breaks no rule/);
   });
 
   test('throws if the row’s expectation contradicts its history', () => {
@@ -107,14 +110,14 @@ describe('searchRow', () => {
   test('rejects a hard-coded result', async () => {
     const safe = { states: 100, statesWithChoice: 20, counterexample: null };
     expect((await runWithPart({ explore: () => safe }, makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
-      /overlooks what is wrong: it has found nothing in 100 states, 20 of them with a choice/,
+      /is unsafe, but it found no counterexample in 100 states, 20 of them with a chosen value/,
     );
     expect((await runWithPart({ explore: () => safe }, makeSearchRow('idle', ['accepts-above']))).failure?.got).toMatch(
-      /counts choices where none is possible/,
+      /this protocol can never choose a value/,
     );
     expect(
       (await runWithPart({ explore: () => ({ ...safe, statesWithChoice: 0 }) }, makeSearchRow('safe'))).failure?.got,
-    ).toMatch(/never reached a choice/);
+    ).toMatch(/expected at least one state with a chosen value/);
   });
 
   test('rejects an invalid counterexample', async () => {
@@ -130,7 +133,7 @@ describe('searchRow', () => {
       },
     });
     expect((await runWithPart(claim('AGREE', 0, 0), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
-      /doesn’t break AGREE: what happens is S\d promises 1/,
+      /doesn’t break AGREE: replaying it produces S\d promises 1/,
     );
     expect((await runWithPart(claim('AGREE', 99), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /can’t happen: event 0/,
@@ -139,10 +142,10 @@ describe('searchRow', () => {
       /leaves the scope: event 0/,
     );
     expect((await runWithPart(claim('P2C', 0), makeSearchRow('safe'))).failure?.got).toMatch(
-      /accuses a protocol in which nothing is wrong, of P2C/,
+      /reported a violation of P2C in a safe protocol/,
     );
     expect((await runWithPart(claim('nonsense', 0), makeSearchRow('safe'))).failure?.got).toMatch(
-      /no result of a search/,
+      /not a valid search result/,
     );
   });
 

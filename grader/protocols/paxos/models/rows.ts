@@ -71,14 +71,15 @@ function checkVerdict(
   result: unknown,
 ): string | undefined {
   const claimsSafe = isRecord(result) && result['ok'] === true;
-  if (!claimsSafe && !isViolationReport(result)) return `its answer is ${canonicalText(result)}, which is no verdict`;
+  if (!claimsSafe && !isViolationReport(result))
+    return `it returned ${canonicalText(result)}, which is not a valid verdict`;
   const first = violations.find(({ isDefinite }) => isDefinite);
   if (claimsSafe)
     return (
       first &&
       mismatch(
         'missed-violation',
-        `it overlooks that ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
+        `it reported no violation, but ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
       )
     );
   const { violated, step, witness } = result as {
@@ -88,7 +89,7 @@ function checkVerdict(
   };
   const claim = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
   if (violations.length === 0)
-    return mismatch('accuses-correct-history', `it accuses a history in which nothing is wrong: ${claim}`, {
+    return mismatch('accuses-correct-history', `${claim}, but this history breaks no rule`, {
       rule: violated,
     });
   if (!violations.some((item) => item.rule === violated && item.step === step)) {
@@ -96,7 +97,7 @@ function checkVerdict(
     const listed = first ? violations.filter(({ isDefinite }) => isDefinite) : violations;
     return mismatch(
       'accuses-wrong-event',
-      `it accuses the wrong event: ${claim}; what is broken is ${listed.map((item) => `${item.rule} by event ${item.step}`).join(' and ')}`,
+      `${claim}; expected ${listed.map((item) => `${item.rule} at event ${item.step}`).join(' or ')}`,
     );
   }
   return isWitness({ acceptors, events }, violated, step, witness)
@@ -181,28 +182,28 @@ function checkSearchResult(
   truth: ExpectedSearchOutcome,
   result: unknown,
 ): string | undefined {
-  if (!isSearchResult(result)) return `its answer is ${canonicalText(result)}, which is no result of a search`;
+  if (!isSearchResult(result)) return `it returned ${canonicalText(result)}, which is not a valid search result`;
   const { states, statesWithChoice, counterexample } = result;
-  const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a choice`;
+  const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a chosen value`;
   if (counterexample) {
     const problem = checkCounterexample(protocol, ballots, counterexample);
     if (truth === 'broken') return problem;
     const replay = splitMessage(problem ?? 'that rule is broken');
     return mismatch(
       'accuses-correct-protocol',
-      `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}: ${replay.got}`,
+      `it reported a violation of ${counterexample.violated} in a safe protocol: ${replay.got}`,
       replay.mismatch?.details,
     );
   }
   if (truth === 'broken')
-    return mismatch('missed-violation', `it overlooks what is wrong: it has found nothing in ${countsText}`, {
+    return mismatch('missed-violation', `the protocol is unsafe, but it found no counterexample in ${countsText}`, {
       reachedChoice: statesWithChoice > 0,
     });
   if (truth === 'safe')
     return statesWithChoice > 0
       ? undefined
-      : mismatch('no-choice-reached', `it has never reached a choice: it has seen ${countsText}`);
-  return statesWithChoice === 0 ? undefined : `it counts choices where none is possible: it has seen ${countsText}`;
+      : mismatch('no-choice-reached', `it reported ${countsText}; expected at least one state with a chosen value`);
+  return statesWithChoice === 0 ? undefined : `it reported ${countsText}, but this protocol can never choose a value`;
 }
 
 function isSearchResult(result: unknown): result is ReportedSearch {
@@ -247,7 +248,7 @@ function checkCounterexample(
   }
   if (findHistoryViolations({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated))
     return undefined;
-  return `its counterexample doesn’t break ${violated}: what happens is ${history.map(eventText).join(', ') || 'nothing'}`;
+  return `its counterexample doesn’t break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`;
 }
 
 /** Formats an event, for example `S1 promises 3, having accepted (1, "a")`. */
@@ -260,6 +261,6 @@ function eventText(event: PaxosEvent | undefined): string {
     case 'accepted':
       return `${event.from} accepts (${event.n}, ${canonicalText(event.v)})`;
     default:
-      return 'which there is not';
+      return 'which does not exist';
   }
 }

@@ -66,32 +66,32 @@ describe('an attack', () => {
   test('fails with the replayed schedule if it has a different outcome', async () => {
     const stalled = await gradeAttack({ ...silence, breaks: 'agreement' }, [3, 1, 3]);
     expect(stalled.failure).toMatchObject({
-      got: 'it says that agreement is broken; replayed, nothing is executed at all',
+      got: 'it claims to break agreement, but in the replay nothing is executed at all',
       during: 'n = 3, f = 1, quorums of 3',
       rule: { id: 'ATTACK' },
     });
     expect(stalled.failure?.schedule?.at(-1)).toContain('all that was said has arrived');
     expect(await failureText(silence, [3, 1, 2])).toBe(
-      'it says that progress is broken; replayed, requests are executed, and all agree on them',
+      'it claims to break progress, but in the replay requests are executed, and all agree on them',
     );
     // The primary sends both backups the same request.
     expect(await failureText({ ...split, steps: allPhases('x', ['S2', 'S3']) }, [3, 1, 2])).toBe(
-      'it says that agreement is broken; replayed, requests are executed, and all agree on them',
+      'it claims to break agreement, but in the replay requests are executed, and all agree on them',
     );
   });
 
   test('fails when the quorum size is safe and live', async () => {
     expect(await failureText(split, [4, 1, 3])).toBe(
-      'it says that agreement is broken; replayed, nothing is executed at all, so it takes quorums of 3 for unsafe',
+      'it claims to break agreement, but in the replay nothing is executed at all, so it wrongly treats quorums of 3 as unsafe',
     );
     expect(await failureText(silence, [4, 1, 3])).toBe(
-      'it says that progress is broken; replayed, requests are executed, and all agree on them, so it takes quorums of 3 for not live',
+      'it claims to break progress, but in the replay requests are executed, and all agree on them, so it wrongly treats quorums of 3 as not live',
     );
   });
 
   test.each([
     [{ ...split, faulty: ['S1', 'S2'] }, 'in its attack S1, S2 are faulty, and only 1 may be'],
-    [{ ...split, faulty: ['S4'] }, 'the faulty of its attack are ["S4"], and should be some of S1 to S3'],
+    [{ ...split, faulty: ['S4'] }, 'its attack has faulty ["S4"]; expected a list of ids from S1 to S3'],
     [{ ...split, faulty: ['S2'] }, 'in its attack "S1" lies, and isn’t among the faulty, S2'],
     [
       { ...silence, faulty: ['S1'] },
@@ -99,19 +99,19 @@ describe('an attack', () => {
     ],
     [
       { ...split, steps: [{ liar: 'S1', says: 'commit', request: 'z', to: ['S2'] }] },
-      'a step of its attack is {"liar":"S1","request":"z","says":"commit","to":["S2"]}, which nobody can take',
+      'a step of its attack is {"liar":"S1","request":"z","says":"commit","to":["S2"]}, which is not a valid step',
     ],
     [
       { ...split, steps: [{ liar: 'S1', says: 'commit', request: 'x', to: ['C1'] }] },
-      'a step of its attack is {"liar":"S1","request":"x","says":"commit","to":["C1"]}, which nobody can take',
+      'a step of its attack is {"liar":"S1","request":"x","says":"commit","to":["C1"]}, which is not a valid step',
     ],
-    [{ ...split, steps: 'lies' }, 'the steps of its attack are "lies", and should be a list'],
+    [{ ...split, steps: 'lies' }, 'the steps of its attack are "lies"; expected a list of at most 1000'],
     [
       { ...split, steps: Array.from({ length: 1001 }, () => split.steps[0]) },
-      'the steps of its attack are more than 1000, and should be a list',
+      'the steps of its attack are more than 1000; expected a list of at most 1000',
     ],
     [{ ...split, breaks: 'everything' }, /which is neither null nor an attack$/],
-    [undefined, 'its answer is undefined, which is neither null nor an attack'],
+    [undefined, 'it returned undefined, which is neither null nor an attack'],
   ])('is rejected if invalid: %o', async (attack, got) => {
     expect(await failureText(attack, [3, 1, 2])).toMatch(
       got instanceof RegExp ? got : new RegExp(`^${got.replace(/[[\](){}.]/g, '\\$&')}$`),
@@ -122,8 +122,8 @@ describe('an attack', () => {
 describe('returning no attack', () => {
   test('passes only if the quorum size is safe and live', async () => {
     expect((await gradeAttack(null, [4, 1, 3])).verdict).toBe('pass');
-    expect(await failureText(null, [3, 1, 2])).toBe('it finds no attack: it takes quorums of 2 for safe');
-    expect(await failureText(null, [3, 1, 3])).toBe('it finds no attack: it takes quorums of 3 for live');
+    expect(await failureText(null, [3, 1, 2])).toBe('it finds no attack: it wrongly treats quorums of 2 as safe');
+    expect(await failureText(null, [3, 1, 3])).toBe('it finds no attack: it wrongly treats quorums of 3 as live');
   });
 });
 

@@ -75,7 +75,7 @@ class AttackCheck {
     if (!isEqual(claim, await this.#callFindAttack(1))) {
       throw new TestFailure('learner-error', {
         summary:
-          'Asked twice for the same attack, the code answers differently: it keeps something from one call to the next.',
+          'Two calls to findAttack with the same arguments returned different results: the code keeps state between calls.',
         finding: 'G-HIDDEN-STATE',
         during: this.#name,
       });

@@ -25,19 +25,19 @@ const contested = {
 /** Validates the result of `findAttack`. Returns an error message if it can't be run. */
 export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
   if (!isRecord(claim) || (claim['breaks'] !== 'agreement' && claim['breaks'] !== 'progress'))
-    return `its answer is ${canonicalText(claim)}, which is neither null nor an attack`;
+    return `it returned ${canonicalText(claim)}, which is neither null nor an attack`;
   const { breaks, faulty, steps } = claim as Readonly<Record<string, unknown>> & Pick<Attack, 'breaks'>;
   const replicas = replicasOf(n);
   const isReplicaList = (value: unknown): value is readonly NodeId[] =>
     Array.isArray(value) && value.every((id) => replicas.includes(id as NodeId));
   if (!isReplicaList(faulty))
-    return `the faulty of its attack are ${canonicalText(faulty)}, and should be some of S1 to S${n}`;
+    return `its attack has faulty ${canonicalText(faulty)}; expected a list of ids from S1 to S${n}`;
   const faultyIds = [...new Set(faulty)];
   if (faultyIds.length > f) return `in its attack ${faultyIds.join(', ')} are faulty, and only ${f} may be`;
   if (breaks === 'progress' && faultyIds.includes('S1'))
     return 'in its attack on progress the primary is faulty: without a view change that stops any quorum, and says nothing about this one';
   if (!Array.isArray(steps) || steps.length > STEPS_MAX)
-    return `the steps of its attack are ${Array.isArray(steps) ? `more than ${STEPS_MAX}` : canonicalText(steps)}, and should be a list`;
+    return `the steps of its attack are ${Array.isArray(steps) ? `more than ${STEPS_MAX}` : canonicalText(steps)}; expected a list of at most ${STEPS_MAX}`;
   const invalidStep = (steps as readonly unknown[]).find(
     (step) =>
       !isRecord(step) ||
@@ -45,7 +45,8 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
       (step['request'] !== 'x' && step['request'] !== 'y') ||
       !isReplicaList(step['to']),
   );
-  if (invalidStep !== undefined) return `a step of its attack is ${canonicalText(invalidStep)}, which nobody can take`;
+  if (invalidStep !== undefined)
+    return `a step of its attack is ${canonicalText(invalidStep)}, which is not a valid step`;
   const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
   if (stepByCorrectNode)
     return `in its attack ${canonicalText(stepByCorrectNode.liar)} lies, and isn’t among the faulty, ${faultyIds.join(', ')}`;
@@ -128,7 +129,7 @@ export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, s
   const isSafeAndLive = isSafe(sizes) && isLive(sizes);
   const claimedProperty = breaks === 'agreement' ? 'unsafe' : 'not live';
   const conclusion = isSafeAndLive ? `, so it ${describeMisjudgment([sizes.quorum], claimedProperty)}` : '';
-  return mismatch('failed-attack', `it says that ${breaks} is broken; replayed, ${replayed}${conclusion}`, {
+  return mismatch('failed-attack', `it claims to break ${breaks}, but in the replay ${replayed}${conclusion}`, {
     breaks,
     isSafe: isSafe(sizes),
     isLive: isLive(sizes),

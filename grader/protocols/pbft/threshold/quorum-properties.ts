@@ -24,7 +24,7 @@ export type ClaimedProperty = 'safe' | 'unsafe' | 'live' | 'not live';
 
 /** Describes a wrong claim about the given quorum sizes. */
 export function describeMisjudgment(sizes: readonly number[], property: ClaimedProperty): string {
-  return `takes ${quorumsText(sizes)} for ${property}`;
+  return `wrongly treats ${quorumsText(sizes)} as ${property}`;
 }
 
 /** Describes each wrong claim that applies to at least one size. */

@@ -68,21 +68,18 @@ describe('a quorum range', () => {
   });
 
   test.each([
-    [{ least: 3, most: 5 }, 'it says 3 to 5, and takes quorums of 3 for safe; right is 4 to 5'],
-    [{ least: 4, most: 6 }, 'it says 4 to 6, and takes quorums of 6 for live; right is 4 to 5'],
-    [{ least: 5, most: 5 }, 'it says 5, and takes quorums of 4 for unsafe; right is 4 to 5'],
-    [{ least: 4, most: 4 }, 'it says 4, and takes quorums of 5 for not live; right is 4 to 5'],
-    [{ least: 4, most: 90 }, 'it says 4 to 90, and takes quorums of 6 for live; right is 4 to 5'],
-    [
-      { least: 5, most: 4 },
-      'its answer is {"least":5,"most":4}, which is no range: null says that there are none; right is 4 to 5',
-    ],
+    [{ least: 3, most: 5 }, 'it returned 3 to 5, and wrongly treats quorums of 3 as safe; expected 4 to 5'],
+    [{ least: 4, most: 6 }, 'it returned 4 to 6, and wrongly treats quorums of 6 as live; expected 4 to 5'],
+    [{ least: 5, most: 5 }, 'it returned 5, and wrongly treats quorums of 4 as unsafe; expected 4 to 5'],
+    [{ least: 4, most: 4 }, 'it returned 4, and wrongly treats quorums of 5 as not live; expected 4 to 5'],
+    [{ least: 4, most: 90 }, 'it returned 4 to 90, and wrongly treats quorums of 6 as live; expected 4 to 5'],
+    [{ least: 5, most: 4 }, 'it returned {"least":5,"most":4}, where least is greater than most; expected 4 to 5'],
     [
       { least: 3.5, most: 5 },
-      'its answer is {"least":3.5,"most":5}, which is neither null nor a range of whole numbers; right is 4 to 5',
+      'it returned {"least":3.5,"most":5}, which is neither null nor a range of whole numbers; expected 4 to 5',
     ],
-    [null, 'it says that there are none; right is 4 to 5'],
-    [undefined, 'its answer is undefined, which is neither null nor a range of whole numbers; right is 4 to 5'],
+    [null, 'it returned null; expected 4 to 5'],
+    [undefined, 'it returned undefined, which is neither null nor a range of whole numbers; expected 4 to 5'],
   ])('fails if wrong: %o', async (result, got) => {
     expect(await failureText(result, six)).toBe(got);
   });
@@ -91,7 +88,7 @@ describe('a quorum range', () => {
     const row = sizeRow({ n: 6, f: 1, because: '' });
     expect(await failureText({ least: 1, most: 6 }, row)).toBeUndefined();
     for (const wrong of [null, { least: 0, most: 6 }, { least: 1, most: 7 }, { least: '1', most: 6 }])
-      expect(await failureText(wrong, row)).toContain('and no replicas can have quorums of that');
+      expect(await failureText(wrong, row)).toContain('expected a range of quorum sizes between 1 and 6');
   });
 });
 
@@ -116,21 +113,21 @@ describe('a verdict', () => {
     [split(['S1', 'S2', 'S3'], ['S2', 'S3', 'S4'], ['S3']), /S2 is in both quorums, and correct$/],
     [split(['S1', 'S2', 'S3'], ['S3', 'S4', 'S5'], []), /S3 is in both quorums, and correct$/],
     [split(['S1', 'S2', 'S3'], ['S2', 'S3', 'S4'], ['S2', 'S3']), /only 1 may be faulty$/],
-    [split(['S1', 'S2'], ['S4', 'S5'], []), /a quorum has 3 replicas$/],
-    [split(['S1', 'S2', 'S2'], ['S3', 'S4', 'S5'], []), /are wanted, lists of S1 to S5, each once$/],
-    [split(['S1', 'S2', 'S9'], ['S3', 'S4', 'S5'], []), /are wanted, lists of S1 to S5, each once$/],
-    [{ safe: false, split: null }, /its `split` is null: two `quorums`/],
-    [{ safe: true, split: null }, /^it takes quorums of 3 for safe$/],
-    ['safe', /its answer for quorums of 3 is "safe", which doesn’t say whether they are safe/],
+    [split(['S1', 'S2'], ['S4', 'S5'], []), /each quorum must have 3 replicas$/],
+    [split(['S1', 'S2', 'S2'], ['S3', 'S4', 'S5'], []), /each a list of distinct ids from S1 to S5$/],
+    [split(['S1', 'S2', 'S9'], ['S3', 'S4', 'S5'], []), /each a list of distinct ids from S1 to S5$/],
+    [{ safe: false, split: null }, /its `split` is null: expected two `quorums`/],
+    [{ safe: true, split: null }, /^it wrongly treats quorums of 3 as safe$/],
+    ['safe', /for quorums of 3 it returned "safe"; expected an object with a boolean `safe`/],
   ])('on safety fails without a valid witness: %o', async (result, got) => {
     expect(await failureText(result, safety)).toMatch(got);
   });
 
   test.each([
     [silent(['S1', 'S2']), /only 1 may be faulty$/],
-    [silent([]), /without these there is a quorum left$/],
-    [silent('S1'), /a list of S1 to S4 is wanted/],
-    [{ live: true, silent: null }, /^it takes quorums of 4 for live$/],
+    [silent([]), /the remaining replicas still form a quorum$/],
+    [silent('S1'), /expected a list of distinct ids from S1 to S4/],
+    [{ live: true, silent: null }, /^it wrongly treats quorums of 4 as live$/],
   ])('on liveness fails without a valid witness: %o', async (result, got) => {
     expect(await failureText(result, liveness)).toMatch(got);
   });
@@ -139,7 +136,7 @@ describe('a verdict', () => {
     const fine = verdictsRow({ n: 4, f: 1, quorums: [3], looksAt: 'safe', because: '' });
     expect(await failureText({ safe: true, split: null }, fine)).toBeUndefined();
     expect(await failureText({ safe: true, split: { quorums: [['S1'], ['S2']], faulty: [] } }, fine)).toContain(
-      'should be null, for they are safe',
+      'expected null, because they are safe',
     );
   });
 });

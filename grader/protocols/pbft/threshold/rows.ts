@@ -38,17 +38,18 @@ function checkRange(n: number, f: number, result: unknown): string | undefined {
   const validSizes = sizes.filter((quorum) => isSafe({ n, f, quorum }) && isLive({ n, f, quorum }));
   const [first = 0] = validSizes;
   const expectedText =
-    validSizes.length === 0 ? 'there are none' : `right is ${spanText(first, first + validSizes.length - 1)}`;
-  if (result === null) return validSizes.length === 0 ? undefined : `it says that there are none; ${expectedText}`;
+    validSizes.length === 0
+      ? 'expected null, because no size is both safe and live'
+      : `expected ${spanText(first, first + validSizes.length - 1)}`;
+  if (result === null) return validSizes.length === 0 ? undefined : `it returned null; ${expectedText}`;
   if (!isRange(result))
     return mismatch(
       'malformed-range',
-      `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${expectedText}`,
+      `it returned ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${expectedText}`,
       isRecord(result) ? { least: result['least'], most: result['most'] } : {},
     );
   const { least, most } = result;
-  if (least > most)
-    return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${expectedText}`;
+  if (least > most) return `it returned ${canonicalText(result)}, where least is greater than most; ${expectedText}`;
   if (least === first && most === validSizes.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
   const wrongClaims = {
@@ -60,7 +61,7 @@ function checkRange(n: number, f: number, result: unknown): string | undefined {
   const problems = describeMisjudgments(wrongClaims);
   return mismatch(
     'misjudged-quorums',
-    `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
+    `it returned ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
     wrongClaims,
   );
 }
@@ -75,7 +76,7 @@ export function sizeRow({ n, f, because }: SizeRowOptions): Row {
       const result = outcomes.at(-1)?.result;
       return isRange(result) && isSize(result.least) && isSize(result.most)
         ? undefined
-        : `its answer is ${canonicalText(result)}, and no replicas can have quorums of that`;
+        : `it returned ${canonicalText(result)}; expected a range of quorum sizes between 1 and ${n}`;
     },
     because,
   };
@@ -110,7 +111,7 @@ export function verdictsRow({
         (verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean',
       );
       if (malformedIndex >= 0)
-        return `its answer for quorums of ${String(quorums[malformedIndex])} is ${canonicalText(verdicts[malformedIndex])}, which doesn’t say whether they are ${looksAt}`;
+        return `for quorums of ${String(quorums[malformedIndex])} it returned ${canonicalText(verdicts[malformedIndex])}; expected an object with a boolean \`${looksAt}\``;
       const claimAt = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
       const hasProperty = looksAt === 'safe' ? isSafe : isLive;
       const sizesWronglyClaimed = (claim: boolean): readonly number[] =>
@@ -137,7 +138,7 @@ function checkWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict):
   const witness = verdict[field];
   const prefix = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
   if (verdict[looksAt] === true)
-    return witness === null ? undefined : `${prefix}, and should be null, for they are ${looksAt}`;
+    return witness === null ? undefined : `${prefix}; expected null, because they are ${looksAt}`;
   const error = looksAt === 'safe' ? checkSplitWitness(sizes, witness) : checkSilentWitness(sizes, witness);
   return error && `${prefix}: ${error}`;
 }
@@ -146,17 +147,17 @@ function checkSplitWitness({ n, f, quorum }: Sizes, witness: unknown): string | 
   const { quorums, faulty } = isRecord(witness) ? witness : {};
   const [one, other, more] = Array.isArray(quorums) ? (quorums as readonly unknown[]) : [];
   if (!isReplicaSet(one, n) || !isReplicaSet(other, n) || more !== undefined || !isReplicaSet(faulty, n))
-    return `two \`quorums\` and the \`faulty\` are wanted, lists of S1 to S${n}, each once`;
-  if (one.length !== quorum || other.length !== quorum) return `a quorum has ${quorum} replicas`;
+    return `expected two \`quorums\` and \`faulty\`, each a list of distinct ids from S1 to S${n}`;
+  if (one.length !== quorum || other.length !== quorum) return `each quorum must have ${quorum} replicas`;
   if (faulty.length > f) return `only ${f} may be faulty`;
   const correct = one.find((id) => other.includes(id) && !faulty.includes(id));
   return correct && `${correct} is in both quorums, and correct`;
 }
 
 function checkSilentWitness({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
-  if (!isReplicaSet(witness, n)) return `a list of S1 to S${n} is wanted, each once`;
+  if (!isReplicaSet(witness, n)) return `expected a list of distinct ids from S1 to S${n}`;
   if (witness.length > f) return `only ${f} may be faulty`;
-  return n - witness.length < quorum ? undefined : 'without these there is a quorum left';
+  return n - witness.length < quorum ? undefined : 'the remaining replicas still form a quorum';
 }
 
 function isReplicaSet(value: unknown, n: number): value is readonly NodeId[] {

@@ -19,7 +19,7 @@ export const thresholdRules = {
   },
   attack: {
     id: 'ATTACK',
-    name: 'An attack breaks what it says it breaks, whoever runs it',
+    name: 'When replayed, an attack breaks the property that it claims to break',
     source: 'Lamport, Shostak & Pease 1982, §2',
   },
   model: {

@@ -20,14 +20,14 @@ function applyAll(commands: readonly Command[], results: readonly ApplyResult[])
 
 describe('results match a sequential execution of the log (Raft §2)', () => {
   test.each<[string, Command[], ApplyResult[]]>([
-    ['what was put is got', [put('x', 1), get('x'), put('x', 2), get('x')], [ok(), ok(1), ok(), ok(2)]],
+    ['get returns the latest put', [put('x', 1), get('x'), put('x', 2), get('x')], [ok(), ok(1), ok(), ok(2)]],
     [
-      'what was deleted or never put is null',
+      'get returns null for a deleted or missing key',
       [put('x', 1), { op: 'delete', key: 'x' }, get('x'), get('y')],
       [ok(), ok(), ok(), ok()],
     ],
     [
-      'cas sets what it expects',
+      'cas writes if the expected value matches',
       [put('x', [1]), { op: 'cas', key: 'x', expected: [1], value: 2 }, get('x')],
       [ok(), ok(), ok(2)],
     ],

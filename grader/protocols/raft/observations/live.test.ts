@@ -73,7 +73,7 @@ describe('relays (sequential replication)', () => {
   test.each<[string, TraceEvent[]]>([
     ['a new attempt at the same', [sends(5, 'S2')]],
     ['messages for several', [sends(5, 'S2'), sends(5, 'S3')]],
-    ['what the next event leads to', [step(5, heartbeat), sends(5, 'S3')]],
+    ['the effects of the next event', [step(5, heartbeat), sends(5, 'S3')]],
   ])('ignores %s', (_name, laterEvents) => {
     expect(
       observe(step(0, heartbeat), sends(0, 'S2'), step(5, replyFrom('S2')), ...laterEvents, step(60, heartbeat)).relays,

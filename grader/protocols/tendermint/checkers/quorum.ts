@@ -46,7 +46,7 @@ function checkVote(memory: CheckerState, node: NodeId, vote: TendermintVote): Ch
   if (vote.type === 'precommit' && vote.id !== null && !mayHaveCounted(memory, node, prevote)) {
     return new Broken({
       summary: `${node} precommits ${idText(vote.id)} in ${formatRound(vote)}, for which too few have prevoted`,
-      got: `prevotes of ${votersFor(memory, prevote).join(', ') || 'nobody'}${faultySuffix(memory)}`,
+      got: `prevotes of ${votersFor(memory, prevote).join(', ') || 'no validator'}${faultySuffix(memory)}`,
       expected: 'more than two thirds of the power, in that round',
       nodes: [node],
     });
@@ -74,7 +74,7 @@ function checkDecision(
     .map((vote) => `precommits of ${votersFor(memory, vote).join(', ')} in round ${vote.round}`);
   return new Broken({
     summary: `${node} decides ${canonicalText(value)} at height ${height}, for which too few have precommitted in any one round`,
-    got: `${tallies.join('; ') || 'precommits of nobody'}${faultySuffix(memory)}`,
+    got: `${tallies.join('; ') || 'no precommits'}${faultySuffix(memory)}`,
     expected: 'more than two thirds of the power, in one round',
     nodes: [node],
   });
