@@ -75,6 +75,7 @@ test('has no dead links and mentions no command that the edition lacks', async (
     expect({ page, dead }).toEqual({ page, dead: [] });
   }
   expect(read('README.md')).toContain('## This edition');
+  expect(read('tasks/ctx.md')).toContain('`ctx.id`');
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
     expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class)|--reveal|npm cit/);
 });

@@ -27,6 +27,7 @@ const LEARNER_FILES: FilePatterns = {
     '.gitattributes',
     '.vscode/{launch,settings}.json',
     'tasks/tsconfig.json',
+    'tasks/ctx.md',
     'tasks/glossary.md',
     'tasks/comparisons/*.md',
     'tasks/task-*/{README.md,contract.ts,interview.md}',

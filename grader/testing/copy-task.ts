@@ -15,6 +15,8 @@ export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: Re
   const folder = `tasks/${id}`;
   const read = (path: string): string => readFileSync(join(repository, path), 'utf8');
   cpSync(join(repository, folder), join(root, folder), { recursive: true });
+  // Statements link to this page.
+  write('tasks/ctx.md', read('tasks/ctx.md'));
   const manifest = JSON.parse(read(`${folder}/task.json`)) as Task['manifest'];
   const { file, title } = manifest;
   write(`${folder}/${file}`, makeStarter(read(`solutions/${id}/${file}`), { id, title }));
