@@ -120,7 +120,7 @@ test('shows the solutions of a task only after it is solved', async () => {
   }
   writeFileSync(join(out, file), reference);
   const solved = await grade('task-03', '--seeds', '1');
-  expect(solved.out).toMatch(/Other designs are right, too +npx grade solution task-03\n +ascending-scan, /);
+  expect(solved.out).toMatch(/Other correct solutions +npx grade solution task-03\n +ascending-scan, /);
   const shown = await grade('solution', 'task-03', '--design', 'ascending-scan');
   expect(shown.out).toContain("/** Every voter's last entry, the leader's from its own disk. */");
   expect(shown.out).not.toContain('solutions/');

@@ -53,11 +53,13 @@ test('grades a task from within its folder and saves the progress', async () => 
   const { code, out, err } = await finish(start(['.'], join(book.root, 'tasks/task-01-good')));
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatch(
-    /^task-01 A fixture +1 of 1 test, 1 of 1 point\n {2}✓ Solved\. That makes 1 of 5 tasks\.\n\n {2}Next: task-02 A fixture +npx grade watch task-02\n$/,
+    /^task-01 A fixture +1 of 1 test, 1 of 1 point\n {2}✓ Solved\. 1 of 5 tasks done\.\n\n {2}Next: task-02 A fixture +npx grade watch task-02\n$/,
   );
   expect(JSON.parse(readFileSync(join(book.root, '.grade/progress.json'), 'utf8'))).toEqual({
     version: 1,
-    tasks: { 'task-01-good': { best: 1, last: 1, here: true } },
+    tasks: {
+      'task-01-good': { best: 1, last: 1, here: true, sourceHash: expect.stringMatching(/^[0-9a-f]{64}$/) as string },
+    },
   });
 });
 

@@ -127,3 +127,16 @@ test('reports an unwritable folder instead of throwing', async () => {
   expect(sentence).toContain('Progress was not saved');
   expect(isDiskFull).toBe(false);
 });
+
+test('an interrupted run lowers the latest score only if a test failed', () => {
+  const solved = { 'task-01-a': { best: 9, last: 9, sourceHash: 'old' } };
+  const after = (verdict: TestResult['verdict']): unknown => {
+    const graded = result('task-01-a', 2, verdict).tasks.map((task) => ({
+      ...task,
+      tests: task.tests.flatMap((one): TestResult[] => [one, { ...one, verdict: 'not-run' }]),
+    }));
+    return progressAfterRun([], solved, graded, { 'task-01-a': 'new' });
+  };
+  expect(after('pass')).toEqual(solved);
+  expect(after('fail')).toEqual({ 'task-01-a': { best: 9, last: 2, sourceHash: 'new' } });
+});

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { isConclusive } from '../results/is-conclusive.ts';
-import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts';
+import { isConclusive, isInterruptedPass } from '../results/is-conclusive.ts';
+import { openTaskStore, toSaveFailure, type ByTask, type SaveFailure } from './task-store.ts';
 import type { Progress, RunResult, Task, TaskProgress, TaskResult } from '../results/model.ts';
 import { taskStatuses } from './task-status.ts';
 
@@ -20,10 +20,11 @@ export async function saveProgress(
   root: string,
   tasks: readonly Task[],
   result: RunResult,
+  hashes: ByTask<string> = {},
 ): Promise<SaveFailure | null> {
   const graded = result.tasks.filter(isConclusive);
   if (graded.length === 0) return null;
-  return updateProgress(root, (progress) => progressAfterRun(tasks, progress, graded));
+  return updateProgress(root, (progress) => progressAfterRun(tasks, progress, graded, hashes));
 }
 
 /** Makes an unfinished task the current one, unless any task is partly solved. */
@@ -65,18 +66,31 @@ export async function mergeProgress(root: string, other: Progress): Promise<void
   });
 }
 
-/** Returns `progress` with the scores of these results. */
-export function withGraded(progress: Progress, graded: readonly TaskResult[]): Progress {
+/** Returns `progress` with the scores of these results and the hashes of the graded files. */
+export function withGraded(progress: Progress, graded: readonly TaskResult[], hashes: ByTask<string> = {}): Progress {
   const merged = { ...progress };
-  for (const { task, points } of graded) {
-    merged[task] = { ...merged[task], best: Math.max(points, merged[task]?.best ?? 0), last: points };
+  for (const result of graded) {
+    const { task, points } = result;
+    const [stored, sourceHash] = [merged[task], hashes[task]];
+    if (stored && points < stored.last && isInterruptedPass(result)) continue;
+    merged[task] = {
+      ...stored,
+      best: Math.max(points, stored?.best ?? 0),
+      last: points,
+      ...(sourceHash !== undefined && { sourceHash }),
+    };
   }
   return merged;
 }
 
 /** Like `withGraded`, but an unfinished task also becomes current if it was graded alone and earned points. */
-export function progressAfterRun(tasks: readonly Task[], progress: Progress, graded: readonly TaskResult[]): Progress {
-  const merged = withGraded(progress, graded);
+export function progressAfterRun(
+  tasks: readonly Task[],
+  progress: Progress,
+  graded: readonly TaskResult[],
+  hashes: ByTask<string> = {},
+): Progress {
+  const merged = withGraded(progress, graded, hashes);
   const [one, ...more] = graded;
   if (!one || one.points === 0 || more.length > 0) return merged;
   const wasUnfinished = taskStatuses(tasks, progress).some(({ task, isDone }) => task.id === one.task && !isDone);
@@ -84,7 +98,7 @@ export function progressAfterRun(tasks: readonly Task[], progress: Progress, gra
 }
 
 function withCurrentTask(progress: Progress, taskId: string): Progress {
-  const others = Object.entries(progress).map(([task, { best, last }]) => [task, { best, last }] as const);
+  const others = Object.entries(progress).map(([task, { here: _, ...entry }]) => [task, entry] as const);
   return { ...Object.fromEntries(others), [taskId]: { best: 0, last: 0, ...progress[taskId], here: true } };
 }
 

@@ -7,7 +7,7 @@ const tasks = [
   fakeTask('task-02-b', { needs: ['task-03-c'] }),
   fakeTask('task-03-c', { needs: ['task-01-a'] }),
 ];
-const done = { best: 20, last: 3 };
+const done = { best: 20, last: 20 };
 
 function next(progress: Parameters<typeof taskStatuses>[1]): string | undefined {
   return nextTask(taskStatuses(tasks, progress))?.task.id;
@@ -43,8 +43,8 @@ test('lists a task’s unfinished prerequisites', () => {
 });
 
 test('caps a stored score at the task’s current maximum', () => {
-  expect(taskStatuses(tasks.slice(0, 1), { 'task-01-a': { best: 25, last: 1 } })).toMatchObject([
-    { best: 20, max: 20, isDone: true, started: true },
+  expect(taskStatuses(tasks.slice(0, 1), { 'task-01-a': { best: 25, last: 25 } })).toMatchObject([
+    { last: 20, best: 20, max: 20, isDone: true, started: true },
   ]);
 });
 

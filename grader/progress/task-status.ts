@@ -3,23 +3,41 @@ import type { Progress, Task } from '../results/model.ts';
 /** The learner's progress on one task. */
 export interface TaskStatus {
   readonly task: Task;
-  /** The best score so far, out of `max`. */
+  /** The latest score and the best so far, out of `max`. */
+  readonly last: number;
   readonly best: number;
   readonly max: number;
   /** Whether the task has ever earned a point. */
   readonly started: boolean;
+  /** Whether the latest grading earned all points. */
   readonly isDone: boolean;
+  /** Whether the file has changed since that grading. */
+  readonly isChanged: boolean;
   /** Whether this is the learner's current task. It may already be done. */
   readonly isCurrent: boolean;
 }
 
-export function taskStatuses(tasks: readonly Task[], progress: Progress): readonly TaskStatus[] {
+export function taskStatuses(
+  tasks: readonly Task[],
+  progress: Progress,
+  changed: readonly string[] = [],
+): readonly TaskStatus[] {
   return tasks.map((task) => {
     const max = task.manifest.tests.reduce((sum, { points }) => sum + points, 0);
     const stored = progress[task.id];
     // A task may have had more points before the workbook was updated.
     const best = Math.min(stored?.best ?? 0, max);
-    return { task, max, best, started: best > 0, isDone: best === max, isCurrent: stored?.here ?? false };
+    const last = Math.min(stored?.last ?? 0, max);
+    return {
+      task,
+      max,
+      last,
+      best,
+      started: best > 0,
+      isDone: last === max,
+      isChanged: changed.includes(task.id),
+      isCurrent: stored?.here ?? false,
+    };
   });
 }
 
@@ -50,4 +68,9 @@ function preferStarted(unfinished: readonly TaskStatus[]): TaskStatus | null {
 export function unmetPrerequisites({ task }: TaskStatus, statuses: readonly TaskStatus[]): readonly string[] {
   const done = new Set(statuses.filter(({ isDone }) => isDone).map((one) => one.task.id));
   return task.manifest.needs.filter((id) => !done.has(id));
+}
+
+/** Ids of the tasks whose file has changed since it was graded. */
+export function changedTasks(statuses: readonly TaskStatus[]): readonly string[] {
+  return statuses.filter(({ isChanged }) => isChanged).map(({ task }) => task.id);
 }

@@ -33,10 +33,11 @@ export function jsonConcepts(concepts: readonly GlossaryEntry[]): string {
 }
 
 /** Serializes the recommended next task, which is null when all are solved. */
-export function jsonNext({ next, missing, due }: NextTaskAdvice): string {
+export function jsonNext({ next, missing, changed, due }: NextTaskAdvice): string {
   const task = next && {
     task: next.task.id,
     title: next.task.manifest.title,
+    last: next.last,
     best: next.best,
     max: next.max,
     needs: next.task.manifest.needs,
@@ -44,7 +45,7 @@ export function jsonNext({ next, missing, due }: NextTaskAdvice): string {
     statement: `tasks/${next.task.id}/README.md`,
     file: `tasks/${next.task.id}/${next.task.manifest.file}`,
   };
-  return documentOf('next', { next: task, questionsDue: due });
+  return documentOf('next', { next: task, changed, questionsDue: due });
 }
 
 /** Wraps content with `format` and `version`. Increase `version` when a field changes its meaning. */

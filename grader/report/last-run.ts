@@ -1,5 +1,5 @@
 import { readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { lastRunFile } from '../progress/changed-files.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { toSaveFailure, type SaveFailure } from '../progress/task-store.ts';
 import type { Results, TaskResult, TestResult } from '../results/model.ts';
@@ -17,7 +17,7 @@ export interface LastRun {
 
 /** Returns null if the task was never graded or the saved file is unreadable or invalid. */
 export async function readLastRun(root: string, task: string): Promise<LastRun | null> {
-  const file = fileOf(root, task);
+  const file = lastRunFile(root, task);
   try {
     const [text, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
     const value = JSON.parse(text) as { version?: unknown; result?: unknown } | null;
@@ -31,7 +31,7 @@ export async function readLastRun(root: string, task: string): Promise<LastRun |
 /** Saves each judged task's result in its own file. Returns the first write error, or null. */
 export async function saveLastRun(root: string, { tasks }: Results): Promise<SaveFailure | null> {
   const graded = tasks.filter(isConclusive);
-  const unsaved = await Promise.all(graded.map((result) => save(fileOf(root, result.task), result)));
+  const unsaved = await Promise.all(graded.map((result) => save(lastRunFile(root, result.task), result)));
   return unsaved.find((one) => one !== null) ?? null;
 }
 
@@ -59,10 +59,6 @@ export async function withDiagrams(result: TaskResult): Promise<TaskResult> {
     return { ...test, failure, ...(diagram && { diagram }) };
   };
   return { ...result, tests: result.tests.map(withDiagram) };
-}
-
-function fileOf(root: string, task: string): string {
-  return join(root, '.grade', 'last', `${task}.json`);
 }
 
 /** Validates the fields that reports use, because the file may have been edited. */

@@ -197,11 +197,11 @@ test('the map shows what is done and what comes next', () => {
   ];
   const progress = { 'task-01-one': { best: 9, last: 5 }, 'task-02-two': { best: 2, last: 1 } };
   expect(mapLines({ tasks, broken: [] }, progress, options).join('\n')).toMatchInlineSnapshot(`
-    "The Consensus: 1 of 3 tasks done, 7 of 15 points
+    "The Consensus: 1 of 3 tasks done, 6 of 15 points (best 7)
 
     A
       ✓ task-01  one      5 of 5
-      ~ task-02  two      2 of 5
+      ~ task-02  two      1 of 5 (best 2)
 
     B
       · task-03  three    0 of 5

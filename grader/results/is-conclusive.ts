@@ -13,3 +13,9 @@ export function isConclusive({ tests, problem }: TaskResult): boolean {
 export function isSolved({ tests, problem }: TaskResult): boolean {
   return !problem && tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass');
 }
+
+/** Whether grading was interrupted before any test failed, so that the points understate the submission. */
+export function isInterruptedPass({ tests, problem }: TaskResult): boolean {
+  const others = tests.filter(({ verdict }) => verdict !== 'pass');
+  return !problem && others.length > 0 && others.every(({ verdict }) => verdict === 'not-run');
+}

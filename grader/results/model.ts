@@ -207,6 +207,8 @@ export interface TaskProgress {
   readonly best: number;
   /** Points of the last run. */
   readonly last: number;
+  /** The SHA-256 of the file that earned `last`, if recorded. */
+  readonly sourceHash?: string;
   /** Marks the learner's current task. */
   readonly here?: true;
 }

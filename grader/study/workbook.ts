@@ -1,5 +1,6 @@
 import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { Discovery, Progress } from '../results/model.ts';
+import { findChangedTasks } from '../progress/changed-files.ts';
 import { readProgress } from '../progress/progress.ts';
 import { nextTask, taskStatuses } from '../progress/task-status.ts';
 import { readComparisons, type Comparison } from './comparison.ts';
@@ -10,6 +11,8 @@ import { readQuestions, type Question } from './questions.ts';
 /** A workbook's tasks and study material, and the learner's progress. */
 export interface Workbook extends Discovery {
   readonly progress: Progress;
+  /** Ids of the tasks whose file has changed since it was graded. */
+  readonly changed: readonly string[];
   /** The goal of the next task, as Markdown; empty when all tasks are done. */
   readonly goal: string;
   readonly questions: readonly Question[];
@@ -22,6 +25,7 @@ export const emptyWorkbook: Workbook = {
   tasks: [],
   broken: [],
   progress: {},
+  changed: [],
   goal: '',
   questions: [],
   comparisons: [],
@@ -33,12 +37,13 @@ export const emptyWorkbook: Workbook = {
 export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
   const progress = await readProgress(root);
   const next = nextTask(taskStatuses(tasks, progress));
-  const [goal, questions, comparisons, glossary, mistakes] = await Promise.all([
+  const [changed, goal, questions, comparisons, glossary, mistakes] = await Promise.all([
+    findChangedTasks(root, tasks, progress),
     next ? readTaskGoal(next.task) : '',
     readQuestions(tasks),
     readComparisons(root),
     readGlossary(root),
     loadMistakes(root).catch(() => []),
   ]);
-  return { tasks, broken, progress, goal, questions, comparisons, glossary, mistakes };
+  return { tasks, broken, progress, changed, goal, questions, comparisons, glossary, mistakes };
 }

@@ -19,6 +19,7 @@ const paxos = fakeTask('task-11-paxos', {
 export const smallWorkbook: Workbook = {
   tasks: [first, commitment, paxos],
   broken: [{ id: 'task-04-x', message: "tasks/task-04-x/task.json can't be used: title." }],
+  changed: [],
   progress: { [first.id]: { best: 20, last: 20 }, [commitment.id]: { best: 5, last: 2 } },
   goal: '**Goal.** An entry can never be *lost* again.',
   questions: [

@@ -1,3 +1,4 @@
+import { hashSubmissions } from '../../progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { setCurrentTaskIfIdle } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -32,6 +33,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     if (tasks[0] && tasks.length === 1) await setCurrentTaskIfIdle(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
+    const hashes = await hashSubmissions(tasks);
     const startedAt = performance.now();
     const diagnosisWorker = host ? undefined : createDiagnosisWorker(session.toolkit.diagnosis, root);
     const result = await addDiagnoses(
@@ -50,7 +52,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
         ...(await reportFooter(session, result)),
       ]);
     }
-    const hasDiskSpace = await saveResult(session, result);
+    const hasDiskSpace = await saveResult(session, result, hashes);
     const areWritten = await writeDocuments(session, documents, { result, seconds });
     return exitCodeForDocuments(documents, areWritten, hasDiskSpace ? exitCodeOf(result) : exitCodes.graderError);
   });

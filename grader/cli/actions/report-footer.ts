@@ -1,3 +1,4 @@
+import { findChangedTasks } from '../../progress/changed-files.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult } from '../../results/model.ts';
@@ -28,8 +29,10 @@ export async function reportFooter(
   const task = tasks.find(({ id }) => id === result.task);
   if (!task) return [];
   if (isUntouched) return ['', ...proseLines(await readTaskGoal(task), options)];
+  const progress = await readProgress(root);
+  const changed = (await findChangedTasks(root, tasks, progress)).filter((id) => id !== task.id);
   // Include the current result, which has not been saved yet.
-  const standings = taskStatuses(tasks, progressAfterRun(tasks, await readProgress(root), [result]));
+  const standings = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
   const next = nextTask(standings);
   const goal = next ? await readTaskGoal(next.task) : '';
   return solvedLines(

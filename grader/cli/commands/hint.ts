@@ -7,7 +7,8 @@ import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal
 import { hintsForCause, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
-import { isSavedSince } from '../actions/saved-since.ts';
+import { hasChanged } from '../../progress/changed-files.ts';
+import { readProgress } from '../../progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
@@ -52,7 +53,7 @@ async function showHintForRun(
   const { result } = last;
   const options = reportOptions(root, terminal);
   const advice = adviceFor(result);
-  if (await isSavedSince(task, last)) {
+  if (await hasChanged(root, task, await readProgress(root))) {
     terminal.note(
       `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );

@@ -1,3 +1,4 @@
+import { findChangedTasks } from '../../progress/changed-files.ts';
 import { checkProgressFile, readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { mapLines } from '../../report/terminal/map-lines.ts';
@@ -7,7 +8,8 @@ import { reportOptions } from '../terminal/terminal.ts';
 /** `grade` without arguments: prints the task map, with the learner's progress and the next task. */
 export async function showMap({ root, terminal, loadTasks }: Session): Promise<ExitCode> {
   const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), checkProgressFile(root)]);
-  terminal.print(mapLines(discovery, progress, reportOptions(root, terminal)));
+  const changed = await findChangedTasks(root, discovery.tasks, progress);
+  terminal.print(mapLines(discovery, progress, reportOptions(root, terminal), changed));
   if (damaged !== null) terminal.note(damaged);
   return discovery.broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
 }

@@ -43,6 +43,7 @@ test('suggests the next unsolved task and counts the due questions', async () =>
     next: {
       task: 'task-02-two',
       title: 'A fixture',
+      last: 0,
       best: 0,
       max: 1,
       needs: [],
@@ -50,6 +51,7 @@ test('suggests the next unsolved task and counts the due questions', async () =>
       statement: 'tasks/task-02-two/README.md',
       file: 'tasks/task-02-two/part.ts',
     },
+    changed: [],
     questionsDue: 1,
   });
 });

@@ -1,3 +1,4 @@
+import { findChangedTasks } from '../../progress/changed-files.ts';
 import { setCurrentTask, readProgress } from '../../progress/progress.ts';
 import { readTaskGoal } from '../../study/goal.ts';
 import { readReviews } from '../../study/review-store.ts';
@@ -44,12 +45,14 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean): 
   for (const warning of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
     terminal.note(warning);
   if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
-  const standings = taskStatuses(tasks, progress);
+  const changed = await findChangedTasks(root, tasks, progress);
+  const standings = taskStatuses(tasks, progress, changed);
   const next = nextTask(standings);
   const now = new Date();
   const questions = await readQuestions(tasks);
   const suggestion = {
     next,
+    changed,
     missing: next ? unmetPrerequisites(next, standings) : [],
     goal: next ? await readTaskGoal(next.task) : '',
     due: questions.filter((one) => isDue(reviewOf(one), now)).length,

@@ -32,7 +32,7 @@ export async function pickUnsolvedPuzzle(
   const [{ tasks }, progress] = await Promise.all([loadTasks(), readProgress(root)]);
   const done = new Set(
     taskStatuses(tasks, progress)
-      .filter(({ isDone }) => isDone)
+      .filter(({ best, max }) => best === max)
       .map((standing) => standing.task.id),
   );
   const eligible = all.filter((puzzle) => done.has(puzzle.task));

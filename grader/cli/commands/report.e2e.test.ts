@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, utimesSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -40,8 +40,7 @@ test('reports the stored results in any format without running tests', async () 
 });
 
 test('warns about outdated and missing results', async () => {
-  const later = new Date(Date.now() + 60_000);
-  utimesSync(join(book.root, 'tasks/task-01-good/part.ts'), later, later);
+  appendFileSync(join(book.root, 'tasks/task-01-good/part.ts'), '\n// edited\n');
   const { code, out, err } = await grade('report', '1', '3', '--format', 'csv');
   expect(code).toBe(0);
   expect(out.split('\r\n')).toHaveLength(3);

@@ -6,7 +6,8 @@ import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
 import { openPage } from '../actions/open-page.ts';
 import { formatOptions } from '../options.ts';
-import { isSavedSince } from '../actions/saved-since.ts';
+import { hasChanged } from '../../progress/changed-files.ts';
+import { readProgress } from '../../progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
 
@@ -52,9 +53,10 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
     throw new UsageError(
       `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
     );
+  const progress = await readProgress(root);
   for (const { task, last } of stored) {
     const gradeCommand = `npx grade ${shortId(task.id)}`;
-    if (last && (await isSavedSince(task, last)))
+    if (last && (await hasChanged(root, task, progress)))
       terminal.note(
         `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: ${gradeCommand}`,
       );

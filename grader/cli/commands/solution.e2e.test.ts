@@ -43,7 +43,7 @@ test('prints the reference and a diff once the task is solved', async () => {
   expect(compared).toMatch(
     /\n {2}- .*termAt\(candidate\) == currentTerm.*\n {2}\+ .*termAt\(candidate\) === currentTerm/,
   );
-  expect(compared).toMatch(/\nOther designs are right, too:\n {2}npx grade solution task-03 --design ascending-scan\n/);
+  expect(compared).toMatch(/\nOther correct solutions:\n {2}npx grade solution task-03 --design ascending-scan\n/);
   expect(readFileSync(join(book.root, file), 'utf8')).toBe(learnerCode);
 });
 

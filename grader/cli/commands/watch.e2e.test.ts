@@ -81,7 +81,12 @@ test('clears the screen and regrades on each save', async () => {
   expect(screen()).toContain('boom');
   await expect
     .poll(() => JSON.parse(readFileSync(join(book.root, '.grade/progress.json'), 'utf8')) as unknown)
-    .toEqual({ version: 1, tasks: { 'task-01-one': { best: 2, last: 1, here: true } } });
+    .toEqual({
+      version: 1,
+      tasks: {
+        'task-01-one': { best: 2, last: 1, here: true, sourceHash: expect.stringMatching(/^[0-9a-f]{64}$/) as string },
+      },
+    });
 });
 
 test('recovers from an infinite loop by timeout or on the next save', async () => {
@@ -199,7 +204,7 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
     '## Why five servers?\n\nTo lose two.\n\n## Why not four?\n\nThey lose one.\n',
   );
   const { waitForText, press, screen, ended } = await startWatch(right);
-  await waitForText(/Interviewers ask +key i\n +Why five servers\?\n +Why not four\?\n/);
+  await waitForText(/Interview questions +key i\n +Why five servers\?\n +Why not four\?\n/);
   press('i');
   await waitForText(/^2 questions[^]*Enter for the answer, q to quit>\n$/);
   for (const key of 'no\r') press(key);

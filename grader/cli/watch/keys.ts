@@ -1,3 +1,4 @@
+import { hashSubmissions } from '../../progress/changed-files.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run.ts';
 import { readProgress } from '../../progress/progress.ts';
@@ -85,6 +86,7 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
   const { root, toolkit, terminal } = session;
   const { tasks } = await session.loadTasks();
   const { options, limits, host } = watchOptions;
+  const hashes = await hashSubmissions(tasks);
   terminal.status('all tasks  starting');
   const result = await inbox.runUntil(isUrgent, (signal) =>
     run({
@@ -102,7 +104,7 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(session, result);
   show(overviewLines(withDiagnoses, reportOptions(root, terminal)));
-  await saveResult(session, withDiagnoses);
+  await saveResult(session, withDiagnoses, hashes);
   return null;
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hashSubmissions } from '../../progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { differingLines } from '../../support/differing-lines.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -111,7 +112,7 @@ export async function openWatchSession(
       // This run covers all saves so far, so discard their events.
       await watcher.catchUp();
       inbox.drop((one) => one.kind === 'saved');
-      const text = await read();
+      const [text, hashes] = await Promise.all([read(), hashSubmissions([task])]);
       const preloadTimer = setTimeout(() => void runner.preload().catch(() => undefined), LONG_RUN_MS);
       const prepareDiagnosis = diagnosisWorker?.listener();
       const running = inbox.runUntil(isUrgent, (signal) =>
@@ -153,7 +154,7 @@ export async function openWatchSession(
         ...(summary.length > 0 ? ['', ...summary] : []),
         ...(notes.length > 0 ? ['', ...notes] : []),
       ]);
-      await saveResult(session, last);
+      await saveResult(session, last, hashes);
       void runner.warmUp().catch(() => undefined);
     },
     close: async () => {

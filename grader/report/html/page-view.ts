@@ -102,7 +102,8 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
   const outcomes = run.tasks.map((view, i) =>
     outcomeView(withNextSteps(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }),
   );
-  const map = mapView(taskStatuses(workbook.tasks, withGraded(workbook.progress, result.tasks.filter(isConclusive))));
+  const progress = withGraded(workbook.progress, result.tasks.filter(isConclusive));
+  const map = mapView(taskStatuses(workbook.tasks, progress, workbook.changed));
   const titles = new Map(workbook.tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
   const chapterOf = <Entry>(
     entries: readonly { readonly task: string | null; readonly entry: Entry }[],

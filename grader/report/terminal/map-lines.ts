@@ -1,14 +1,21 @@
 import type { Discovery, Progress } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { nextTask, taskStatuses, type TaskStatus } from '../../progress/task-status.ts';
+import { changedTasks, nextTask, taskStatuses, type TaskStatus } from '../../progress/task-status.ts';
 import { plural } from '../../support/plural.ts';
+import { completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
+import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
 /** Lists all tasks with their progress, followed by the recommended next task. */
-export function mapLines({ tasks, broken }: Discovery, progress: Progress, options: ReportOptions): readonly string[] {
+export function mapLines(
+  { tasks, broken }: Discovery,
+  progress: Progress,
+  options: ReportOptions,
+  changed: readonly string[] = [],
+): readonly string[] {
   const { paint, width } = options;
-  const rows = taskStatuses(tasks, progress);
+  const rows = taskStatuses(tasks, progress, changed);
   const lines = [headLine(rows, options)];
   for (const subtrack of new Set(tasks.map(({ manifest }) => manifest.subtrack))) {
     lines.push('', paint.strong(subtrack));
@@ -17,27 +24,33 @@ export function mapLines({ tasks, broken }: Discovery, progress: Progress, optio
     );
   }
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
-  return [...lines, '', ...nextLines(rows, options)];
+  return [...lines, '', ...nextLines(rows, options), ...changedLines(changed, options)];
 }
 
 function headLine(rows: readonly TaskStatus[], { paint }: ReportOptions): string {
   const done = rows.filter(({ isDone }) => isDone).length;
-  const best = rows.reduce((sum, row) => sum + row.best, 0);
-  const max = rows.reduce((sum, row) => sum + row.max, 0);
-  return `${paint.strong('The Consensus')}: ${done} of ${plural(rows.length, 'task')} done, ${best} of ${plural(max, 'point')}`;
+  return `${paint.strong('The Consensus')}: ${done} of ${plural(rows.length, 'task')} done, ${formatScore(totalScore(rows))}`;
 }
 
 function rowLine(row: TaskStatus, rows: readonly TaskStatus[], { paint }: ReportOptions): string {
   const titles = Math.max(...rows.map(({ task }) => widthOf(task.manifest.title)));
-  const mark = row.isDone ? paint.good('✓') : row.started ? paint.warn('~') : paint.dim('·');
-  const points = `${String(row.best).padStart(3)} of ${row.max}`;
-  return `  ${mark} ${shortId(row.task.id)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}`;
+  const mark = row.isChanged
+    ? paint.warn('?')
+    : row.isDone
+      ? paint.good('✓')
+      : row.started
+        ? paint.warn('~')
+        : paint.dim('·');
+  const points = `${String(row.last).padStart(3)} of ${row.max}`;
+  return `  ${mark} ${shortId(row.task.id)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}${scoreNotes(row)}`;
 }
 
 function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions): readonly string[] {
   const next = nextTask(rows);
   if (!next)
-    return rows.length === 0 ? ['There are no tasks in this workbook yet.'] : [paint.good('All tasks are solved.')];
+    return rows.length === 0
+      ? ['There are no tasks in this workbook yet.']
+      : [paint.good(completionText(changedTasks(rows)))];
   const { task } = next;
   const text =
     `Next: ${shortId(task.id)} ${task.manifest.title}. Open tasks/${task.id}/${task.manifest.file} ` +

@@ -11,47 +11,56 @@ const task = fakeTask('task-03-commitment', {
   needs: ['task-01-a', 'task-02-b'],
   file: 'commitment.ts',
 });
-const standing: TaskStatus = { task, best: 7, max: 20, started: true, isDone: false, isCurrent: true };
+const standing: TaskStatus = {
+  task,
+  last: 7,
+  best: 7,
+  isChanged: false,
+  max: 20,
+  started: true,
+  isDone: false,
+  isCurrent: true,
+};
 const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
 
 test('shows the next task with its prerequisites, goal and files', () => {
-  expect(nextLines({ next: standing, missing: [], goal, due: 2 }, options).join('\n')).toMatchInlineSnapshot(`
+  expect(nextLines({ next: standing, missing: [], goal, changed: [], due: 2 }, options).join('\n')).toMatchInlineSnapshot(`
     "Next: task-03 Commitment                                          7 of 20 points
-      You have begun it: npx grade hint task-03 gives a hint at its last failure. It
-      builds on task-01 and task-02.
+      For a hint about its last failure, run npx grade hint task-03. It builds on
+      task-01 and task-02.
 
       Goal. The leader has sent its entries out. From which moment on can an entry
       never be lost again?
 
       Statement: tasks/task-03-commitment/README.md
-      You write: tasks/task-03-commitment/commitment.ts
-      Then:      npx grade watch task-03
+      Your file: tasks/task-03-commitment/commitment.ts
+      Run:       npx grade watch task-03
 
     2 interview questions are due: npx grade interview"
   `);
 });
 
 test('handles no prerequisites, unsolved prerequisites and a missing statement', () => {
-  const first = { ...standing, best: 0, started: false, task: fakeTask('task-01-a') };
-  expect(nextLines({ next: first, missing: [], goal: '', due: 0 }, options).join('\n')).toMatchInlineSnapshot(`
+  const first = { ...standing, last: 0, best: 0, started: false, task: fakeTask('task-01-a') };
+  expect(nextLines({ next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n')).toMatchInlineSnapshot(`
     "Next: task-01 A fixture                                                20 points
 
       Statement: tasks/task-01-a/README.md
-      You write: tasks/task-01-a/part.ts
-      Then:      npx grade watch task-01"
+      Your file: tasks/task-01-a/part.ts
+      Run:       npx grade watch task-01"
   `);
   const waiting = nextLines(
-    { next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', due: 0 },
+    { next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', changed: [], due: 0 },
     options,
   ).join(' ');
   expect(waiting.replaceAll(/\s+/g, ' ')).toContain(
-    'It builds on task-01 and task-02. Until you have solved task-02, the grader uses its own solution there.',
+    'It builds on task-01 and task-02. Until you have solved task-02, the grader uses its reference code instead.',
   );
 });
 
 test('shows completion and due questions when all tasks are solved', () => {
-  expect(nextLines({ next: null, missing: [], goal: '', due: 0 }, options)).toEqual(['All tasks are solved.']);
-  expect(nextLines({ next: null, missing: [], goal: '', due: 1 }, options)).toEqual([
+  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 0 }, options)).toEqual(['All tasks are solved.']);
+  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 1 }, options)).toEqual([
     'All tasks are solved.',
     '',
     '1 interview question is due: npx grade interview',
@@ -60,7 +69,7 @@ test('shows completion and due questions when all tasks are solved', () => {
 
 test('no line is wider than the terminal', () => {
   const lines = nextLines(
-    { next: standing, missing: [], goal: 'word '.repeat(60), due: 12 },
+    { next: standing, missing: [], goal: 'word '.repeat(60), changed: [], due: 12 },
     { ...options, width: 46 },
   );
   expect(lines.filter((line) => widthOf(line) > 46 && !line.includes('tasks/'))).toEqual([]);

@@ -3,6 +3,8 @@ import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { proseLines } from './prose-lines.ts';
+import { completionText, formatScore } from '../views/progress-text.ts';
+import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
@@ -12,6 +14,8 @@ export interface NextTaskAdvice {
   readonly next: TaskStatus | null;
   /** Folder names of the next task's unsolved prerequisites. */
   readonly missing: readonly string[];
+  /** Ids of the tasks whose file has changed since it was graded. */
+  readonly changed: readonly string[];
   /** The opening of the next task's statement, as Markdown. */
   readonly goal: string;
   /** How many interview questions are due. */
@@ -21,12 +25,16 @@ export interface NextTaskAdvice {
 const LABEL_WIDTH = 13;
 
 /** Formats the next task with its prerequisites and goal, and the number of interview questions due. */
-export function nextLines({ next, missing, goal, due }: NextTaskAdvice, options: ReportOptions): readonly string[] {
+export function nextLines(
+  { next, missing, changed, goal, due }: NextTaskAdvice,
+  options: ReportOptions,
+): readonly string[] {
   const { paint, width } = options;
   const availableWidth = readingWidth(width);
   const questions = `${plural(due, 'interview question')} ${due === 1 ? 'is' : 'are'} due: npx grade interview`;
   return [
-    ...(next ? taskLines(next, missing, goal, options) : [paint.good('All tasks are solved.')]),
+    ...(next ? taskLines(next, missing, goal, options) : [paint.good(completionText(changed))]),
+    ...changedLines(changed, options),
     ...(due > 0 ? ['', ...wrap(questions, availableWidth)] : []),
   ];
 }
@@ -37,16 +45,16 @@ function taskLines(
   goal: string,
   options: ReportOptions,
 ): readonly string[] {
-  const { task, best, max } = next;
+  const { task, max } = next;
   const availableWidth = readingWidth(options.width);
   const left = `Next: ${shortId(task.id)} ${escapeText(task.manifest.title)}`;
-  const right = next.started ? `${best} of ${plural(max, 'point')}` : plural(max, 'point');
+  const right = next.started ? formatScore(next) : plural(max, 'point');
   const reason = reasonFor(next, missing);
   const beginning = proseLines(goal, options);
   const pointers = [
     ['Statement', `tasks/${task.id}/README.md`],
-    ['You write', `tasks/${task.id}/${task.manifest.file}`],
-    ['Then', `npx grade watch ${shortId(task.id)}`],
+    ['Your file', `tasks/${task.id}/${task.manifest.file}`],
+    ['Run', `npx grade watch ${shortId(task.id)}`],
   ] as const;
   return [
     options.paint.strong(left) + ' '.repeat(Math.max(2, availableWidth - widthOf(left) - widthOf(right))) + right,
@@ -60,10 +68,10 @@ function taskLines(
 function reasonFor({ task, started }: TaskStatus, missing: readonly string[]): string {
   const { needs } = task.manifest;
   return [
-    ...(started ? [`You have begun it: npx grade hint ${shortId(task.id)} gives a hint at its last failure.`] : []),
+    ...(started ? [`For a hint about its last failure, run npx grade hint ${shortId(task.id)}.`] : []),
     ...(needs.length > 0 ? [`It builds on ${formatTaskList(needs)}.`] : []),
     ...(missing.length > 0
-      ? [`Until you have solved ${formatTaskList(missing)}, the grader uses its own solution there.`]
+      ? [`Until you have solved ${formatTaskList(missing)}, the grader uses its reference code instead.`]
       : []),
   ].join(' ');
 }

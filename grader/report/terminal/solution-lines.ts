@@ -75,7 +75,7 @@ function othersLines({ others }: Solution, width: number): readonly string[] {
     ({ command, file }) =>
       `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`,
   );
-  return ['', 'Other designs are right, too:', ...lines];
+  return ['', 'Other correct solutions:', ...lines];
 }
 
 interface Hunk {

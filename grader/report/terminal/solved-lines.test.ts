@@ -21,12 +21,12 @@ const solved: SolvedView = {
 test('shows other designs, interview questions and the next task, each with its command or key', () => {
   const goal = `**Goal.** A message\narrives. ${'You write the answer to it. '.repeat(9)}`;
   expect(solvedLines(solved, { standings, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
-    "  ✓ Solved. That makes 1 of 2 tasks.
+    "  ✓ Solved. 1 of 2 tasks done.
 
-      Other designs are right, too                        npx grade solution task-01
+      Other correct solutions                             npx grade solution task-01
         one-way, another-way
 
-      Interviewers ask                                   npx grade interview task-01
+      Interview questions                                npx grade interview task-01
         Why five servers?
         Why not four?
 
@@ -44,7 +44,7 @@ test('shows other designs, interview questions and the next task, each with its 
 test('omits empty sections and reports when all tasks are solved', () => {
   expect(
     solvedLines({ ...solved, designs: '', questions: [] }, { standings, next: null, goal: '' }, false, options),
-  ).toEqual(['  ✓ Solved. That makes 1 of 2 tasks.', '', '  All tasks are solved.']);
+  ).toEqual(['  ✓ Solved. 1 of 2 tasks done.', '', '  All tasks are solved.']);
 });
 
 test('fits a small terminal in height and width', () => {

@@ -1,7 +1,9 @@
 import { inlineText } from '../../support/inline-text.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import type { TaskStatus } from '../../progress/task-status.ts';
+import { changedTasks, type TaskStatus } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
+import { completionText } from '../views/progress-text.ts';
+import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { plural } from '../../support/plural.ts';
 import type { SolvedView } from '../views/solved-view.ts';
@@ -34,14 +36,15 @@ export function solvedLines(
     const gap = Math.max(2, availableWidth + 2 - widthOf(title) - widthOf(action));
     return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
+  const changed = changedTasks(standings);
   const done = standings.filter(({ isDone }) => isDone).length;
   return [
-    `  ${paint.good(`✓ Solved. That makes ${done} of ${plural(standings.length, 'task')}.`)}`,
-    ...(designs === '' ? [] : section('Other designs are right, too', 's', solution, wrap(designs, availableWidth))),
+    `  ${paint.good(`✓ Solved. ${done} of ${plural(standings.length, 'task')} done.`)}`,
+    ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0
       ? []
       : section(
-          'Interviewers ask',
+          'Interview questions',
           'i',
           interview,
           questions.flatMap((question) => wrap(inlineText(question), availableWidth)),
@@ -53,6 +56,7 @@ export function solvedLines(
           `npx grade watch ${shortId(next.task.id)}`,
           goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), availableWidth, GOAL_LINES),
         )
-      : ['', `  ${paint.good('All tasks are solved.')}`]),
+      : ['', `  ${paint.good(completionText(changed))}`]),
+    ...changedLines(changed, options, '  '),
   ];
 }

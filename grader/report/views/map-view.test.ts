@@ -11,7 +11,7 @@ const tasks = [
 ];
 const tasksAfter = (progress: Readonly<Record<string, number>>) =>
   mapView(
-    taskStatuses(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: 0 }]))),
+    taskStatuses(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: best }]))),
   ).subtracks.flatMap(({ stations }) => stations);
 
 test('marks a task as done, begun, ready, or waiting for its latest prerequisite', () => {

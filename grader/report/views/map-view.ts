@@ -1,8 +1,9 @@
 import type { Task } from '../../results/model.ts';
-import { unmetPrerequisites, nextTask, type TaskStatus } from '../../progress/task-status.ts';
+import { changedTasks, unmetPrerequisites, nextTask, type TaskStatus } from '../../progress/task-status.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import { changedNotice, completionText, formatScore, scoreNotes, totalScore } from './progress-text.ts';
 
 /** The view model of the task map: one grid row per task (`stations`), with arcs in the margin for prerequisites. */
 export interface MapView {
@@ -16,6 +17,10 @@ export interface MapView {
     readonly stations: readonly MapTaskView[];
   }[];
   readonly next: MapTaskView | null;
+  /** Shown if there is no next task. */
+  readonly completion: string;
+  /** A notice about files that have changed since they were graded, or empty. */
+  readonly changed: string;
 }
 
 export interface MapTaskView {
@@ -72,18 +77,20 @@ export function mapView(standings: readonly TaskStatus[]): MapView {
     isNext: standing === next,
     arcs: directNeeds(standing.task, tasks).map((need) => arcBetween(need, standing.task.id)),
   });
-  const best = standings.reduce((sum, standing) => sum + standing.best, 0);
-  const max = standings.reduce((sum, standing) => sum + standing.max, 0);
+  const total = totalScore(standings);
+  const changed = changedTasks(standings);
   return {
     tasksDone: `${standings.filter(({ isDone }) => isDone).length} of ${plural(standings.length, 'task')} done`,
-    points: `${best} of ${plural(max, 'point')}`,
-    percent: percentOf(best, max),
+    points: formatScore(total),
+    percent: percentOf(total.last, total.max),
     subtracks: groups.map((group, i) => ({
       title: escapeText(subtracks[i] ?? ''),
       row: rowOf(group[0]?.task.id ?? '') - 1,
       stations: group.map(positionTask),
     })),
     next: next && positionTask(next),
+    completion: completionText(changed),
+    changed: changedNotice(changed),
   };
 }
 
@@ -91,7 +98,7 @@ function mapTaskView(
   standing: TaskStatus,
   standings: readonly TaskStatus[],
 ): Omit<MapTaskView, 'row' | 'isNext' | 'arcs'> {
-  const { task, best, max, started, isDone } = standing;
+  const { task, last, max, started, isDone } = standing;
   const tasks = standings.map((other) => other.task);
   const missing = unmetPrerequisites(standing, standings);
   const waitsFor = missing.filter((id) => !missing.some((other) => transitiveNeeds(other, tasks).has(id)));
@@ -104,12 +111,12 @@ function mapTaskView(
     title: escapeText(task.manifest.title),
     state,
     standing:
-      state === 'ready'
+      (state === 'ready'
         ? 'ready'
         : state === 'waiting'
           ? `after ${formatList(waitsFor.map(numberOf))}`
-          : `${best} of ${max}`,
-    percent: percentOf(best, max),
+          : `${last} of ${max}`) + scoreNotes(standing),
+    percent: percentOf(last, max),
   };
 }
 

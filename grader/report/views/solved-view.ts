@@ -37,10 +37,10 @@ export function solvedNextView({ designs, solution, questions, interview }: Solv
   return {
     sentence: 'Solved. Before you go on:',
     commands: [
-      ...(designs === '' ? [] : [{ command: solution, does: `Other designs are right, too: ${designs}.` }]),
+      ...(designs === '' ? [] : [{ command: solution, does: `Other correct solutions: ${designs}.` }]),
       ...(questions.length === 0
         ? []
-        : [{ command: interview, does: `Interviewers ask: ${questions.map(inlineText).join(' ')}` }]),
+        : [{ command: interview, does: `Interview questions: ${questions.map(inlineText).join(' ')}` }]),
     ],
   };
 }

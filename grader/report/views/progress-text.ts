@@ -1,0 +1,34 @@
+import type { TaskStatus } from '../../progress/task-status.ts';
+import { plural } from '../../support/plural.ts';
+import { shortId } from '../../workbook/task-id.ts';
+
+type Score = Pick<TaskStatus, 'last' | 'best' | 'max'>;
+
+export function totalScore(scores: readonly Score[]): Score {
+  const sum = (field: keyof Score): number => scores.reduce((total, score) => total + score[field], 0);
+  return { last: sum('last'), best: sum('best'), max: sum('max') };
+}
+
+/** Such as `15 of 20 points (best 20)`. */
+export function formatScore({ last, best, max }: Score): string {
+  return `${last} of ${plural(max, 'point')}${scoreNotes({ last, best, isChanged: false })}`;
+}
+
+/** The suffix for a task's latest points, such as ` (best 20, file changed)`. Empty if neither applies. */
+export function scoreNotes({ last, best, isChanged }: Pick<TaskStatus, 'last' | 'best' | 'isChanged'>): string {
+  const notes = [...(best > last ? [`best ${best}`] : []), ...(isChanged ? ['file changed'] : [])];
+  return notes.length === 0 ? '' : ` (${notes.join(', ')})`;
+}
+
+/** Asks the learner to grade the changed tasks again. Empty if there are none. */
+export function changedNotice(changed: readonly string[]): string {
+  if (changed.length === 0) return '';
+  const subject =
+    changed.length === 1 ? '1 file has changed since it was' : `${changed.length} files have changed since they were`;
+  return `${subject} graded. Run: npx grade ${changed.map(shortId).join(' ')}`;
+}
+
+/** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */
+export function completionText(changed: readonly string[]): string {
+  return changed.length === 0 ? 'All tasks are solved.' : 'All tasks passed when they were last graded.';
+}
