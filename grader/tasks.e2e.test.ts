@@ -1,4 +1,4 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { gradeIn } from './cli/testing/grade-in.ts';
@@ -6,6 +6,8 @@ import { discover } from './workbook/discover.ts';
 import { isNotWritten } from './results/is-not-written.ts';
 import type { RunResult } from './results/model.ts';
 import { copyTask } from './testing/copy-task.ts';
+import { stubsOf, withStubs } from './testing/partly-written.ts';
+import { nextView } from './report/views/next-view.ts';
 import { emptyWorkbook } from './testing/workbook.ts';
 
 const { tasks, broken } = await discover(join(import.meta.dirname, '..'));
@@ -39,6 +41,27 @@ describe('the starter', () => {
   test.each(ids)('of %s fails every test as not written', (id) => {
     expect(graded.get(id)?.tests.filter((result) => !isNotWritten(result))).toEqual([]);
     expect(graded.get(id)?.points).toBe(0);
+  });
+});
+
+describe('the first half of the reference', () => {
+  const divisible = tasks.filter(({ manifest }) => manifest.exports.length > 1);
+  const written = new Map<string, readonly string[]>();
+  let graded: Awaited<ReturnType<typeof gradeAll>>;
+  beforeAll(async () => {
+    for (const { id, manifest } of divisible) {
+      const read = (folder: string): string => readFileSync(join(book.root, folder, id, manifest.file), 'utf8');
+      const names = stubsOf(read('tasks'));
+      const count = Math.floor(names.length / 2);
+      written.set(id, names.slice(0, count));
+      book.write(`tasks/${id}/${manifest.file}`, withStubs(read('solutions'), names.slice(count)));
+    }
+    graded = await gradeAll();
+  }, 600_000);
+
+  test.each(divisible.map(({ id }) => id))('of %s is right so far', (id) => {
+    const result = graded.get(id);
+    expect(result && nextView(result, book.root)?.sentence).toContain(`Right so far: ${written.get(id)?.join(', ')}.`);
   });
 });
 

@@ -1,6 +1,7 @@
 import type {
   Cause as FoundCause,
   DeclaredCase,
+  EarlyCheck,
   Failure,
   Reach,
   SuiteFault,
@@ -25,6 +26,8 @@ export interface TaskManifest {
   readonly part: string;
   /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
+  /** Groups of exports that share data in a format of the learner's choice, so they can't mix with the reference's. */
+  readonly sharedData?: readonly (readonly string[])[];
   /** For a capstone: ids of the earlier tasks whose parts also come from the learner. */
   readonly own?: readonly string[];
   /** Coverage goals, such as `elections won`, that the suites must reach when run on the reference. */
@@ -96,6 +99,7 @@ export interface TestResult {
   readonly failure?: Failure;
   /** Up to a few lines that the code printed during a passing test. */
   readonly output?: readonly string[];
+  readonly earlyCheck?: EarlyCheck;
   /** The failing run's diagram, which replaces the trace in stored results. */
   readonly diagram?: Diagram;
   readonly reach?: Reach;

@@ -6,6 +6,7 @@ import type { HostedCode, Script } from '../isolate/protocol.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { importCompiled, loadersOf } from './compile/import-compiled.ts';
 import type { Isolation, Job, JobUnit } from './job.ts';
+import { earlyCheckSettings } from './partly-written.ts';
 import { writeLine } from './write-line.ts';
 import '../protocols/index.ts';
 
@@ -80,6 +81,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
     },
     ...loadersOf({ references: job.references, own: unit.own }),
     ...hosts,
+    ...earlyCheckSettings(unit, suiteName),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
 }

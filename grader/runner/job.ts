@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SuiteOptions } from '../harness/suite/binding.ts';
+import type { PartlyWritten, SuiteOptions } from '../harness/suite/binding.ts';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
@@ -42,6 +42,7 @@ export interface JobUnit {
   readonly task: string;
   readonly part: string;
   readonly exports: readonly string[];
+  readonly partlyWritten?: PartlyWritten | undefined;
   readonly submissionFile: string;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;

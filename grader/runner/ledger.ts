@@ -1,5 +1,5 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
+import type { EarlyCheck, Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -52,6 +52,7 @@ interface Entry {
   readonly transcripts: RunTranscript[];
   /** The provisional result, reported before the search for the faulty function. */
   provisional?: Extract<TestLine, { kind: 'ended' }>;
+  earlyCheck?: EarlyCheck;
   result: TestResult | null;
 }
 
@@ -98,6 +99,7 @@ export function createLedger(
     if (!entry || entry.result) return true;
     entry.running = line.kind !== 'end';
     if (line.kind === 'told') entry.transcripts.push(line.run);
+    if (line.kind === 'early') entry.earlyCheck = line.check;
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
     if (line.verdict === 'pass') earlierParts.recordPass(line.test);
@@ -107,6 +109,7 @@ export function createLedger(
       verdict: line.verdict,
       ...(line.failure && { failure: line.failure }),
       ...(line.output && { output: line.output }),
+      ...(entry.earlyCheck && { earlyCheck: entry.earlyCheck }),
       ...(line.reach && { reach: line.reach }),
       ...(line.hash && { hash: line.hash }),
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
@@ -144,7 +147,7 @@ export function createLedger(
   const recordAbnormalExit = (exit: ChildExit): void => {
     const active = entries.find(({ running }) => running);
     if (active?.provisional) {
-      // The test had already failed, and the process died during the cause search. Keep the verdict.
+      // The test had already ended, and the process died during the cause search or early check. Keep the verdict.
       const { test, verdict, failure } = active.provisional;
       recordTest(active.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
       loading = 0;

@@ -72,6 +72,7 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
       submissionFile: task.submission,
       submission: pathToFileURL(outfiles[unit] ?? '').href,
       own: earlierParts[unit]?.own ?? {},
+      partlyWritten: submissions[unit]?.partlyWritten,
       suites: [],
     }));
     const problems = new Map(

@@ -47,3 +47,7 @@ test('rejects invalid JSON and non-objects', () => {
   expect(parseManifest('[]')).toEqual(['it must be a JSON object']);
   expect(parseManifest('{')).toEqual([expect.stringContaining('it is not JSON')]);
 });
+
+test.each([[['nextCommitIndex']], [[['unknown']]], ['nextCommitIndex']])('rejects sharedData of %j', (sharedData) => {
+  expect(parseManifest(JSON.stringify({ ...manifest, sharedData }))).toEqual([expect.stringContaining('`sharedData`')]);
+});

@@ -53,6 +53,11 @@ function* validateManifest(value: unknown): Generator<string> {
   for (const key of ['reaches', 'own', 'publicSuites'] as const) {
     if (value[key] !== undefined && !isStringList(value[key])) yield `\`${key}\` must be a list of strings`;
   }
+  const { sharedData = [], exports } = value;
+  const isGroup = (group: unknown): boolean =>
+    Array.isArray(group) && Array.isArray(exports) && group.every((name) => exports.includes(name));
+  if (!Array.isArray(sharedData) || !sharedData.every(isGroup))
+    yield '`sharedData` must be a list of lists of names from `exports`';
   yield* validateTests(value['tests']);
 }
 

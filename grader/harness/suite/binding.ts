@@ -38,7 +38,15 @@ export interface SuiteBinding {
   readonly onTrial?: CodeHost;
   /** The reference solutions by folder name, to stand in for the parts not under test. */
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
+  /** Set if the file has both written functions and stubs. */
+  readonly partlyWritten?: PartlyWritten;
   readonly options: SuiteOptions;
+}
+
+export interface PartlyWritten {
+  readonly written: readonly string[];
+  /** The stubs that the reference may replace in an early check. */
+  readonly standIns: readonly string[];
 }
 
 /** Returns a distinct URL per instance, so that importing it evaluates the module again. */

@@ -28,6 +28,8 @@ export interface Failure {
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
   readonly unwritten?: string;
+  /** With `NOT-WRITTEN` in a table: the functions called by the rows that passed. */
+  readonly passedCalls?: readonly string[];
   /** Tags of the scenario that failed. */
   readonly tags?: readonly string[];
   /** The file failed to load, so every test fails in the same way. */
@@ -205,7 +207,20 @@ export interface SuiteFault {
   readonly summary: string;
 }
 
+/** Feedback on a partly written file, from rerunning a test with the reference in place of stubs. */
+export interface EarlyCheck {
+  readonly written: readonly string[];
+  /** The written functions that took part in passing rows or runs. */
+  readonly checked: readonly string[];
+  /** The rerun's failure, with the written functions and the reference's functions that it called. */
+  readonly warning?: Pick<Failure, 'summary' | 'during' | 'got' | 'expected'> & {
+    readonly functions: readonly string[];
+    readonly standIns: readonly string[];
+  };
+}
+
 export type TestLine =
+  | { readonly kind: 'early'; readonly test: string; readonly check: EarlyCheck }
   | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
   | { readonly kind: 'start'; readonly test: string }
   /**

@@ -11,6 +11,7 @@ import { findCause } from './cause/find-cause.ts';
 import type { Reproducer } from './cause/trials.ts';
 import type { CodeHost, Instance } from './code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
+import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
 import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
 import { endingOf } from './run-ending.ts';
@@ -73,7 +74,7 @@ const emptyStats = (): TestStats => ({
 
 /** Runs the tests of one suite file in sequence and tracks the state of the current test. */
 export class Session {
-  readonly binding: SuiteBinding;
+  binding: SuiteBinding;
   #host: MonitoredCodeHost;
   readonly #reference: CodeHost | undefined;
   #trialHost: CodeHost | undefined;
@@ -81,6 +82,7 @@ export class Session {
   #otherRuns: readonly Reproducer[] = [];
   /** The functions blamed for the failures so far. */
   readonly #blamedFunctions: string[] = [];
+  readonly #earlyChecker: EarlyChecker;
   #test = '';
   #stats = emptyStats();
   /** True during a warm-up or a trial, when nothing is emitted. */
@@ -88,6 +90,7 @@ export class Session {
 
   constructor(binding: SuiteBinding, { holder, reference, onTrial }: SessionHosts) {
     this.binding = binding;
+    this.#earlyChecker = new EarlyChecker(binding);
     this.#host = this.#monitor(holder);
     this.#reference = reference && this.#monitor(reference);
     this.#trialHost = onTrial && this.#monitor(onTrial);
@@ -232,13 +235,40 @@ export class Session {
     try {
       await body();
     } catch (error) {
+      if (error instanceof TestFailure) await this.#checkEarly(body, error.failure);
       this.#end(
         error instanceof TestFailure ? await this.#withCause(this.#withPendingCall(error), body) : toGraderError(error),
       );
       throw error;
     }
+    await this.#checkEarly(body);
     const output = this.#host.printed;
     this.#end({ verdict: 'pass', ...(output.length > 0 && { output }) });
+  }
+
+  async #checkEarly(body: () => Promise<void>, failure?: Failure): Promise<void> {
+    if (!this.#trialHost || !this.#earlyChecker.isUseful(failure)) return;
+    const saved = [this.binding, this.#host, this.#stats] as const;
+    const rerun: Rerun = async (binding, host) => {
+      [this.binding, this.#host, this.#stats] = [binding, this.#monitor(host), emptyStats()];
+      try {
+        return void (await body());
+      } catch (thrown) {
+        if (thrown instanceof TestFailure) return thrown.failure;
+        throw thrown;
+      } finally {
+        [this.binding, this.#host, this.#stats] = saved;
+      }
+    };
+    // Emit the verdict first: the rerun may hang or crash.
+    this.binding.emit({
+      kind: 'ended',
+      test: this.#test,
+      verdict: failure ? 'fail' : 'pass',
+      ...(failure && { failure }),
+    });
+    const check = await this.#earlyChecker.check(this.#trialHost, rerun, failure).catch(() => undefined);
+    if (check) this.binding.emit({ kind: 'early', test: this.#test, check });
   }
 
   /** Adds the pending call to a timeout's summary, since a killed process can't report it. */
@@ -321,6 +351,9 @@ export class Session {
     readonly output?: readonly string[];
   }): void {
     const { reach, runs, events, hash, suiteFaults, suiteProblems, cases } = this.#stats;
+    // The functions that ran before the stub was reached may have printed in any row.
+    if (failure?.finding === 'NOT-WRITTEN' && this.#host.printed.length > 0)
+      failure = { ...failure, output: this.#host.printed };
     this.binding.emit({
       kind: 'end',
       test: this.#test,

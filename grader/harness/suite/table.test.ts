@@ -785,3 +785,19 @@ describe('misbehaving submissions', () => {
     expect(verdict).toBe('grader-error');
   });
 });
+
+describe('a table in which a row reaches a stub', () => {
+  const rows = [{ ...sum, name: 'stub', calls: [{ call: 'later' }] }, sum];
+  const later = (): never => notWritten('later');
+
+  test('reports a wrong row first', async () => {
+    const { failure } = await runTable(() => ({ add: () => 4, later }), rows);
+    expect(failure).toMatchObject({ during: sum.name, rows: [{ name: sum.name }, { name: 'stub' }] });
+    expect(failure?.finding).toBeUndefined();
+  });
+
+  test('lists the functions of the passing rows', async () => {
+    const { failure } = await runTable(() => ({ add: () => 3, later }), rows);
+    expect(failure).toMatchObject({ finding: 'NOT-WRITTEN', passedCalls: ['add'] });
+  });
+});

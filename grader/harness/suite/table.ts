@@ -2,6 +2,7 @@ import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
+import { passedCallsOf } from './early-check.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from './code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
@@ -42,7 +43,9 @@ export function defineTable(session: Session) {
         expected: canonicalText(toComparable(first[differing])),
       });
     }
-    const shown = first.find((result) => result instanceof TestFailure);
+    const failures = first.filter((result) => result instanceof TestFailure);
+    const shown = failures.find(({ failure }) => failure.finding !== 'NOT-WRITTEN') ?? failures[0];
+    const passed = rows.filter((_, i) => !(first[i] instanceof TestFailure));
     const failed = rows[first.findIndex((result) => result === shown)];
     if (shown && failed)
       session.canRepeat(
@@ -51,7 +54,12 @@ export function defineTable(session: Session) {
         ),
       );
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
-    if (shown) throw new TestFailure(shown.verdict, { ...shown.failure, rows: failedRows(rows, first) });
+    if (shown)
+      throw new TestFailure(shown.verdict, {
+        ...shown.failure,
+        ...passedCallsOf(shown.failure, passed),
+        rows: failedRows(rows, first),
+      });
     session.count(rows.length, { rows: rows.length });
   };
 }
@@ -97,7 +105,7 @@ class RowFailure extends TestFailure {
 type Problem = Pick<FailedRow, 'got' | 'expected' | 'mismatch'>;
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
-  return rows.flatMap(({ tags, inputs }, i) => {
+  const failed = rows.flatMap(({ tags, inputs }, i) => {
     const outcome = outcomes[i];
     if (!(outcome instanceof TestFailure)) return [];
     const findMismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
@@ -108,6 +116,8 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
       ...(findMismatch && { mismatch: findMismatch }),
     };
   });
+  const isStub = ({ mismatch }: FailedRow): boolean => mismatch?.kind === 'not-written';
+  return [...failed.filter((row) => !isStub(row)), ...failed.filter(isStub)];
 }
 
 function faultMismatch({ finding, error }: Failure): Mismatch | undefined {

@@ -24,7 +24,8 @@ const standing: TaskStatus = {
 const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
 
 test('shows the next task with its prerequisites, goal and files', () => {
-  expect(nextLines({ next: standing, missing: [], goal, changed: [], due: 2 }, options).join('\n')).toMatchInlineSnapshot(`
+  expect(nextLines({ next: standing, missing: [], goal, changed: [], due: 2 }, options).join('\n'))
+    .toMatchInlineSnapshot(`
     "Next: task-03 Commitment                                          7 of 20 points
       For a hint about its last failure, run npx grade hint task-03. It builds on
       task-01 and task-02.
@@ -42,7 +43,8 @@ test('shows the next task with its prerequisites, goal and files', () => {
 
 test('handles no prerequisites, unsolved prerequisites and a missing statement', () => {
   const first = { ...standing, last: 0, best: 0, started: false, task: fakeTask('task-01-a') };
-  expect(nextLines({ next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n')).toMatchInlineSnapshot(`
+  expect(nextLines({ next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n'))
+    .toMatchInlineSnapshot(`
     "Next: task-01 A fixture                                                20 points
 
       Statement: tasks/task-01-a/README.md
@@ -59,7 +61,9 @@ test('handles no prerequisites, unsolved prerequisites and a missing statement',
 });
 
 test('shows completion and due questions when all tasks are solved', () => {
-  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 0 }, options)).toEqual(['All tasks are solved.']);
+  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 0 }, options)).toEqual([
+    'All tasks are solved.',
+  ]);
   expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 1 }, options)).toEqual([
     'All tasks are solved.',
     '',

@@ -6,6 +6,8 @@ import type { Paint, ReportOptions } from './paint.ts';
 import type { NextView } from '../views/next-view.ts';
 import { plural } from '../../support/plural.ts';
 import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
+import { printedLines } from './printed-lines.ts';
+import { warningLines } from './warning-lines.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
 const MARK_WIDTH = 4;
@@ -34,6 +36,8 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...resultLines(results, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
     ...diagnosisLines(diagnoses, options),
+    ...warningLines(next?.warning ?? [], options),
+    ...printedLines(task, options),
     ...(next ? nextLines(next, options) : []),
   ];
 }

@@ -3,11 +3,14 @@ import { isNotWritten } from '../../results/is-not-written.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
+import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import '../../protocols/index.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
+  /** Paragraphs about a likely mistake in a partly written file, shown before the sentence. */
+  readonly warning?: readonly string[];
   readonly sentence: string;
   readonly commands: readonly { readonly command: string; readonly does: string }[];
 }
@@ -38,8 +41,10 @@ function unwrittenView({ task, file, tests }: TaskResult): NextView {
     failure?.finding === 'NOT-WRITTEN' ? [{ name: failure.unwritten, line: failure.location?.line }] : [],
   );
   const [first] = stubs.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
+  const { status, warning } = earlyCheckView(tests);
   return {
-    sentence: `${tests.some(({ verdict }) => verdict === 'pass') ? 'Right so far' : 'Not written yet'}. Next, write ${escapeText(first?.name ?? 'the rest')}:`,
+    ...(warning.length > 0 && { warning }),
+    sentence: `${status} Next, write ${escapeText(first?.name ?? 'the rest')}:`,
     commands: [
       { command: escapeText(withLineNumber(file, first?.line)), does: 'your file' },
       { command: escapeText(`tasks/${task}/README.md`), does: 'the statement' },

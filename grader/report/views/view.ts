@@ -7,6 +7,7 @@ import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
+import { printedViews, type PrintedView } from './printed-view.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
 import { withLine } from './with-line.ts';
@@ -39,6 +40,7 @@ export interface TaskView {
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
+  readonly printed: readonly PrintedView[];
   /** Notices about capstone parts replaced by the reference, limits of isolated grading, and ignored files. */
   readonly standIns: readonly string[];
   /** TypeScript errors with their locations; empty unless a test fails. */
@@ -126,6 +128,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     isComplete: points === maxPoints,
     problem,
     notRun,
+    printed: printedViews(tests),
     standIns: [
       ...(hasResults ? standInsOf(task) : []),
       ...(hasResults && task.remark !== undefined ? [escapeText(task.remark)] : []),

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
 import { EXCHANGE } from '../../harness/cluster/exchange.ts';
+import type { PartlyWritten } from '../../harness/suite/binding.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { archivedCode } from '../../workbook/archive.ts';
@@ -13,6 +14,7 @@ import { pathIn } from '../../support/path-in.ts';
 import { codeFrame } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
 import { qualifiedGlobals, findIsolationProblem } from '../isolation-check.ts';
+import { findPartlyWritten } from '../partly-written.ts';
 import { sourceOf } from '../source-of.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
@@ -32,6 +34,7 @@ export interface CompileResult {
   readonly problem: LoadProblem | null;
   /** A warning that the code uses a feature that is unavailable in isolated grading. */
   readonly remark?: string;
+  readonly partlyWritten?: PartlyWritten;
 }
 
 /** Compiles the graded file without running it. Errors in the file are returned as `problem`. */
@@ -54,7 +57,12 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
           )
         : withSourceMap(result, task.submission),
     );
-    return { problem: null, ...(isolationCheck ? await isolationCheck : isolationRemark(result, displayPath)) };
+    const partlyWritten = findPartlyWritten(outputOf(result, '.mjs'), task.manifest);
+    return {
+      problem: null,
+      ...(partlyWritten && { partlyWritten }),
+      ...(isolationCheck ? await isolationCheck : isolationRemark(result, displayPath)),
+    };
   } catch (error) {
     const problem = problemFromError(error, source, displayPath, target.harness.names);
     if (!problem) throw error;

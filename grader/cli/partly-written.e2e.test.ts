@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { copyTask } from '../testing/copy-task.ts';
+import { withStubs } from '../testing/partly-written.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
+import { gradeIn } from './testing/grade-in.ts';
+
+const book = emptyWorkbook();
+const { grade } = gradeIn(book);
+const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
+
+const FILE = 'task-01-log-replication/log-replication.ts';
+const reference = read(`solutions/${FILE}`);
+const twoWritten = withStubs(reference, ['makeAppendEntries', 'onAppendEntriesReply']);
+
+beforeAll(() => copyTask(book, 'task-01-log-replication', /^starts each leadership|^stamps a client/));
+
+async function gradeSource(source: string, ...flags: readonly string[]): Promise<string> {
+  book.write(`tasks/${FILE}`, source);
+  return (await grade('1', ...flags)).out.replaceAll(/\s+/g, ' ');
+}
+
+test.each([[[]], [['--isolated', '--unsafe']]])(
+  'names the correct functions, without points, with %j',
+  async (flags) => {
+    const out = await gradeSource(`// return notWritten("becomeLeader");\n${twoWritten}`, ...flags);
+    expect(out).toMatch(
+      / 0 of \d+ points Right so far: becomeLeader, onClientCommand\. Next, write makeAppendEntries:/,
+    );
+    expect(out).not.toContain('Goal.');
+  },
+);
+
+test('warns about a mistake in a function that calls a stub', async () => {
+  const source = twoWritten.replace('term: state.currentTerm, command', 'term: 1, command');
+  const out = await gradeSource(source, '--html', '--markdown');
+  for (const text of [out, read('.grade/report.html'), read('.grade/report.md')]) {
+    expect(text).toMatch(/Likely mistake in .*onClientCommand/);
+    expect(text).toContain('entry 3 has term 1');
+    expect(text).toContain('used the reference for makeAppendEntries');
+    expect(text).not.toContain('Right so far');
+  }
+});
+
+test('does not mix the reference with functions that share private data', async () => {
+  const file = 'task-04-state-machine/state-machine.ts';
+  copyTask(book, 'task-04-state-machine');
+  book.write(`tasks/${file}`, read(`tasks/${file}`).replace("notWritten('newMachine')", '{ mine: [] }'));
+  expect((await grade('4')).out).toContain('Not testable yet: newMachine. Next, write applyCommand:');
+});
+
+test.each([
+  ['a correct file', reference],
+  ['a partly written file', twoWritten],
+])('says how to see what %s printed', async (_name, code) => {
+  const source = code.replace('const next =', "console.log('leader', ctx.id, '\\x1b[2J'); const next =");
+  const summary = await gradeSource(source);
+  expect(summary).toContain('Your code printed in 2 tests. To see it: npx grade task-01 --details');
+  expect(summary).not.toContain('leader S1');
+  const details = await gradeSource(source, '--details', '--html', '--markdown');
+  for (const text of [details, read('.grade/report.html'), read('.grade/report.md')]) {
+    expect(text).toMatch(/Printed in “starts each[^]*leader S1/);
+    expect(text).not.toContain('\x1b[2J');
+  }
+});

@@ -1,0 +1,20 @@
+import { OUTPUT_LINES } from '../../harness/suite/monitored-code-host.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import type { TestResult } from '../../results/model.ts';
+import { escapeText } from '../../support/escape.ts';
+
+/** The console output of one test. */
+export interface PrintedView {
+  readonly heading: string;
+  readonly lines: readonly string[];
+}
+
+/** Collects the output of tests that passed or stopped at a stub. A failure shows its own output. */
+export function printedViews(tests: readonly TestResult[]): readonly PrintedView[] {
+  return tests.flatMap((test) => {
+    const lines = (isNotWritten(test) ? test.failure?.output : test.output) ?? [];
+    if (lines.length === 0) return [];
+    const limit = lines.length < OUTPUT_LINES ? '' : ` (first ${OUTPUT_LINES} lines)`;
+    return { heading: escapeText(`Printed in “${test.name}”${limit}`), lines: lines.map(escapeText) };
+  });
+}
