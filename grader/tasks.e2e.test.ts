@@ -46,6 +46,8 @@ describe('the starter', () => {
 
 describe('the first half of the reference', () => {
   const divisible = tasks.filter(({ manifest }) => manifest.exports.length > 1);
+  // Every row that calls these also calls a later function that reads their private data.
+  const untestable: Readonly<Record<string, readonly string[]>> = { 'task-14-multi-paxos': ['onPromise', 'propose'] };
   const written = new Map<string, readonly string[]>();
   let graded: Awaited<ReturnType<typeof gradeAll>>;
   beforeAll(async () => {
@@ -61,7 +63,8 @@ describe('the first half of the reference', () => {
 
   test.each(divisible.map(({ id }) => id))('of %s is right so far', (id) => {
     const result = graded.get(id);
-    expect(result && nextView(result, book.root)?.sentence).toContain(`Right so far: ${written.get(id)?.join(', ')}.`);
+    const right = written.get(id)?.filter((name) => !untestable[id]?.includes(name));
+    expect(result && nextView(result, book.root)?.sentence).toContain(`Right so far: ${right?.join(', ')}.`);
   });
 });
 

@@ -252,7 +252,8 @@ export class Session {
     const rerun: Rerun = async (binding, host) => {
       [this.binding, this.#host, this.#stats] = [binding, this.#monitor(host), emptyStats()];
       try {
-        return void (await body());
+        await body();
+        return undefined;
       } catch (thrown) {
         if (thrown instanceof TestFailure) return thrown.failure;
         throw thrown;
