@@ -1,6 +1,7 @@
 import type {
   Cause as FoundCause,
   DeclaredCase,
+  EarlyCheck,
   Failure,
   Reach,
   SuiteFault,
@@ -26,6 +27,8 @@ export interface TaskManifest {
   readonly part: string;
   /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
+  /** Groups of exports that share data in a format of the learner's choice, so they can't mix with the reference's. */
+  readonly sharedData?: readonly (readonly string[])[];
   /**
    * For a capstone (a task whose tests combine several of the learner's solutions): ids of the earlier tasks whose
    * solutions it uses.
@@ -100,6 +103,7 @@ export interface TestResult {
   readonly failure?: Failure;
   /** Up to a few lines that the code printed during a passing test. */
   readonly output?: readonly string[];
+  readonly earlyCheck?: EarlyCheck;
   /** The failing run's diagram, which replaces the trace in stored results. */
   readonly diagram?: Diagram;
   /** Coverage counters: how often situations such as elections or crashes occurred. */
@@ -213,6 +217,8 @@ export interface TaskProgress {
   readonly best: number;
   /** Points of the last run. */
   readonly last: number;
+  /** The SHA-256 of the file that earned `last`, if recorded. */
+  readonly sourceHash?: string;
   /** Marks the learner's current task. */
   readonly here?: true;
 }

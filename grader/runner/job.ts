@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SuiteOptions } from '../harness/suite/binding.ts';
+import type { PartlyWritten, SuiteOptions } from '../harness/suite/binding.ts';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
@@ -43,6 +43,7 @@ export interface JobUnit {
   /** The node module that the task implements, such as `commitment`. */
   readonly part: string;
   readonly exports: readonly string[];
+  readonly partlyWritten?: PartlyWritten | undefined;
   readonly submissionFile: string;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;

@@ -1,5 +1,5 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
+import type { EarlyCheck, Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -58,6 +58,7 @@ interface Entry {
   readonly transcripts: RunTranscript[];
   /** The provisional result, reported before the search for the faulty function. */
   provisional?: Extract<TestLine, { kind: 'ended' }>;
+  earlyCheck?: EarlyCheck;
   result: TestResult | null;
 }
 
@@ -106,6 +107,7 @@ export function createLedger(
     entry.running = line.kind !== 'end';
     // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
     if (line.kind === 'told') entry.transcripts.push(line.run);
+    if (line.kind === 'early') entry.earlyCheck = line.check;
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
     if (line.verdict === 'pass') earlierParts.recordPass(line.test);
@@ -115,6 +117,7 @@ export function createLedger(
       verdict: line.verdict,
       ...(line.failure && { failure: line.failure }),
       ...(line.output && { output: line.output }),
+      ...(entry.earlyCheck && { earlyCheck: entry.earlyCheck }),
       ...(line.reach && { reach: line.reach }),
       ...(line.hash && { hash: line.hash }),
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
@@ -152,7 +155,7 @@ export function createLedger(
   const recordAbnormalExit = (exit: ChildExit): void => {
     const active = entries.find(({ running }) => running);
     if (active?.provisional) {
-      // The test had already failed, and the process died while searching for the faulty function. Keep the verdict.
+      // The test had already ended, and the process died during the cause search or early check. Keep the verdict.
       const { test, verdict, failure } = active.provisional;
       recordTest(active.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
       loading = 0;

@@ -1,3 +1,4 @@
+import { findChangedTasks } from '../../progress/changed-files.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult } from '../../results/model.ts';
@@ -21,15 +22,17 @@ export async function reportFooter(
   hasKeys = false,
 ): Promise<readonly string[]> {
   if (!result || others.length > 0) return [];
-  const isUntouched = result.tests.length > 0 && result.tests.every(isNotWritten);
+  const isUntouched = result.tests.length > 0 && result.tests.every((test) => isNotWritten(test) && !test.earlyCheck);
   if (!isUntouched && !isSolved(result)) return [];
   const options = reportOptions(root, terminal);
   const { tasks } = await loadTasks();
   const task = tasks.find(({ id }) => id === result.task);
   if (!task) return [];
   if (isUntouched) return ['', ...proseLines(await readTaskGoal(task), options)];
+  const progress = await readProgress(root);
+  const changed = (await findChangedTasks(root, tasks, progress)).filter((id) => id !== task.id);
   // Include the current result, which has not been saved yet.
-  const standings = taskStatuses(tasks, progressAfterRun(tasks, await readProgress(root), [result]));
+  const standings = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
   const next = nextTask(standings);
   const goal = next ? await readTaskGoal(next.task) : '';
   return solvedLines(

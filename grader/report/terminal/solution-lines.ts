@@ -81,7 +81,7 @@ function alternativesLines({ others }: Solution, width: number): readonly string
     ({ command, file }) =>
       `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`,
   );
-  return ['', 'Other correct designs:', ...lines];
+  return ['', 'Other correct solutions:', ...lines];
 }
 
 interface Hunk {

@@ -7,6 +7,7 @@ import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
+import { printedViews, type PrintedView } from './printed-view.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
 import { withLine } from './with-line.ts';
@@ -39,6 +40,7 @@ export interface TaskView {
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
+  readonly printed: readonly PrintedView[];
   /**
    * Notices about the grading: earlier solutions that were replaced by reference solutions, features that are
    * unavailable in the sandbox, and ignored files.
@@ -132,6 +134,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     isComplete: points === maxPoints,
     problem,
     notRun,
+    printed: printedViews(tests),
     standIns: [
       ...(hasResults ? describeReplacedSolutions(task) : []),
       ...(hasResults && task.remark !== undefined ? [escapeText(task.remark)] : []),
