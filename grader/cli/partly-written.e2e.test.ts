@@ -43,6 +43,13 @@ test('warns about a mistake in a function that calls a stub', async () => {
   }
 });
 
+test('credits a function that only exhaustive tests call', async () => {
+  const file = 'task-13-paxos-safety/paxos-safety.ts';
+  copyTask(book, 'task-13-paxos-safety');
+  book.write(`tasks/${file}`, withStubs(read(`solutions/${file}`), ['explain']));
+  expect((await grade('13', '--seeds', '1')).out).toContain('Right so far: checkTrace, explore.');
+});
+
 test('does not mix the reference with functions that share private data', async () => {
   const file = 'task-04-state-machine/state-machine.ts';
   copyTask(book, 'task-04-state-machine');

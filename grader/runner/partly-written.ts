@@ -25,7 +25,8 @@ export function earlyCheckSettings(
   { partlyWritten, own }: JobUnit,
   suite: string,
 ): Pick<SuiteBinding, 'partlyWritten'> {
-  if (!partlyWritten || suite === 'exhaustive') return {};
+  if (!partlyWritten) return {};
+  if (suite === 'exhaustive') return { partlyWritten: { ...partlyWritten, isSlow: true } };
   const hasEarlierParts = suite !== 'unit' && Object.keys(own).length > 0;
   return { partlyWritten: hasEarlierParts ? { ...partlyWritten, standIns: [] } : partlyWritten };
 }

@@ -47,6 +47,8 @@ export interface PartlyWritten {
   readonly written: readonly string[];
   /** The stubs that the reference may replace in an early check. */
   readonly standIns: readonly string[];
+  /** The suite's tests are too slow to run twice. */
+  readonly isSlow?: true;
 }
 
 /** Returns a distinct URL per instance, so that importing it evaluates the module again. */

@@ -23,9 +23,19 @@ export class EarlyChecker {
   /** Whether a rerun can add anything to a test that passed, or ended with `failure`. */
   isUseful(failure: Failure | undefined): boolean {
     const { partlyWritten, options } = this.#binding;
-    if (!partlyWritten || this.#isStopped || options.untilFailure || options.withoutCauses) return false;
+    if (!partlyWritten || partlyWritten.isSlow || this.#isStopped || options.untilFailure || options.withoutCauses)
+      return false;
     // A passing test is rerun only to learn which functions it covers.
     return failure ? failure.finding === 'NOT-WRITTEN' : partlyWritten.written.some((name) => !this.#checked.has(name));
+  }
+
+  /** Credits the written functions that a passing table calls, which needs no rerun. */
+  recordPassedTable(test: string, rows: readonly Row[]): void {
+    const written = this.#binding.partlyWritten?.written;
+    if (!written) return;
+    for (const { call } of rows.flatMap(({ calls }) => calls)) this.#checked.add(call);
+    const checked = written.filter((name) => this.#checked.has(name));
+    this.#binding.emit({ kind: 'early', test, check: { written, checked } });
   }
 
   async check(trialHost: CodeHost, rerun: Rerun, original: Failure | undefined): Promise<EarlyCheck> {

@@ -14,6 +14,7 @@ import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
 import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
+import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
 import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
 
@@ -255,6 +256,10 @@ export class Session {
     await this.#checkEarly(body);
     const output = this.#host.printed;
     this.#end({ verdict: 'pass', ...(output.length > 0 && { output }) });
+  }
+
+  recordPassedTable(rows: readonly Row[]): void {
+    if (this.binding.partlyWritten && !this.#isRerun) this.#earlyChecker.recordPassedTable(this.#test, rows);
   }
 
   async #checkEarly(body: () => Promise<void>, failure?: Failure): Promise<void> {

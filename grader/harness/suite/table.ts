@@ -65,6 +65,7 @@ export function defineTable(session: Session) {
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
       });
+    session.recordPassedTable(rows);
     session.count(rows.length, { rows: rows.length });
   };
 }
