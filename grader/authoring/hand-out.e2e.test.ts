@@ -124,7 +124,7 @@ test('shows the solutions of a task only after it is solved', async () => {
   const shown = await grade('solution', 'task-03', '--design', 'ascending-scan');
   expect(shown.out).toContain("/** Every voter's last entry, the leader's from its own disk. */");
   expect(shown.out).not.toContain('solutions/');
-  expect((await grade('solution', 'task-03')).out).toContain('is the same, line by line.');
+  expect((await grade('solution', 'task-03')).out).toContain('is identical.');
 });
 
 test('keeps the learner’s code and refreshes untouched starters on update', async () => {

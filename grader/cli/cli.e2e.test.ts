@@ -196,7 +196,7 @@ test('Ctrl-C prints and saves the partial results', async () => {
   expect(out).toContain('Interrupted');
   expect(readDocument('slow.json')).toMatchObject({
     gradable: false,
-    message: expect.stringContaining('The grading was interrupted') as string,
+    message: expect.stringContaining('Grading was interrupted') as string,
   });
 });
 

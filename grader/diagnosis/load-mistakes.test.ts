@@ -48,15 +48,15 @@ test('returns an empty list for a workbook without mistakes', async () => {
 });
 
 test.each([
-  ['an empty text', { title: `' '` }, '`title` must be a text'],
-  ['a missing field', { why: 'undefined' }, '`why` must be a text'],
-  ['two hints', { hints: `['a', 'b']` }, '`hints` must be three texts'],
+  ['an empty text', { title: `' '` }, '`title` must be a non-empty string'],
+  ['a missing field', { why: 'undefined' }, '`why` must be a non-empty string'],
+  ['two hints', { hints: `['a', 'b']` }, '`hints` must be three strings'],
   ['a function that is no name', { affects: `'compact'` }, '`affects` must name functions'],
   ['no signals', { signals: '[]' }, 'at least one of kind test, rule or trace'],
   [
     'signals in the code alone',
     { signals: `[{ kind: 'code', weight: 1, says: 's', find: () => undefined, examples: { wrong: [], right: [] } }]` },
-    'the code alone names no mistake',
+    'code signals alone are not enough for a diagnosis',
   ],
   ['a weight of nothing', { signals: `[{ kind: 'test', weight: 0, says: 's', seen: () => true }]` }, '`signals`'],
   [
@@ -96,7 +96,7 @@ test('reports the location of a syntax error or an unresolved import', async () 
   );
   const importing = `import { x } from './x.ts';\n${mistakeFile()}\nconsole.log(x);`;
   await expect(loadMistakes(workbook({ [MISTAKE_PATH]: importing }))).rejects.toThrow(
-    /l9-never\.ts:1:19 does not compile[^]*imports types of #mistake/,
+    /l9-never\.ts:1:19 does not compile[^]*may import only types from #mistake/,
   );
 });
 

@@ -165,7 +165,7 @@ describe.runIf(host)('a compromised host process', () => {
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
     [
       'exits later',
-      'setTimeout(() => process.reallyExit(0), 30); working = new Promise(() => {});',
+      'setTimeout(() => process.reallyExit(0), 30); batchQueue = new Promise(() => {});',
       'crashed',
       /ended the whole process/,
     ],
@@ -179,13 +179,13 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'prints without end',
-      "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); working = new Promise(() => {});",
+      "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); batchQueue = new Promise(() => {});",
       'output-limit',
       /printed without end/,
     ],
     [
       'fills memory outside the heap',
-      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); working = new Promise(() => {});',
+      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); batchQueue = new Promise(() => {});',
       'memory',
       /all the memory/,
     ],
@@ -197,7 +197,7 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'starts a program that stays',
-      "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); working = new Promise(() => {});",
+      "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); batchQueue = new Promise(() => {});",
       'crashed',
       /ended the whole process/,
     ],
@@ -214,7 +214,7 @@ describe.runIf(host)('a compromised host process', () => {
     const { port } = server.address() as AddressInfo;
     const probeScript = `
       import * as fs from 'node:fs'; import * as net from 'node:net';
-      working = new Promise(() => {});
+      batchQueue = new Promise(() => {});
       {
       const said = (run) => { try { return JSON.stringify(run()) ?? 'done'; } catch (error) { return error.code ?? error.message; } };
       const isRoot = ({ dev, ino }) => dev === fs.statSync('/').dev && ino === fs.statSync('/').ino;

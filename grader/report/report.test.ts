@@ -162,7 +162,7 @@ test('derives the exit code from the most severe outcome', () => {
 
 test('attributes a grader error to the grader', () => {
   const lines = runLines(runResult({ graderError: 'The suite is wrong.' }, testResult('a', 'pass')), options);
-  expect(lines.at(-1)).toBe('The grader itself is at fault, not your code. The suite is wrong.');
+  expect(lines.at(-1)).toBe('Internal grader error, not a problem in your code. The suite is wrong.');
 });
 
 test('includes the format, totals and exit code in JSON', () => {

@@ -61,7 +61,7 @@ test('replaces a faulty earlier part immediately and for all remaining tests', (
   expect(verdicts(ledger)).toEqual(['pass', 'pass']);
   expect(ledger.replacedParts()).toEqual([{ task: second, fails: { test: 'a', summary: 'It broke.' } }]);
   expect(describeReplacedSolutions({ standIns: ledger.replacedParts() })).toEqual([
-    'The reference stands in for your task-02: with that part, “a” fails. It broke. That costs no points here.',
+    'Using the reference solution instead of your task-02: with your solution, “a” fails. It broke. That costs no points here.',
   ]);
 });
 
@@ -89,7 +89,7 @@ test('if no single part is at fault, a failure counts only if it recurs with ref
   expect([finishTest(ledger, 'a', 'fail', {}), finishTest(ledger, 'b')]).toEqual([true, true]);
   expect(verdicts(ledger)).toEqual(['fail', 'pass', 'pass']);
   expect(describeReplacedSolutions({ standIns: ledger.replacedParts() })).toEqual([
-    'The reference stands in for your task-01, task-02: with these together, “b” fails. It broke. That costs no points here.',
+    'Using the reference solution instead of your task-01, task-02: with your solutions combined, “b” fails. It broke. That costs no points here.',
   ]);
 });
 

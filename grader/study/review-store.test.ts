@@ -49,7 +49,7 @@ test('reports a corrupt file and backs it up on the next save', async () => {
     expect(reviewOf(one)).toBeUndefined();
     expect(problem).toContain("can't be read");
     const backup = `${file}.bak${i === 0 ? '' : i + 1}`;
-    expect(await writeReview(root, one, review(1))).toContain(`kept as ${backup}`);
+    expect(await writeReview(root, one, review(1))).toContain(`moved to ${backup}`);
     expect(readFileSync(backup, 'utf8')).toBe(text);
     expect((await readReviews(root)).reviewOf(one)).toEqual(review(1));
   }

@@ -26,5 +26,5 @@ test('finds comparisons by name, title or keyword', () => {
 test('suggests the closest match for a mistyped topic', () => {
   expect(search('pbtf')).toBe('There is no comparison about `pbtf`. Did you mean `pbft`?');
   expect(search('raft-multi-paxxos')).toContain('Did you mean `raft-multi-paxos`?');
-  expect(search('viewstamped')).toContain('lists those that there are');
+  expect(search('viewstamped')).toContain('lists them all');
 });

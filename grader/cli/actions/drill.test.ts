@@ -73,8 +73,8 @@ test("shows a question and its model answer, then saves the learner's rating", a
   expect({ kept, end }).toEqual({ kept: [['first', '2026-01-04']], end: 'done' });
   expect(out).toMatchInlineSnapshot(`
     "3 questions: 3 new.
-    Answer aloud, or type your answer for yourself: nobody judges it. Enter shows
-    the model answer; then you say how it went.
+    Answer aloud or type your answer; it is not graded. Press Enter to see the model
+    answer, then rate your own.
 
     task-03 Commitment                                                  new, 3 to go
 
@@ -84,7 +84,7 @@ test("shows a question and its model answer, then saves the learner's rating", a
 
       Its first answer.
 
-      task-03 proves it: npx grade task-03 (statement:
+      task-03 demonstrates this: npx grade task-03 (statement:
       tasks/task-03-commitment/README.md)
 
       1 again (1 minute)  2 hard (2 days)  3 good (3 days)  4 easy (4 days)
@@ -96,7 +96,7 @@ test("shows a question and its model answer, then saves the learner's rating", a
 
       Enter for the answer, q to quit> q
 
-    1 answer: 1 good. 2 more to go: the same command goes on."
+    1 answer: 1 good. 2 more to go: run the same command to continue."
   `);
 });
 
@@ -155,7 +155,7 @@ test.each([
 ] as const)('input %j ends the drill with earlier ratings saved', async (lines, end, answers) => {
   const outcome = await drillWithInput(lines);
   expect({ end: outcome.end, answers: outcome.kept.length, left: outcome.left }).toEqual({ end, answers, left: 0 });
-  expect(outcome.out).toContain('the same command goes on');
+  expect(outcome.out).toContain('run the same command to continue');
 });
 
 test('does not quit on an answer that merely starts with q', async () => {
@@ -168,8 +168,8 @@ test('prints a notice and asks nothing when no question is due', async () => {
   expect({ out, end }).toMatchInlineSnapshot(`
     {
       "end": "done",
-      "out": "Nothing is due: all 3 questions are for later, the next in 2 days. To read on
-    all the same, open tasks/task-03-commitment/interview.md.",
+      "out": "Nothing is due: all 3 questions are scheduled for later, the next in 2 days. To
+    study anyway, open tasks/task-03-commitment/interview.md.",
     }
   `);
 });

@@ -122,7 +122,7 @@ test("defaults to the last failure, here a unit test's call with its arguments",
   );
   const { client, out } = await debug();
   expect(out).toContain('✗ commits nothing of an earlier term by counting its copies');
-  expect(out.replaceAll('\n', ' ')).toContain('before the call of your code that gives the wrong answer');
+  expect(out.replaceAll('\n', ' ')).toContain('before the call to your code that gives the wrong result');
   const stop = await stepIntoLearnerCode(client);
   expect(stop).toMatchObject({ functionName: 'nextCommitIndex', source: pathToFileURL(join(book.root, file)).href });
   expect(await evaluate(client, stop, '[view.currentTerm, view.commitIndex, view.termAt(2)]')).toEqual([4, 1, 2]);
@@ -139,7 +139,7 @@ test('pauses an exploration at the last step of its counterexample', async () =>
   );
   const { client, out } = await debug('--test', 'no sooner and no later');
   expect(out).toContain('found after');
-  expect(out).toContain('during which this happens');
+  expect(out).toContain('in which the failure occurs');
   const stop = await stepIntoLearnerCode(client);
   expect(stop.functionName).toBe('nextCommitIndex');
   // The entry about to be committed is stored on only one server.
@@ -201,7 +201,7 @@ test('pauses a hand-played run at its last step if no rule is violated', async (
     JSON.stringify({ task, schedule: choices.map((choice, i) => ({ id: i + 1, at: 300 * i, choice })) }),
   );
   const { client, out } = await debug('--schedule', 'run.json');
-  expect(out).toContain('No rule breaks');
+  expect(out).toContain('This run violates no rule');
   const stop = await stepIntoLearnerCode(client);
   expect(stop.source).toBe(pathToFileURL(join(book.root, file)).href);
   expect(await evaluate(client, stop, 'arguments[0].commitIndex')).toBe(0);

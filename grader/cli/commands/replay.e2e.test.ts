@@ -62,7 +62,9 @@ test('--all adds writes and digests and keeps the event numbers', async () => {
 test('--against reference shows where the runs diverge, and --html draws both', async () => {
   write(false);
   const { out, err } = await grade(...figure8, '--seed', '2', '--against', 'reference', '--html');
-  expect(out).toMatch(/Both do the same until here\. Then your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n/);
+  expect(out).toMatch(
+    /The runs are identical up to this point\. Then your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n/,
+  );
   expect(out).toContain('and the reference:');
   expect(err).toContain('Diagrams: .grade/replay.html');
   const page = readFileSync(join(book.root, '.grade/replay.html'), 'utf8');

@@ -36,7 +36,7 @@ test('prints the reference and a diff once the task is solved', async () => {
   saveBestScore(20);
   const { code, out, err } = await grade('solution', '3');
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  const [whole = '', compared = ''] = out.split('What differs from yours');
+  const [whole = '', compared = ''] = out.split('Differences from your file');
   for (const line of reference.trimEnd().split('\n')) expect(whole).toContain(`\n${`  ${line}`.trimEnd()}`);
   expect(compared).toContain('1 line of yours (-) against 1 of the reference (+):');
   expect(compared).toMatch(/\n {2}line (\d+) of yours, line \1 of the reference\n/);
@@ -61,14 +61,14 @@ test('the diff escapes control characters and ignores line endings', async () =>
   expect(out).toContain('1 line of yours (-) against 0 of the reference (+):');
   expect(out).toContain('  - // \\u{1b}[2J');
   book.write(file, reference);
-  expect((await grade('solution', '3')).out).toContain('is the same, line by line.');
+  expect((await grade('solution', '3')).out).toContain('is identical.');
 });
 
 test("shows the solution even if the learner's file is missing", async () => {
   rmSync(join(book.root, file));
   const { code, out } = await grade('solution', '3');
   expect(code).toBe(0);
-  expect(out).toContain('There is no file of yours to compare it with');
+  expect(out).toContain('You have no file to compare it with');
   expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({
     format: 'the-consensus/solution',
     task: 'task-03',

@@ -95,7 +95,7 @@ test('recovers from an infinite loop by timeout or on the next save', async () =
   });
   await waitForText('part (timeout)');
   expect(screen()).toContain('1 of 2 tests');
-  expect(screen()).toContain('the process was killed. A new one is there for your next save.');
+  expect(screen()).toContain('the process was killed. Your next save uses a new process.');
   save(right);
   await waitForText('2 of 2 tests');
   press('q');
@@ -121,7 +121,7 @@ test('handles a file that is replaced, briefly missing or deleted', async () => 
   await waitForText('boom');
   expect(clearCount()).toBe(5);
   rmSync(file);
-  await waitForText(/^part\.ts is gone\n[^]*does not exist/);
+  await waitForText(/^part\.ts was deleted\n[^]*does not exist/);
   save(right);
   await waitForText('2 of 2 tests');
 });
@@ -129,14 +129,15 @@ test('handles a file that is replaced, briefly missing or deleted', async () => 
 test('regrades when a suite changes', async () => {
   const suite = join(book.root, 'tasks/task-01-one/hidden/unit.test.ts');
   const before = readFileSync(suite, 'utf8');
+  onTestFinished(() => writeFileSync(suite, before));
   const { waitForText } = await startWatch(right);
   await waitForText('2 of 2 tests');
   writeFileSync(suite, before.replace('.other()', '.another()'));
   await waitForText(
-    /^part\.ts once more, because the files that grade it have changed: graded in[^]*another is not a function[^]*1 test broken\./,
+    /^part\.ts rerun, because its grading files changed: graded in[^]*another is not a function[^]*1 test broken\./,
   );
   writeFileSync(suite, before);
-  await waitForText(/have changed: graded in[^]*2 of 2 tests[^]*1 test fixed\./);
+  await waitForText(/grading files changed: graded in[^]*2 of 2 tests[^]*1 test fixed\./);
 });
 
 test('reads task.json files that are edited while it runs', async () => {
@@ -173,13 +174,13 @@ test('responds to the keyboard shortcuts', async () => {
     /^ {2}· task-01 {2}A fixture {2}1 of 2 tests, 1 of 2 points\n {2}✓ task-02 {2}A fixture {2}1 of 1 test, 1 of 1 point\n\n2 of 3 points in 2 tasks\./,
   );
   press('r');
-  await waitForText(/^part\.ts once more: graded in/);
+  await waitForText(/^part\.ts rerun: graded in/);
   press('n');
   await waitForText('All other tasks are solved.');
   press('?');
   press('x');
   await waitForText("Can't generate the starter of task-01-one: solutions/task-01-one has no reference.");
-  expect(screen()).toContain('part.ts once more');
+  expect(screen()).toContain('part.ts rerun');
   press('\u0003');
   expect(await ended).toBe(exitCodes.interrupted);
   expect(isListening()).toBe(false);
@@ -244,7 +245,7 @@ test('x restores the starter after confirmation and backs up the file', async ()
   press('x');
   await waitForText(/was not changed[^]*\[y\/N\]/);
   press('y');
-  await waitForText(/^one\.ts put back: graded in/);
+  await waitForText(/^one\.ts reset: graded in/);
   // An untouched starter is not shown as failing.
   expect(screen()).toMatch(/Not written yet\. Next, write \w+:\n +tasks\/task-41-one\/one\.ts:\d+ +your file/);
   expect(screen()).not.toMatch(/✗|fail|broken/);

@@ -89,7 +89,7 @@ function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly
   const unjudged = tests.find(({ outcome }) => outcome === 'unjudged');
   if (interrupted) return 'Grading was interrupted.';
   if (graderError === undefined && !unjudged) return null;
-  return `Internal grader error. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
+  return `Internal grader error, not a problem in your code. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
 }
 
 /** Returns the terminal report without the individual tests. */

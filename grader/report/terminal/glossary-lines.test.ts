@@ -41,7 +41,7 @@ test('prints every field of each entry', () => {
 test('lists terms column by column within the width', () => {
   const many = Array.from({ length: 7 }, (_, i) => ({ term: `term ${i}`, also: [], text: '', source: '', tasks: [] }));
   expect(glossaryListLines(many, { ...options, width: 40 })).toEqual([
-    '7 concepts. One of them: npx grade concepts quorum',
+    '7 concepts. To look one up: npx grade concepts quorum',
     '',
     '  term 0  term 2  term 4  term 6',
     '  term 1  term 3  term 5',

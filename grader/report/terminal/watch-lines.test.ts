@@ -14,10 +14,10 @@ const task: Task = {
 
 test.each([
   [{ kind: 'first' }, 'li\\u{1b}ve.ts'],
-  [{ kind: 'again' }, 'li\\u{1b}ve.ts once more'],
-  [{ kind: 'around' }, 'li\\u{1b}ve.ts once more, because the files that grade it have changed'],
-  [{ kind: 'reset' }, 'li\\u{1b}ve.ts put back'],
-  [{ kind: 'gone' }, 'li\\u{1b}ve.ts is gone'],
+  [{ kind: 'again' }, 'li\\u{1b}ve.ts rerun'],
+  [{ kind: 'around' }, 'li\\u{1b}ve.ts rerun, because its grading files changed'],
+  [{ kind: 'reset' }, 'li\\u{1b}ve.ts reset'],
+  [{ kind: 'gone' }, 'li\\u{1b}ve.ts was deleted'],
   [{ kind: 'saved', lines: 0 }, 'li\\u{1b}ve.ts saved, nothing changed'],
   [{ kind: 'saved', lines: null }, 'li\\u{1b}ve.ts saved'],
   [{ kind: 'saved', lines: 3 }, 'li\\u{1b}ve.ts saved, 3 lines changed'],
@@ -78,7 +78,7 @@ test('reports fixed, broken and newly passing tests both live and in the footer'
 test('notes killed processes and polling in the footer', () => {
   const footer = { before: new Map(), whyPolled: null };
   expect(watchFooterLines({ ...footer, result: commitment }, options)).toEqual([
-    '4 tests did not come to an end, so the process was killed. A new one is there for your next save.',
+    '4 tests did not finish, so the process was killed. Your next save uses a new process.',
   ]);
   expect(watchFooterLines({ ...footer, result: election }, options)).toEqual([]);
   expect(watchFooterLines({ ...footer, result: election, whyPolled: 'as --poll asks' }, options)).toEqual([
@@ -88,7 +88,7 @@ test('notes killed processes and polling in the footer', () => {
 
 test('suggests the debug command only when a test fails', () => {
   expect(debugLines(commitment, '/w').at(-1)).toBe('  npx grade debug task-03');
-  expect(debugLines(election, '/w')).toEqual(['Nothing fails: there is nothing to look into.']);
+  expect(debugLines(election, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
 });
 
 test('lists only relevant keys and never wraps within an entry', () => {
@@ -104,5 +104,5 @@ test('lists only relevant keys and never wraps within an entry', () => {
   expect(keyLines(election, { ...options, width: 80 })).toEqual([
     'n next task  i interview  s designs  l list  c check all  r run again  q quit',
   ]);
-  expect(debugLines(unwritten, '/w')).toEqual(['Nothing fails: there is nothing to look into.']);
+  expect(debugLines(unwritten, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
 });

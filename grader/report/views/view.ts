@@ -115,7 +115,8 @@ export function runView(result: Results, root: string): RunView {
     hasManyTasks: tasks.length > 1,
     tasks: tasks.map((task) => taskView(task, root)),
     interrupted: interrupted ? 'Interrupted: these results are incomplete.' : '',
-    graderError: graderError === undefined ? '' : `Internal grader error. ${escapeText(graderError)}`,
+    graderError:
+      graderError === undefined ? '' : `Internal grader error, not a problem in your code. ${escapeText(graderError)}`,
   };
 }
 

@@ -114,7 +114,7 @@ test('reports a missing reference and unreadable mistakes without crashing', asy
   const { problems } = JSON.parse(out) as { problems: readonly string[] };
   expect(problems).toEqual(
     expect.arrayContaining([
-      expect.stringContaining("The mistakes can't be read"),
+      expect.stringContaining("The mistake definitions can't be loaded"),
       expect.stringContaining('solutions/task-41-one needs exactly one TypeScript file'),
     ]),
   );
