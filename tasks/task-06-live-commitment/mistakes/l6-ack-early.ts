@@ -34,6 +34,12 @@ export const mistake: Mistake = {
       seen: ({ live }) => live.lateWaits.length > 0,
     },
     {
+      kind: 'trace',
+      weight: -4,
+      says: 'a client was noted as waiting for an earlier entry than its own',
+      seen: ({ live }) => live.misplacedWaits.length > 0,
+    },
+    {
       kind: 'test',
       weight: -4,
       says: 'clients are answered by index alone when an entry is applied',

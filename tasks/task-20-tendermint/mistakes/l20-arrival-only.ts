@@ -24,5 +24,13 @@ export const mistake: Mistake = {
             kind === 'no-vote' || kind === 'no-decision' || (kind === 'wrong-vote' && value === 'nil'),
         ) && rows({ test: 'decides in whichever round that was', tag: 'last-precommit-late' }).length === 0,
     },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'it also stalls when the messages arrive in the usual order',
+      seen: ({ rows }) =>
+        rows({ test: 'counts voting power, strictly more than two thirds', kind: ['no-vote', 'no-decision'] }).length >
+        0,
+    },
   ],
 };

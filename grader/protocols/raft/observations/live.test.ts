@@ -167,7 +167,12 @@ test('records a request added to `waiting` in a later step than its append', () 
       step(2, { kind: 'durable' }, { ...leaderState, log: longerLog }, { waiting }),
     ).lateWaits,
   ).toHaveLength(1);
-  expect(observe(step(0, client, leaderState, { log: longerLog, waiting })).lateWaits).toEqual([]);
+  expect(observe(step(0, client, leaderState, { log: longerLog, waiting }))).toMatchObject({
+    lateWaits: [],
+    misplacedWaits: [],
+  });
+  const tooLow = waiting.map((one) => ({ ...one, index: one.index - 1 }));
+  expect(observe(step(0, client, leaderState, { log: longerLog, waiting: tooLow })).misplacedWaits).toHaveLength(1);
   // After waiting for a mutex, the code appends the entry and updates `waiting` in the same step.
   expect(
     observe(step(0, client), step(2, { kind: 'durable' }, leaderState, { log: longerLog, waiting })).lateWaits,

@@ -1,4 +1,4 @@
-import { isEqual } from '../../../harness/kernel/plain.ts';
+import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
 import { lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
@@ -29,6 +29,8 @@ export interface ReplicationObservations {
   readonly lateAppends: readonly ObservedInterval[];
   /** A client's request was added to `state.waiting` in a later step than the one that appended its entry. */
   readonly lateWaits: readonly ObservationSite[];
+  /** A client's request was added to `state.waiting` with the index of an entry that was there before it arrived. */
+  readonly misplacedWaits: readonly ObservationSite[];
   /** A non-leader advanced commitIndex without receiving a message from the leader. */
   readonly ownCommits: readonly ObservationSite[];
 }
@@ -86,6 +88,7 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
   readonly earlyOks: ObservationSite[] = [];
   readonly lateAppends: ObservedInterval[] = [];
   readonly lateWaits: ObservationSite[] = [];
+  readonly misplacedWaits: ObservationSite[] = [];
   readonly ownCommits: ObservationSite[] = [];
   readonly #states = new Map<NodeId, RaftCopy>();
   readonly #disks = new Map<NodeId, RaftDisk>();
@@ -153,6 +156,7 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
     this.#finishReply(node);
     this.#states.set(node, after);
     if (event.event.kind !== 'client' && isLateWait(before, after)) this.lateWaits.push(this.at(node));
+    if (event.event.kind === 'client' && isMisplacedWait(before, after)) this.misplacedWaits.push(this.at(node));
     const isMessage = event.event.kind === 'message';
     if (after.role !== 'leader') {
       this.#leaderships.delete(node);
@@ -275,4 +279,11 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
 function isLateWait(before: RaftCopy, after: RaftCopy): boolean {
   if (!Array.isArray(before.waiting) || !Array.isArray(after.waiting)) return false;
   return after.waiting.length > before.waiting.length && lastIndexOf(after) <= lastIndexOf(before);
+}
+
+function isMisplacedWait(before: RaftCopy, after: RaftCopy): boolean {
+  if (!Array.isArray(before.waiting) || !Array.isArray(after.waiting)) return false;
+  const added: unknown = after.waiting[before.waiting.length];
+  const index = isRecord(added) ? added['index'] : undefined;
+  return typeof index === 'number' && index <= lastIndexOf(before) && lastIndexOf(after) > lastIndexOf(before);
 }
