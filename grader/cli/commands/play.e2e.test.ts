@@ -114,9 +114,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     const before = await readTraceHash(tab);
     await tab.locator('.deliver').first().click();
     await tab.waitForSelector('.told .wrong');
-    expect(await tab.locator('.told').textContent()).toMatch(
-      /^S2’s code doesn’t come back from this step: RequestVote.* from S1\./,
-    );
+    expect(await tab.locator('.told').textContent()).toMatch(/^S2’s code hangs in this step: RequestVote.* from S1\./);
     await tab.keyboard.press('ArrowLeft');
     await tab.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
     expect(await readTraceHash(tab)).toBe(before);

@@ -5,10 +5,12 @@ import type { EngineRequest, EngineMessage } from './engine.ts';
 const STEP_TIMEOUT_MS = 4000;
 
 /**
- * The simulator's final response, which excludes heartbeats (`'I hear'`) and step announcements (`begins`). `stuck` is
+ * The simulator's final response, which excludes heartbeats (`'heartbeat'`) and step announcements (`begins`). `stuck` is
  * the schedule up to an aborted step, and is empty if the learner's file hung while loading.
  */
-export type EngineResult = Exclude<EngineMessage, 'I hear' | { begins: ScheduleStep }> | { readonly stuck: Schedule };
+export type EngineResult =
+  | Exclude<EngineMessage, 'heartbeat' | { begins: ScheduleStep }>
+  | { readonly stuck: Schedule };
 
 /** Runs the simulator in a web worker, so that the learner's code can't freeze the page. */
 export class EngineThread {
@@ -62,7 +64,7 @@ export class EngineThread {
       // The timeout starts with the worker's first message, so that a slow startup isn't blamed on the learner's code.
       worker.onmessage = ({ data }: MessageEvent<EngineMessage>) => {
         restartTimer();
-        if (data === 'I hear') return;
+        if (data === 'heartbeat') return;
         if ('begins' in data) {
           steps[data.place] = data.begins;
           startedCount = data.place + 1;

@@ -33,11 +33,11 @@ export interface EngineRequest {
 }
 
 /**
- * A message from the worker. `'I hear'` is a heartbeat. `begins` announces a step and its index (`place`), so that the
+ * A message from the worker. `'heartbeat'` is a heartbeat. `begins` announces a step and its index (`place`), so that the
  * page can identify a step that hangs. The other messages are final results.
  */
 export type EngineMessage =
-  | 'I hear'
+  | 'heartbeat'
   | { readonly begins: ScheduleStep; readonly place: number }
   | { readonly position: PlayPosition }
   | { readonly fault: string }
@@ -80,7 +80,7 @@ export function start(
   ): Promise<Cause | null | undefined> => {
     if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
     const rerun = repeatRun(async (open) => {
-      send('I hear');
+      send('heartbeat');
       return (await playManualRun(part, schedule, open, stage)).run;
     });
     return isFailed
@@ -90,7 +90,7 @@ export function start(
 
   const handleRequest = async (request: EngineRequest): Promise<void> => {
     const { schedule, stage, more } = request;
-    send('I hear');
+    send('heartbeat');
     if (request.isBesideReference)
       return send({ cause: await findDifference(request, open !== undefined && hasFailed(open.run)) });
     const fault = await host.load(0);
@@ -111,7 +111,7 @@ export function start(
     for (let index = run.run.schedule.length; index < schedule.length; index++) {
       // Replayed steps are known to terminate, so an occasional heartbeat is enough.
       if (index >= divergence) send({ begins: schedule[index] as ScheduleStep, place: index });
-      else if (index % 100 === 0) send('I hear');
+      else if (index % 100 === 0) send('heartbeat');
       await run.play(schedule.slice(index, index + 1));
     }
     if (more)

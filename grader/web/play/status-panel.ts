@@ -42,7 +42,7 @@ export class StatusPanel {
    * doesn't, and undefined if unknown.
    */
   showComparison(difference: Cause | null | undefined): void {
-    if (difference === undefined) return this.warn('What the reference would do here can’t be told.');
+    if (difference === undefined) return this.warn('The reference can’t be compared at this step.');
     if (difference === null) return this.show(['The reference would do the same here.']);
     const { did, should } = difference;
     if (did === undefined || should === undefined)
@@ -60,14 +60,10 @@ export class StatusPanel {
   showTimeout(stuck: Schedule, choices: ChoicesPanel): void {
     const choice = stuck.at(-1)?.choice;
     if (!choice || choice.do === 'start') {
-      const when = choice
-        ? `${choice.node}’s code doesn’t come back from its start`
-        : 'Your file doesn’t come back from being loaded';
+      const when = choice ? `${choice.node}’s code hangs at startup` : 'Your file hangs while loading';
       return this.warn(`${when}. Is there a loop without an end?`);
     }
     const { node, label } = choices.optionFor(choice) ?? { node: 'A server', label: `step ${stuck.length}` };
-    this.warn(
-      `${node}’s code doesn’t come back from this step: ${label}. Is there a loop without an end? ← takes the step back.`,
-    );
+    this.warn(`${node}’s code hangs in this step: ${label}. Is there an infinite loop? ← undoes the step.`);
   }
 }
