@@ -100,7 +100,7 @@ test('--html with --json keeps stdout valid JSON', async () => {
 test('an unwritable report affects neither the other output nor the exit code', async () => {
   const { code, out, err } = await grade('2', '--html', 'grade.mjs/a.html', '--markdown');
   expect(code).toBe(1);
-  expect(out).toContain('✗ b');
+  expect(out).toContain('Test: b');
   expect(out).toMatch(/Report: \.grade\/report\.md\n$/);
   expect(err).toMatch(
     /^Could not write the report to grade\.mjs\/a\.html \(.+\)\. Choose another path with --html <file>\.\n$/,
@@ -110,7 +110,7 @@ test('an unwritable report affects neither the other output nor the exit code', 
 test("exits with 0 for a course platform's format, even with a failing grade", async () => {
   const { code, out, err } = await grade('2', '--format', 'gradescope', '--out', '.grade/new/results.json');
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toMatch(/✗ b[^]*\nReport: \.grade\/new\/results\.json\n$/);
+  expect(out).toMatch(/Test: b[^]*\nReport: \.grade\/new\/results\.json\n$/);
   expect(readDocument('new/results.json')).toMatchObject({ score: 0, tests: [{ status: 'failed' }] });
 });
 

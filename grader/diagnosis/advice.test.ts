@@ -30,12 +30,15 @@ test('gives hints for the top diagnosis', () => {
   expect(advice).toEqual({ kind: 'mistake', diagnosis: diagnosis('X'), others: [diagnosis('Y')] });
 });
 
-test('prefers a violated rule to a wrong value when there is no diagnosis', () => {
-  expect(adviceFor(result([wrong, broken], { diagnoses: [] }))).toMatchObject({
-    kind: 'unknown',
-    failure: { summary: 'broken' },
+test('gives hints for the counterexample if the diagnosis comes from another test, or there is none', () => {
+  const tests = [wrong, { ...broken, name: 'chosen' }];
+  const separate = { ...diagnosis('X'), foundIn: 'fail' };
+  expect(adviceFor(result(tests, { counterexample: 'chosen', diagnoses: [separate] }))).toEqual({
+    kind: 'counterexample',
+    test: tests[1],
+    others: [separate],
   });
-  expect(adviceFor(result([notWritten, wrong]))).toMatchObject({ kind: 'unknown', failure: { summary: 'wrong' } });
+  expect(adviceFor(result([notWritten, wrong]))).toMatchObject({ kind: 'counterexample', test: wrong });
 });
 
 test('distinguishes passed, unwritten, interrupted and unloadable code', () => {
@@ -45,7 +48,7 @@ test('distinguishes passed, unwritten, interrupted and unloadable code', () => {
   const problem = { kind: 'syntax' as const, message: 'no' };
   expect(adviceFor(result([testResult('not-run')], { problem }))).toEqual({ kind: 'not-loaded', problem });
 });
-test('falls back to the function at fault, with the failure whose rule is most reliable', () => {
+test('picks the simplest failure of the function at fault', () => {
   const cause = { function: 'onAppendEntries' };
   const row = testResult('fail', { summary: 'a row', rows: [{ name: 'r', got: '1' }], cause });
   const many = testResult('fail', {
@@ -59,7 +62,7 @@ test('falls back to the function at fault, with the failure whose rule is most r
   const run = testResult('fail', { summary: 'a run', step: 7, cause });
   const other = testResult('fail', { summary: 'of another function', step: 7, cause: { function: 'other' } });
   const adviceWithCause = (...tests: readonly TestResult[]): unknown => adviceFor(result(tests, { cause }));
-  expect(adviceWithCause(other, row, many, run)).toMatchObject({ kind: 'cause', cause, failure: { summary: 'a run' } });
-  expect(adviceWithCause(row, many)).toMatchObject({ kind: 'cause', failure: { summary: 'many rows' } });
+  expect(adviceWithCause(other, row, many, run)).toMatchObject({ test: many });
+  expect(adviceWithCause(other, run, run)).toMatchObject({ test: run });
   expect(adviceFor(result([row], { cause, diagnoses: [diagnosis('X')] }))).toMatchObject({ kind: 'mistake' });
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { findTaskCause } from '../harness/suite/counterexamples.ts';
 import type { Cause, TestResult } from '../results/model.ts';
-import { findTaskCause, withDeclarationLine } from './cause.ts';
+import { withDeclarationLine } from './cause.ts';
 
 const blamedFunction = (...causes: readonly Cause[]): string | undefined =>
   findTaskCause({

@@ -1,33 +1,11 @@
-import type { Cause, TaskResult, TestResult } from '../results/model.ts';
+import type { Failure } from '../harness/suite/outcome.ts';
+import type { Cause, TestResult } from '../results/model.ts';
 import { reliableCause } from '../results/reliable-cause.ts';
 import type { Code } from './code.ts';
 
 /**
- * Picks the function at fault for a whole task: the one blamed by the most failures, as described by the first of them.
- *
- * Functions often just propagate a bug, so priority goes to those that still fail when all others come from the
- * reference solution (`isAlone`). Among these, failed table-test rows take priority: a row checks the function's own
- * contract, whereas in a simulated run the function may merely differ from the reference.
- */
-export function findTaskCause({ task, tests }: Pick<TaskResult, 'task' | 'tests'>): Cause | undefined {
-  // If a test combines the learner's solutions to several tasks, `culprits` lists the tasks at fault.
-  const all = tests.flatMap(({ failure }) =>
-    failure?.cause && (failure.culprits?.includes(task) ?? true)
-      ? [{ cause: failure.cause, isRow: failure.rows !== undefined }]
-      : [],
-  );
-  const isolated = all.filter(({ cause }) => cause.isAlone);
-  const causes = ([isolated.filter(({ isRow }) => isRow), isolated].find(({ length }) => length > 0) ?? all).map(
-    ({ cause }) => cause,
-  );
-  const countOf = (name: string): number => causes.filter((cause) => cause.function === name).length;
-  const maxCount = Math.max(0, ...causes.map((cause) => countOf(cause.function)));
-  return causes.find((one) => countOf(one.function) === maxCount);
-}
-
-/**
- * Blames the function that mutates module-level variables, if exactly one does. Substituting the reference solution's
- * functions can't find it, because those reruns share the variable across runs and servers just as the failed run did.
+ * Blames the function that mutates module-level variables, if exactly one does. Rerunning with reference functions
+ * can't find it, because the reruns share the variable across runs and servers just as the failed run did.
  */
 export function findHiddenStateCause({ changedGlobals }: Code): Cause | undefined {
   const [only, ...others] = new Set(changedGlobals.flatMap(({ by }) => by));
@@ -38,6 +16,13 @@ export function findHiddenStateCause({ changedGlobals }: Code): Cause | undefine
     did: `changes ${names.join(', ')}, outside the state`,
     should: 'remembers nothing outside the state',
   };
+}
+
+/** Returns a failure's cause together with its marked lines. */
+export function causeWithLines({ cause, frame }: Failure): Cause | undefined {
+  // Without a blamed function, only a confirmed repair is enough evidence.
+  const name = cause?.function ?? (frame?.passesIf === undefined ? undefined : frame.entry);
+  return frame && name !== undefined ? { ...cause, function: name, lines: frame.marks.map(({ line }) => line) } : cause;
 }
 
 /** Adds the line on which the function is declared, if the source contains it. */

@@ -87,7 +87,10 @@ test('gives a passing task no diagnosis and leaves the other fields unchanged', 
   const before = run(taskResult('part.ts', 'pass'), taskResult('part.ts'));
   const result = await diagnose(before, { root, mistakes });
   expect(result.tasks[0]?.diagnoses).toEqual([]);
-  expect(result.tasks.map(({ diagnoses: _, ...rest }) => rest)).toEqual(before.tasks);
+  expect(result.tasks.map(({ diagnoses: _, ...rest }) => rest)).toEqual([
+    before.tasks[0],
+    { ...before.tasks[1], counterexample: 'a' },
+  ]);
 });
 
 test('blames hidden state on the function that mutates the variable, if only one does', async () => {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
+import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
+import { chooseCounterexample } from './choose-counterexample.ts';
 import type { Code } from './code.ts';
 import { readEvidence } from './evidence.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -44,19 +45,31 @@ async function diagnoseTask(
     ));
   const buildResult = async (code?: Code): Promise<TaskResult> => {
     // The finding G-HIDDEN-STATE means that the code stores data outside the node's state.
-    const found = (code && evidence.found('G-HIDDEN-STATE') ? findHiddenStateCause(code) : undefined) ?? evidence.cause;
-    const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
+    const hiddenStateCause = code && evidence.found('G-HIDDEN-STATE') ? findHiddenStateCause(code) : undefined;
+    const blamed = hiddenStateCause ?? evidence.cause;
     // Locating the function at fault is more reliable than matching symptoms, so exclude mistakes that can't affect
     // that function.
     const candidates = mistakes.filter(
       ({ task, affects }) =>
-        (task === null || task === result.task) && (!cause || (affects?.includes(cause.function) ?? true)),
+        (task === null || task === result.task) && (!blamed || (affects?.includes(blamed.function) ?? true)),
     );
+    // Hidden state makes the other failures meaningless.
+    const tests = result.tests.filter(
+      ({ failure }) => !hiddenStateCause || !failure || failure.finding === 'G-HIDDEN-STATE',
+    );
+    const { counterexample, diagnoses } = chooseCounterexample(
+      { ...result, tests },
+      rankMistakes(candidates, evidence, code),
+      candidates,
+    );
+    const found = hiddenStateCause ?? (counterexample && causeWithLines(counterexample.failure));
+    const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
     return {
       ...result,
       tests: reattributeRules(result.tests),
       ...(cause && { cause }),
-      diagnoses: rankMistakes(candidates, evidence, code),
+      ...(counterexample && { counterexample: counterexample.name }),
+      diagnoses,
     };
   };
   try {

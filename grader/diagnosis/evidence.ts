@@ -1,9 +1,9 @@
 import { decode } from '../harness/kernel/codec.ts';
+import { findTaskCause } from '../harness/suite/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { Cause, TaskResult } from '../results/model.ts';
-import { findTaskCause } from './cause.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
 import type { ObservationInput, TestTrace, WrongRow } from '../harness/protocol/observations.ts';
 import { protocols, type DeclaredProtocol } from '../protocols/index.ts';

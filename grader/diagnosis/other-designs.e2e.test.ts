@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyMutant } from '../authoring/mutant.ts';
+import { findTaskCause } from '../harness/suite/counterexamples.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { findTaskCause } from './cause.ts';
 
 // The function at fault is found by substituting reference functions one at a time. These tests check that a correct
 // function isn't blamed just because its design differs from the reference.

@@ -61,6 +61,7 @@ function configure({
   references,
   own,
   isOnTrial = false,
+  hasProbes = false,
 }: Configuration): RealmCodeHost {
   installCompartmentGuard();
   harden(objectsSharedWithSubmission);
@@ -76,6 +77,7 @@ function configure({
   return new RealmCodeHost({
     task,
     isOnTrial,
+    hasProbes,
     part,
     exports,
     submissionFile: submission.name,

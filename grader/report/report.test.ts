@@ -100,15 +100,15 @@ test('prints only the shortest of several long runs and gives replay commands fo
 });
 
 test('abbreviates logs to their terms unless that hides the difference', () => {
-  const log = (...terms: number[]): string =>
-    `[${terms.map((term, i) => `{"command":{"key":"k${i}","op":"put","value":"term ${term}"},"term":${term}}`).join(',')}]`;
-  const render = (got: string, expected: string): string =>
-    taskLines(taskResult(testResult('one', 'fail', { summary: 'wrong', got: `the log: ${got}`, expected })), {
-      ...options,
-      width: 400,
-    }).join('\n');
-  expect(render(log(1, 1), log(1, 1, 12))).toMatch(/Got: +the log: \[1,1\]\n +Expected: \[1,1,12\]\n/);
-  expect(render(log(1), log(1).replace('k0', 'x'))).toContain('"key":"x"');
+  const log = (key: string, ...terms: number[]) => terms.map((term) => ({ command: { key, op: 'get' }, term }));
+  const render = (actual: ReturnType<typeof log>, expected: ReturnType<typeof log>): string => {
+    const rows = [{ name: 'row', mismatch: { kind: 'state', field: 'log', actual, expected } }];
+    return taskLines(taskResult(testResult('one', 'fail', { summary: 'wrong', got: 'a log', rows })), options).join(
+      '\n',
+    );
+  };
+  expect(render(log('k', 1, 1), log('k', 1, 1, 12))).toMatch(/Got: +log \[1 1\]\n +Expected: log \[1 1 12\]\n/);
+  expect(render(log('k', 1), log('x', 1))).toContain('"key":"x"');
 });
 
 test('shows stubs as unwritten rather than failed', () => {

@@ -158,6 +158,8 @@ export interface TaskResult {
   readonly typeSlips?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
+  /** The name of the failed test that `cause`, the report and the hints describe. */
+  readonly counterexample?: string;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
   readonly points: number;
@@ -174,6 +176,8 @@ export interface TypeDiagnostic {
 export interface Cause extends FoundCause {
   /** The 1-based line on which the function starts in the graded file. */
   readonly line?: number;
+  /** Up to three lines that most likely cause the failure, best first. They may be in a helper. */
+  readonly lines?: readonly number[];
 }
 
 /** A common mistake that fits the evidence. */
@@ -184,6 +188,8 @@ export interface Diagnosis {
   readonly title: string;
   /** The evidence for the mistake, strongest first. At least one signal is not of kind `code`. */
   readonly signs: readonly MatchedSignal[];
+  /** The test that shows this mistake, if the task's counterexample doesn't. */
+  readonly foundIn?: string;
 }
 
 export interface MatchedSignal {

@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
+import type { TestLine } from '../harness/suite/outcome.ts';
 import { ChildCodeHost, type ChildCodeHostOptions } from '../isolate/child-code-host.ts';
 import { urlOfInstance, type SuiteBinding } from '../harness/suite/binding.ts';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { HostedCode, Script } from '../isolate/protocol.ts';
+import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { importCompiled, loadersOf } from './compile/import-compiled.ts';
-import type { Isolation, Job, JobUnit } from './job.ts';
+import { suiteFile, type Isolation, type Job, type JobUnit } from './job.ts';
 import { earlyCheckSettings } from './partly-written.ts';
 import { writeLine } from './write-line.ts';
 import '../protocols/index.ts';
@@ -49,30 +51,48 @@ const failedUnits = new Set<number>();
  */
 export function bindUnit(job: Job, unitIndex: number, suiteName: string, register: RegisterTest): SuiteBinding {
   const unit = job.units[unitIndex];
-  const suite = unit?.suites.find(({ name }) => name === suiteName);
-  if (!unit || !suite) throw new Error(`The job has no suite ${suiteName} in unit ${unitIndex}.`);
+  if (!unit) throw new Error(`The job has no unit ${unitIndex}.`);
+  const suite = unit.suites.find(({ name }) => name === suiteName) ?? { name: suiteName, tests: [] };
 
   const hosts =
     job.isolation &&
     hostsFor(unit, job, job.isolation, (kind) =>
       kind === 'sign' ? sendHeartbeat() : writeLine({ kind, unit: unitIndex }),
     );
-  return {
+  const logs = caseLogsFor(job, unit);
+  const writeTestLine = (line: TestLine): void => writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line });
+  let pendingTests = suite.tests.length;
+  /** The parent stops this process at the last `end` line, so that line waits for the search for the faulty lines. */
+  let deferredEnd: TestLine | undefined;
+  const runTest = async (body: () => Promise<void>): Promise<void> => {
+    if (failedUnits.has(unitIndex)) return;
+    // The verdict is reported through `emit`, so the rejection can be ignored.
+    await body().catch(() => undefined);
+    if (!deferredEnd || !logs) return;
+    // A failure is still useful without its lines.
+    await reportFaultyLines(job, unit, binding, logs).catch(() => undefined);
+    writeTestLine(deferredEnd);
+  };
+  const binding: SuiteBinding = {
     task: unit.task,
     part: unit.part,
     exports: unit.exports,
     submissionFile: unit.submissionFile,
     register: (test, body, warmUp) => {
       writeLine({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
-      // The verdict is reported through `emit`, so the rejection can be ignored.
-      if (suite.tests.includes(test))
-        register(test, async () => (failedUnits.has(unitIndex) ? undefined : body().catch(() => undefined)), warmUp);
+      if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);
+      else logs?.noteSkippedTest(suiteName, body);
     },
     emit: (line) => {
+      // The search for the faulty lines may run tests that another process reports.
+      if (!suite.tests.includes(line.test)) return;
       if (line.kind === 'alive' && !isProgressDue()) return;
       if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.begin();
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
-      writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line });
+      const isLast = line.kind === 'end' && --pendingTests === 0 && suite === unit.suites.at(-1);
+      if (!isLast || !logs?.hasFailure) return writeTestLine(line);
+      deferredEnd = line;
+      writeTestLine({ ...line, kind: 'ended' });
     },
     onAnswer: sendHeartbeat,
     submission: async (instance) => {
@@ -86,8 +106,28 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
     ...loadersOf({ references: job.references, own: unit.own }),
     ...hosts,
     ...earlyCheckSettings(unit, suiteName),
+    ...(logs && { cases: logs.forSuite(suiteName) }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
+  return binding;
+}
+
+async function reportFaultyLines(job: Job, unit: JobUnit, binding: SuiteBinding, logs: CaseLogs): Promise<void> {
+  const { isolation, references, units } = job;
+  // Imported lazily, so that passing runs don't load the parser.
+  const { searchLines } = await import('./line-search.ts');
+  const withProbes = (code: string): HostedCode => {
+    const original = readSubmissionCode(unit, references);
+    return { ...original, submission: { ...original.submission, code }, hasProbes: true };
+  };
+  await searchLines({
+    binding,
+    logs: await logs.complete(suiteFile(job.folder, units.indexOf(unit), TABLE_SUITE)),
+    url: unit.submission,
+    openSandbox:
+      isolation && ((code) => new ChildCodeHost({ ...isolation, code: withProbes(code), onStatus: sendHeartbeat })),
+    onFindings: (test, findings) => writeLine({ kind: 'located', unit: units.indexOf(unit), test, findings }),
+  });
 }
 
 /**

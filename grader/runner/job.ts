@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { PartlyWritten, SuiteOptions } from '../harness/suite/binding.ts';
-import type { TestLine } from '../harness/suite/outcome.ts';
+import type { LineFindings, TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { HostLimits } from '../isolate/host-limits.ts';
@@ -95,6 +95,8 @@ export type ChildLine =
   /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'poised' }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
+  /** The faulty lines of a failed test. Sent before the `end` line of the unit's last test. */
+  | { readonly kind: 'located'; readonly unit: number; readonly test: string; readonly findings: LineFindings }
   /** The final message. */
   | {
       readonly kind: 'over';

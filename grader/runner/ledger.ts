@@ -1,5 +1,5 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { EarlyCheck, Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
+import type { EarlyCheck, Failure, LineFindings, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -59,6 +59,7 @@ interface Entry {
   /** The provisional result, reported before the search for the faulty function. */
   provisional?: Extract<TestLine, { kind: 'ended' }>;
   earlyCheck?: EarlyCheck;
+  findings?: LineFindings;
   result: TestResult | null;
 }
 
@@ -105,6 +106,11 @@ export function createLedger(
     const entry = find(suite, line.test);
     if (!entry || entry.result) return true;
     entry.running = line.kind !== 'end';
+    // A retry must not inherit anything from the previous attempt.
+    if (line.kind === 'start') {
+      delete entry.findings;
+      delete entry.provisional;
+    }
     // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
     if (line.kind === 'told') entry.transcripts.push(line.run);
     if (line.kind === 'early') entry.earlyCheck = line.check;
@@ -155,9 +161,8 @@ export function createLedger(
   const recordAbnormalExit = (exit: ChildExit): void => {
     const active = entries.find(({ running }) => running);
     if (active?.provisional) {
-      // The test had already ended, and the process died during the cause search or early check. Keep the verdict.
-      const { test, verdict, failure } = active.provisional;
-      recordTest(active.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
+      // The process died during a rerun for feedback, after the test had its verdict.
+      recordTest(active.test.suite, { runs: 0, events: 0, ...active.provisional, kind: 'end' });
       loading = 0;
       diedInCauseSearch = true;
       return;
@@ -205,6 +210,8 @@ export function createLedger(
       ),
     record: (line) => {
       if (line.kind === 'test') return recordTest(line.suite, line.line);
+      if (line.kind === 'located')
+        for (const entry of entries) if (entry.test.name === line.test) entry.findings = line.findings;
       if (line.kind === 'loading') loading += 1;
       if (line.kind === 'loaded') loading -= 1;
       const entry = line.kind === 'registered' ? find(line.suite, line.test) : null;
@@ -218,9 +225,14 @@ export function createLedger(
     diedInCauseSearch: () => diedInCauseSearch,
     retryTiming: () => (earlierParts.isOutdated ? 'at once' : earlierParts.hasRetries ? 'later' : undefined),
     replacedParts: () => earlierParts.replacedParts,
-    results: () => entries.map(({ test, result }) => result ?? { ...test, verdict: 'not-run', runs: 0, events: 0 }),
+    results: () => entries.map(resultOf),
     suiteErrors: () => [...suiteErrors],
   };
+}
+
+function resultOf({ test, result, findings }: Entry): TestResult {
+  if (!result) return { ...test, verdict: 'not-run', runs: 0, events: 0 };
+  return result.failure && findings ? { ...result, failure: { ...result.failure, ...findings } } : result;
 }
 
 /** Classifies an abnormal exit, treating it as a crash if no other cause is known. */

@@ -1,4 +1,5 @@
 import { startGuardian } from '../../maelstrom/cluster/guardian.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import { debugRun, type DebugRequest } from '../../runner/debug.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRun } from '../../report/last-run.ts';
@@ -88,11 +89,12 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
   const { seed, test } = args;
   const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
-  const lastResults = (await readLastRun(session.root, task.id))?.result.tests ?? [];
+  const last = (await readLastRun(session.root, task.id))?.result;
+  const lastResults = last?.tests ?? [];
   if (test !== undefined)
     return targetNamed(task, name, seed ?? lastResults.find((one) => one.name === name)?.failure?.seed);
   if (seed !== undefined) return findFirstFailing(session, task, seed);
-  const failed = lastResults.find(({ failure, verdict }) => failure && verdict !== 'grader-error');
+  const failed = (last && counterexampleOf(last)) ?? lastResults.find(isNotWritten);
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
     return targetNamed(task, failed.name, failed.failure?.seed);
   const taskName = shortId(task.id);

@@ -166,20 +166,22 @@ test("shows the failure's details when no known mistake matches", async () => {
   await saveFailingRun({
     failure: { summary: 'S3 lacks \u001b[2Jentry 2', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
   });
-  expect(await hint('2')).toMatchInlineSnapshot(`
-    "None of the mistakes that this workbook knows fits what task-02 did. So this is
-    not a guess, but what is known:
-      Failed:     b
-      Saw:        S3 lacks \\u{1b}[2Jentry 2
-      Got:        entry 1
-      Expected:   entries 1 and 2
-      Rule:       Leader Completeness (LC), Raft §5.4
-      Statement:  tasks/task-02-bad/README.md
-      Again:      npx grade replay task-02 --seed 9
+  expect(await hint('2', '--all')).toMatchInlineSnapshot(`
+    "task-02 A fixture: all hints
+
+      No catalogued mistake matches the failure in “b”.
+
+      1. S3 lacks \\u{1b}[2Jentry 2. Which decision of your code made that possible?
+
+      2. Rule: Leader Completeness (LC), Raft §5.4. S3 lacks \\u{1b}[2Jentry 2.
+      Expected: entries 1 and 2. Got: entry 1. The statement is
+      tasks/task-02-bad/README.md.
+
+      3. To step through the call: npx grade debug task-02
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
-  expect(await hint('2')).toContain('Source:     Raft §5\n');
+  expect(await hint('2', '--all')).toContain('The test is “b” (Raft §5).');
 });
 
 test('gives no hint for unwritten code or an interrupted run', async () => {
@@ -218,11 +220,13 @@ test('gives three hints about the faulty function when no known mistake matches'
     },
   });
   const [question, rule, difference] = [await hint('2'), await hint('2'), await hint('2')];
-  expect(question.replaceAll(/\s+/g, ' ')).toContain('It goes wrong in part (line 4), when this comes: a vote.');
+  expect(question.replaceAll(/\s+/g, ' ')).toContain(
+    'It has voted already. Which decision of part made that possible?',
+  );
   expect(question).not.toContain('term becomes 2');
   expect(rule.replaceAll(/\s+/g, ' ')).toContain('One vote a term (VOTE), Raft §5.2. It has voted already.');
   expect(difference.replaceAll(/\s+/g, ' ')).toContain(
-    'yours does this: term becomes 2. A correct one does this: term stays 1.',
+    'Start at part (line 4). Your code: term becomes 2. The reference, which is only one correct solution: term stays 1.',
   );
   // The first hint for a known mistake also names the faulty function.
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');

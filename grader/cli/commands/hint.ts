@@ -4,7 +4,7 @@ import { readLastRun, type LastRun } from '../../report/last-run.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
-import { hintsForCause, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
+import { hintsForCounterexample, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
@@ -59,11 +59,14 @@ async function showHintForRun(
     );
   }
   // Hint levels exist only for a diagnosed mistake, or a failure traced to one function (`cause`).
-  if (advice.kind !== 'mistake' && advice.kind !== 'cause') {
+  if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') {
     terminal.print(adviceLines(result, advice, options));
     return;
   }
-  const hints = advice.kind === 'cause' ? hintsForCause(advice) : await loadMistakeHints(root, advice, result);
+  const hints =
+    advice.kind === 'counterexample'
+      ? hintsForCounterexample(advice, result)
+      : await loadMistakeHints(root, advice, result);
   if (typeof hints === 'string') {
     terminal.print([hints]);
     return;

@@ -41,7 +41,9 @@ test('prints the same transcript for the same seed, with or without --isolated',
 test('marks the faulty step and the violating event, with the numbers used in the summary', () => {
   const { out } = baseline;
   const [, wrong = '', fault = ''] = /\n▶ +(#\d+) .*?\n +(Where it goes wrong: .*)\n/s.exec(out) ?? [];
-  expect(fault).toMatch(/^Where it goes wrong: nextCommitIndex \(line \d+\), at S1\n +It did: +commitIndex becomes 2/);
+  expect(fault).toMatch(
+    /^Where it goes wrong: nextCommitIndex \(line \d+\), at S1\n +Your code: +commitIndex becomes 2/,
+  );
   expect(out).toContain(`It goes wrong at event ${wrong.slice(1)}, marked ▶ above.`);
   const [, broken] = /\n✗ +#(\d+) /.exec(out) ?? [];
   expect(out).toContain(`Broken at event ${broken}:`);

@@ -3,7 +3,8 @@ import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { withReliableCauses } from '../../diagnosis/cause.ts';
 import { readLastRun } from '../../report/last-run.ts';
-import type { Cause, RunResult, Task } from '../../results/model.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import type { RunResult, Task, TaskResult } from '../../results/model.ts';
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
 import { saveSolved } from '../../progress/solved-puzzles.ts';
 import { withReplayTask } from '../../play/with-replay-task.ts';
@@ -172,7 +173,10 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   const tests = resolveTestNames(task, args.test);
   const last = (await readLastRun(session.root, task.id))?.result;
   // Undefined if the task was never graded or no failure had a seed.
-  const seed = args.seed ?? last?.tests.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
+  const seed =
+    args.seed ??
+    (last && counterexampleOf(last))?.failure.seed ??
+    last?.tests.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
   // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
@@ -197,7 +201,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
     };
   };
   const result = await replayed(run);
-  const withCauses = await locateCauses(result, run, last?.cause);
+  const withCauses = await locateCauses(result, run, last);
   const reference = args.against ? await replayed(withReferenceSolution(session, task)) : null;
   const { terminal, root } = session;
   if (args.json) terminal.printRaw(jsonReport(result, root));
@@ -219,13 +223,18 @@ function formatReplay(replayed: RunResult, reference: RunResult | null, options:
 }
 
 /** Keeps only the failure causes that are certain enough to mark in the transcript, and adds their line numbers. */
-async function locateCauses(result: RunResult, { submission }: Task, known: Cause | undefined): Promise<RunResult> {
+async function locateCauses(result: RunResult, { submission }: Task, last: TaskResult | undefined): Promise<RunResult> {
+  const { cause: known, counterexample } = last ?? {};
   const source = await readSource(submission, submission);
   if (typeof source !== 'string') return result;
   return {
     ...result,
     tasks: await Promise.all(
-      result.tasks.map(async (task) => ({ ...task, tests: await withReliableCauses(task.tests, { source, known }) })),
+      result.tasks.map(async (task) => ({
+        ...task,
+        ...(counterexample !== undefined && { counterexample }),
+        tests: await withReliableCauses(task.tests, { source, known }),
+      })),
     ),
   };
 }

@@ -93,7 +93,7 @@ test('recovers from an infinite loop by timeout or on the next save', async () =
   const { waitForText, screen, press } = await startWatch(hanging, {
     limits: { silenceMsMax: 1000, hangReportMsMax: 0 },
   });
-  await waitForText('part (timeout)');
+  await waitForText(/✗ Nothing came back[^]*Test: part/);
   expect(screen()).toContain('1 of 2 tests');
   expect(screen()).toContain('the process was killed. Your next save uses a new process.');
   save(right);
@@ -162,7 +162,7 @@ test('responds to the keyboard shortcuts', async () => {
   const { waitForText, screen, press, ended, isListening } = await startWatch(wrong);
   await waitForText('boom');
   press('h');
-  await waitForText('None of the mistakes that this workbook knows fits');
+  await waitForText('hint 1 of 3');
   press('d');
   await waitForText(/ {1,2}npx grade (hint|debug) task-01\n$/);
   press('p');

@@ -28,9 +28,6 @@ import { watchFile, type FileWatch } from './watch-file.ts';
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
 const LONG_RUN_MS = 3000;
 
-/** The screen lines left for the report after the header, the fixed and broken tests, and the key help. */
-const REPORT_LINES = 16;
-
 /** Longer files are not diffed, because diffing is quadratic. This is ten times the longest reference. */
 const DIFF_CHARS_MAX = 32 * 1024;
 
@@ -146,7 +143,7 @@ export async function openWatchSession(
       recordVerdicts(taskResult);
       gradedText = text;
       isOutdated = false;
-      const report = runLines(last, layout, (view) => screenLines(view, layout, { lines: REPORT_LINES, hasKeys }));
+      const report = runLines(last, layout, (view) => screenLines(view, layout, hasKeys));
       show([
         header,
         '',

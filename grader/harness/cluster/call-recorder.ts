@@ -66,7 +66,7 @@ export class CallRecorder {
 }
 
 /** Returns undefined for timers, whose order rarely matters. */
-function describeEffect(effect: Effect): string | undefined {
+export function describeEffect(effect: Effect): string | undefined {
   switch (effect.kind) {
     case 'send':
       return `sends ${effect.to} ${effect.message.type}`;

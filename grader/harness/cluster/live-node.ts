@@ -34,6 +34,7 @@ import {
   type StepOutput,
 } from './hosted-node.ts';
 import { NodeContext } from './node-context.ts';
+import { stepObserver } from './step-observer.ts';
 import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 
 interface PendingRpc {
@@ -151,6 +152,7 @@ export class LiveNode implements HostedNode {
     if (input.exchange && !this.#isWaiting() && this.#writes.length === 0) this.#state = thawedCopy(this.#snapshot);
     const before = this.#snapshot;
     const { settle, event } = input;
+    stepObserver?.onStep(this.id, event, this.#state);
     const isSleepTimer = event.kind === 'timer' && this.#sleepers.has(event.name);
     this.#recorder?.beginStep(isSleepTimer || settle !== undefined);
     if (settle) this.#settle(settle);
@@ -277,6 +279,7 @@ export class LiveNode implements HostedNode {
     if (this.isClosed) return;
     this.#effects.push(effect);
     this.#recorder?.recordEffect(effect);
+    stepObserver?.onEffect(effect);
   }
 
   reply(request: RequestId, response: unknown): void {

@@ -1,5 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from './code-host.ts';
+import type { CaseLog } from './lines/case-log.ts';
 import type { TestLine } from './outcome.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
@@ -40,6 +41,8 @@ export interface SuiteBinding {
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
   /** Set if the file has both written functions and stubs. */
   readonly partlyWritten?: PartlyWritten;
+  /** Collects the test cases for the search for the faulty lines, if that is enabled. */
+  readonly cases?: CaseLog;
   readonly options: SuiteOptions;
 }
 
@@ -84,9 +87,9 @@ export interface SuiteOptions {
   readonly untilFailure?: true;
   /** Skips the search for the faulty function. */
   readonly withoutCauses?: true;
-  /**
-   * Runs only scenarios with scripted steps and skips determinism reruns, to check those against many seeds quickly.
-   */
+  /** Skips only the search for the faulty lines. */
+  readonly withoutLines?: true;
+  /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
   readonly onlyScripts?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];

@@ -39,7 +39,7 @@ export class EarlyChecker {
   }
 
   async check(trialHost: CodeHost, rerun: Rerun, original: Failure | undefined): Promise<EarlyCheck> {
-    const { partlyWritten, ...binding } = this.#binding;
+    const { partlyWritten, cases: _cases, ...binding } = this.#binding;
     const { written = [], standIns = [] } = partlyWritten ?? {};
     const host = new StandInCodeHost(
       trialHost,

@@ -4,6 +4,7 @@ import { encode, type Json } from '../kernel/codec.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isCounted, isCountedNodeEvent } from '../transcript/transcript.ts';
 import type { Stage } from '../protocol/stage.ts';
+import { describeStalledState, selectKeyEvents } from './key-events.ts';
 import { traceTail } from './trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';
@@ -63,6 +64,7 @@ async function fail(session: Session, shown: Run, details: FailureDetails): Prom
         ? `${rule.name}: ${violation.summary}.`
         : `Broken at event ${details.events}: ${violation.summary}.`,
       rule,
+      violation: violation.summary,
       nodes: violation.nodes,
       ...(!isUnmetExpectation(shown) && { step: details.events }),
       ...(violation.got !== undefined && { got: violation.got }),
@@ -90,6 +92,7 @@ type FailureDetails = Partial<Failure> & { readonly during: string; readonly eve
 
 function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolean): FailureDetails {
   const events = run.trace.events.slice(0, run.broken?.step);
+  const stalledState = describeStalledState(run);
   return {
     during,
     ...(tags && { tags }),
@@ -97,6 +100,8 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
     events: countEvents(run),
     ...breakpointOf(run),
     schedule: formatSchedule(run, events, isShort),
+    keyEvents: selectKeyEvents(run),
+    ...(stalledState.length > 0 && { stalledState }),
     trace: encodeTraceTail(events),
     ...(stage && { playable: { stage, schedule: run.schedule } }),
   };

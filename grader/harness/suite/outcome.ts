@@ -18,7 +18,7 @@ import type { CallAction } from '../cluster/trial-data.ts';
 export type BrokenRule = Rule;
 
 /** Everything a learner needs to see about one failing test. */
-export interface Failure {
+export interface Failure extends LineFindings {
   /** One plain sentence: what went wrong. */
   readonly summary: string;
   /** The violated rule, if a checker or a table-driven test names one. */
@@ -57,6 +57,10 @@ export interface Failure {
   readonly trace?: Json;
   /** A readable summary of the run's significant events. */
   readonly schedule?: readonly string[];
+  /** How a cluster run violated the rule: `summary` without the event number or the rule's name. */
+  readonly violation?: string;
+  /** For a run that made no progress: the submission's private state at the waiting servers. */
+  readonly stalledState?: readonly string[];
   /** The servers involved in the violation. */
   readonly nodes?: readonly string[];
   readonly location?: SourceLocation;
@@ -67,14 +71,46 @@ export interface Failure {
    * reference solution makes every run pass.
    */
   readonly culprits?: readonly string[];
-  /** The faulty function, if one was identified. */
-  readonly cause?: Cause;
   /** The data needed to replay the run. Absent if the failure did not come from a cluster run. */
   readonly playable?: PlayableRun;
   /** The call at which the debugger should break. Set only while debugging. */
   readonly stopBefore?: StopBefore;
   /** What the learner's code printed with console.log, at most a few lines. */
   readonly output?: readonly string[];
+}
+
+/** The fields of a failure that the search for the faulty lines adds or refines. */
+export interface LineFindings {
+  /** The faulty function, if one was identified. */
+  readonly cause?: Cause;
+  readonly frame?: CodeFrame;
+  /** The number of the event during which the code goes wrong. */
+  readonly faultyEvent?: number;
+  /** The few events that explain a cluster run's failure. */
+  readonly keyEvents?: readonly Scene[];
+}
+
+/** The lines of the submission that most likely cause a failure. */
+export interface CodeFrame {
+  /** One to three lines, most likely first. */
+  readonly marks: readonly MarkedLine[];
+  /** The first of the submission's functions that ran during the faulty call or event. */
+  readonly entry?: string;
+  /** The marked lines and their context, in file order. */
+  readonly source: readonly { readonly line: number; readonly text: string }[];
+  /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
+  readonly passesIf?: string;
+}
+
+export interface MarkedLine {
+  /** 1-based. */
+  readonly line: number;
+  /** The function that contains the line, which may be a helper. */
+  readonly function: string;
+  /** The number of the run's event, or of a table row's call other than the last, in which `notes` were observed. */
+  readonly at?: number;
+  /** The line's values, state changes and effects. */
+  readonly notes: readonly string[];
 }
 
 /** Everything needed to replay a run in `grade play`. */
@@ -101,6 +137,8 @@ export interface Cause {
   /** The node and event at which the behaviour differed. Absent if only implementation-defined data differs. */
   readonly node?: string;
   readonly event?: string;
+  /** The event's number in the run, if the search for the faulty lines confirmed it. */
+  readonly eventNumber?: number;
   readonly did?: string;
   readonly should?: string;
   /** `event` as data: its key from `eventKeyOf`, and the reply if the function was handling one. */
@@ -231,7 +269,7 @@ export type TestLine =
    * A heartbeat, which resets the watchdog. `done` counts runs, rows or explored states; `of` is the total, if known.
    */
   | { readonly kind: 'alive'; readonly test: string; readonly done: number; readonly of?: number }
-  /** The verdict, sent before the search for the faulty function. It stands if no `end` line follows. */
+  /** The verdict, sent before a search for the faulty function or lines. It stands if no `end` line follows. */
   | { readonly kind: 'ended'; readonly test: string; readonly verdict: TestVerdict; readonly failure?: Failure }
   | {
       readonly kind: 'end';

@@ -29,6 +29,7 @@ import {
 } from './code-host.ts';
 import { nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
+import { beginPureTurn, connectProbes } from './lines/probe-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's
@@ -49,6 +50,8 @@ interface Submission extends Pick<
 > {
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
+  /** Whether the submission is instrumented for the search for the faulty lines. */
+  readonly hasProbes?: boolean;
 }
 
 interface Loaded {
@@ -116,6 +119,7 @@ export class RealmCodeHost implements CodeHost {
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
+    beginPureTurn();
     const calls = trial && new TrialCalls(trial);
     setActiveTrialCalls(calls);
     const outcome = this.#perform(() => {
@@ -152,7 +156,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   async #load(instance: Instance): Promise<LoadFault | undefined> {
-    const { submission, exports, part, own = {}, task, isOnTrial } = this.#submission;
+    const { submission, exports, part, own = {}, task, isOnTrial, hasProbes } = this.#submission;
     installGuard(this.#learnerFiles);
     let module: LoadedModule;
     const others: [string, LoadedModule][] = [];
@@ -166,6 +170,7 @@ export class RealmCodeHost implements CodeHost {
     const invalidExport = exports.find((name) => typeof valueAt(module, name) !== 'function');
     if (invalidExport !== undefined) return invalidExportFault(invalidExport, valueAt(module, invalidExport));
 
+    if (hasProbes) module = connectProbes(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     const parts = await this.#collectParts(module, new Map(others));
     // Fixtures use references for the other parts. A table-test row may start from any state, which only the part under

@@ -1,4 +1,5 @@
 import { canonicalText, isRecord } from '../kernel/plain.ts';
+import { abbreviate } from '../kernel/short.ts';
 import type { Message } from '../node/node.ts';
 import { describeMessage } from '../transcript/describe.ts';
 import type { EmittedEffect } from '../trace/events.ts';
@@ -110,17 +111,20 @@ export function describeCall(row: Row, { call, with: input, args, resultOf }: Ca
   return `${call}(${argTexts.join(', ')})`;
 }
 
-/** Longer field values, such as a whole state machine, are truncated. */
-const FIELD_TEXT_MAX = 80;
+/** Longer field values, such as a whole state machine, are shown without their innermost levels. */
+const FIELD_TEXT_MAX = 140;
 
 function describeFields(fields: object): string {
   return Object.entries(fields)
-    .map(([field, value]) => `${field} ${truncate(canonicalText(field === 'log' ? termsOf(value) : value))}`)
+    .map(
+      ([field, value]) =>
+        `${field} ${isSigned(value) ? describeMessage(value) : abbreviate(field === 'log' ? termsOf(value) : value, FIELD_TEXT_MAX)}`,
+    )
     .join(', ');
 }
 
-function truncate(text: string): string {
-  return text.length > FIELD_TEXT_MAX ? `${text.slice(0, FIELD_TEXT_MAX - 1)}…` : text;
+function isSigned(value: unknown): value is Message {
+  return isRecord(value) && 'signature' in value && 'type' in value;
 }
 
 function termsOf(log: unknown): unknown {
@@ -129,9 +133,9 @@ function termsOf(log: unknown): unknown {
 
 function describeInput(input: unknown): string {
   if (input === undefined) return '';
-  if (typeof input !== 'object' || input === null) return canonicalText(input);
+  if (!isRecord(input)) return canonicalText(input);
   // Use the protocol's format for a signed message, which omits the signature.
-  if ('signature' in input && 'type' in input) return describeMessage(input as Message);
+  if (isSigned(input)) return describeMessage(input);
   return Object.entries(input)
     .map(([name, value]) => `${name} ${describeField(name, value)}`)
     .join(', ');

@@ -13,6 +13,7 @@ import type { CodeHost, Instance } from './code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
+import type { CaseLog } from './lines/case-log.ts';
 import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
@@ -143,6 +144,11 @@ export class Session {
     this.#otherRuns = otherRuns;
   }
 
+  /** Saves a table row for the search for the faulty lines. */
+  logRow(row: CaseLog['rows'][number]): void {
+    if (!this.#isRerun) this.binding.cases?.rows.push(row);
+  }
+
   /** Declares a hidden test. The name must match its entry in `task.json`. */
   readonly test = (name: string, body: () => Promise<void>): void => {
     this.binding.register(
@@ -247,10 +253,7 @@ export class Session {
     try {
       await body();
     } catch (error) {
-      if (error instanceof TestFailure) await this.#checkEarly(body, error.failure);
-      this.#end(
-        error instanceof TestFailure ? await this.#withCause(this.#withPendingCall(error), body) : toGraderError(error),
-      );
+      this.#end(error instanceof TestFailure ? await this.#investigate(error, body) : toGraderError(error));
       throw error;
     }
     await this.#checkEarly(body);
@@ -297,8 +300,18 @@ export class Session {
     };
   }
 
-  async #withCause({ verdict, failure }: FailedOutcome, body: () => Promise<void>): Promise<FailedOutcome> {
-    const [reproduce, trialHost] = [this.#reproduce ?? this.#repeat(body), this.#trialHost];
+  async #investigate(error: TestFailure, body: () => Promise<void>): Promise<FailedOutcome> {
+    const reproduce = this.#reproduce ?? this.#repeat(body);
+    const unshrunk = error.failure.shrunkFrom === undefined ? undefined : this.#otherRuns[0];
+    await this.#checkEarly(body, error.failure);
+    const outcome = await this.#withCause(this.#withPendingCall(error), reproduce);
+    if (isReproducible(outcome))
+      this.binding.cases?.failedTests.push({ name: this.#test, failure: outcome.failure, reproduce, unshrunk });
+    return outcome;
+  }
+
+  async #withCause({ verdict, failure }: FailedOutcome, reproduce: Reproducer): Promise<FailedOutcome> {
+    const trialHost = this.#trialHost;
     const { untilFailure, withoutCauses } = this.binding.options;
     if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
       return { verdict, failure };
@@ -386,6 +399,16 @@ export class Session {
       ...(cases.length > 0 && { cases }),
     });
   }
+}
+
+/** Whether rerunning the failure can show a faulty line. Hidden state would carry over from one rerun to the next. */
+function isReproducible({ verdict, failure: { finding, atLoad } }: FailedOutcome): boolean {
+  return (
+    (verdict === 'fail' || verdict === 'learner-error') &&
+    !atLoad &&
+    finding !== 'NOT-WRITTEN' &&
+    finding !== 'G-HIDDEN-STATE'
+  );
 }
 
 function toGraderError(error: unknown): { verdict: TestVerdict; failure: Failure } {

@@ -231,7 +231,7 @@ describe('rows of handlers', () => {
     });
   });
 
-  test('format requests as in transcripts and truncate long fields', async () => {
+  test('format requests as in transcripts and abbreviate long fields', async () => {
     const request = {
       type: 'AppendEntries',
       term: 2,
@@ -252,7 +252,7 @@ describe('rows of handlers', () => {
       'onEvent',
     );
     expect(failure?.schedule).toEqual([
-      expect.stringMatching(/^S1 with machine \{"text":"x+…$/),
+      'S1 with machine (object)',
       'onEvent(from "S2", request AppendEntries(term 2, prev 1 of term 1, no entries, commit 0), reply {"success":true,"term":2})',
     ]);
   });

@@ -51,13 +51,16 @@ export function defineTable(session: Session) {
     const failures = first.filter((result) => result instanceof TestFailure);
     const shown = failures.find(({ failure }) => failure.finding !== 'NOT-WRITTEN') ?? failures[0];
     const passed = rows.filter((_, i) => !(first[i] instanceof TestFailure));
-    const failed = rows[first.findIndex((result) => result === shown)];
-    if (shown && failed)
-      session.canRepeat(
-        repeatRow(failed, async (trialHost, calls) =>
-          checkRow(failed, await runRow(session, trialHost, 0, failed, rule, calls), rule),
-        ),
+    for (const [i, row] of rows.entries()) {
+      const reproduce = repeatRow(row, async (otherHost, calls) =>
+        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls), rule),
       );
+      const result = first[i];
+      const hasPassed = !(result instanceof TestFailure);
+      if (hasPassed || result.failure.finding !== 'NOT-WRITTEN')
+        session.logRow({ calls: row.calls, hasPassed, reproduce });
+      if (result === shown) session.canRepeat(reproduce);
+    }
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
       throw new TestFailure(shown.verdict, {

@@ -1,3 +1,4 @@
+import { selectEventfulSteps } from '../../harness/suite/key-events.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -73,6 +74,7 @@ export function defineLoneAttack(session: Session) {
         servers: run.servers.length,
         seed: run.seed,
         schedule: summarizeRun(run.trace.events, 60),
+        keyEvents: selectEventfulSteps(run),
       };
       throw new TestFailure('fail', {
         during,

@@ -116,7 +116,7 @@ export const pbftFormatter: TraceFormatter = {
   // The state fields that `changes` reports.
   toldFields: ['seq', 'lastExecuted', 'view', 'reported'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
-  freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting'],
+  freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting', 'evidence'],
   disk: () => 'nothing',
   changes: describeChanges,
   isTurningPoint: ({ changed }) => ['lastExecuted', 'seq', 'reported'].some((field) => changed.includes(field)),

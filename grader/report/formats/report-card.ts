@@ -112,13 +112,13 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
       ? {
           title: escapeText(mistake.title),
           signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')),
-          line: mistake.signs.find(({ line }) => line !== undefined)?.line ?? cause?.line ?? null,
+          line: mistake.signs.find(({ line }) => line !== undefined)?.line ?? cause?.lines?.[0] ?? cause?.line ?? null,
         }
       : cause
         ? {
             title: escapeText(`the bug is in ${cause.function}`),
             signs: escapeText(cause.did ?? ''),
-            line: cause.line ?? null,
+            line: cause.lines?.[0] ?? cause.line ?? null,
           }
         : null,
     tests: task.tests.map((test) => cardTest(test, task, root, hasOtherTasks)),

@@ -9,7 +9,6 @@ import { taskStatuses } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
 import { mapView, type MapView } from '../views/map-view.ts';
 import type { Prose } from './prose-html.ts';
-import { pickFeaturedFailure } from '../terminal/screen-lines.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import { runView, type DiagnosisView, type RunView, type TaskView, type TestView } from '../views/view.ts';
 
@@ -174,7 +173,7 @@ function outcomeView(
   const results = [true, false].flatMap((isFailure) =>
     view.results.filter(({ tone }) => (tone === 'bad') === isFailure),
   );
-  const featured = pickFeaturedFailure(results.filter(({ tone }) => tone === 'bad'))?.test;
+  const featured = view.counterexample && view.results[view.counterexample.testIndex];
   return {
     ...view,
     folder: result?.task ?? '',

@@ -73,12 +73,12 @@ test('expands the failure that the terminal shows for a single task', () => {
     { root: workbook, width: 100, paint: plain },
     screenLines,
   );
-  const [matches] = lines.flatMap((line) => /^ {2}✗ (.*?)(?: {2,}.*)?$/.exec(line)?.[1] ?? []);
+  const shown = everyOutcome.tasks[0]?.tests.find(({ failure }) => lines.includes(`  Example: ${failure?.during}`));
   const open = Array.from(
     singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
     ([, name = '']) => decode(name),
   );
-  expect(open).toEqual([matches]);
+  expect(open).toEqual([shown?.name]);
 });
 
 test('shows only results, with no file links, when there is no output path', async () => {

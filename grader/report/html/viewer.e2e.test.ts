@@ -106,7 +106,7 @@ describe.runIf(report)('the trace viewer', () => {
     await page.locator('.screen').scrollIntoViewIfNeeded();
     await expect.poll(() => page.locator('.count').textContent()).toBe('2 of 64, event 2, 9 ms');
     expect(await page.locator('.told').textContent()).toContain('onRequestVote (line 12), at S2');
-    expect(await page.locator('.picture .correct').textContent()).toBe('Correct: votedFor stays null');
+    expect(await page.locator('.picture .correct').textContent()).toBe('Reference: votedFor stays null');
     for (const key of ['v', 'ArrowLeft', 'Home', 'v']) {
       await page.keyboard.press(key);
       for (const part of ['.controls', '.told', '.heads', '.picture .time.now', '.states']) {

@@ -6,17 +6,16 @@ const COLUMN_GAP = 2;
 /** The caller indents all lines by this much; facts are indented a second time. */
 const INDENT = 2;
 
-/** Formats the function at fault with its actual and expected behaviour. `fit` wraps or truncates long text. */
+/** Formats the function at fault with its actual and expected behaviour. */
 export function causeLines(
   { place, facts }: CauseView,
   { width, paint }: Pick<ReportOptions, 'width' | 'paint'>,
-  fit = wrap,
 ): readonly string[] {
   const column = Math.max(0, ...facts.map(({ label }) => label.length + 1)) + COLUMN_GAP;
   const factLines = facts.flatMap(({ label, text }) =>
-    fit(text, width - 2 * INDENT - column).map(
+    wrap(text, width - 2 * INDENT - column).map(
       (line, i) => `${''.padEnd(INDENT)}${(i === 0 ? `${label}:` : '').padEnd(column)}${line}`,
     ),
   );
-  return [...fit(`Where it goes wrong: ${place}`, width - INDENT).map((line) => paint.strong(line)), ...factLines];
+  return [...wrap(`Where it goes wrong: ${place}`, width - INDENT).map((line) => paint.strong(line)), ...factLines];
 }

@@ -3,13 +3,13 @@ import { HINT_LEVELS } from '../../progress/hint-level.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
+import { earlyCheckView } from '../views/early-check-view.ts';
 import type { HintSequence } from '../views/hint-sequence.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'cause' }>;
+type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 
-const LABEL_WIDTH = 14;
 const stepNames = ['a question', 'the rule', 'the fix'] as const;
 
 /**
@@ -51,14 +51,7 @@ export function allHintLines(
 
 /** Formats the advice for a result that has no hints. */
 export function adviceLines(result: TaskResult, advice: OtherAdvice, { width }: ReportOptions): readonly string[] {
-  const facts = advice.kind === 'unknown' ? failureFacts(result, advice) : [];
-  return [
-    ...sentencesFor(result, advice).flatMap((sentence) => wrap(escapeText(sentence), width)),
-    ...facts.flatMap(([label, text]) => {
-      const lines = wrap(escapeText(text), width - LABEL_WIDTH);
-      return lines.map((line, i) => `${(i === 0 ? `  ${label}:` : '').padEnd(LABEL_WIDTH)}${line}`);
-    }),
-  ];
+  return sentencesFor(result, advice).flatMap((sentence) => wrap(escapeText(sentence), width));
 }
 
 function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[] {
@@ -73,35 +66,17 @@ function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[
         advice.problem.message,
         `Fix that first, then: npx grade ${name}`,
       ];
-    case 'not-written':
-      return [
-        `What was tested of ${name} is not written yet, so there is no mistake to hint at. What to write: ${statement}`,
-      ];
+    case 'not-written': {
+      const { warning } = earlyCheckView(result.tests);
+      return warning.length > 0
+        ? warning
+        : [
+            `${name} is not written yet, or only in part, so there is no mistake to hint at. What to write: ${statement}`,
+          ];
+    }
     case 'unfinished':
       return [`The last grading of ${name} ended before anything had failed. Grade it again: npx grade ${name}`];
-    case 'unknown':
-      return [
-        `None of the mistakes that this workbook knows fits what ${name} did. So this is not a guess, but what is known:`,
-      ];
   }
-}
-
-/** Returns the facts of an undiagnosed failure: the rule, its source and how to reproduce it. */
-function failureFacts(
-  { task }: TaskResult,
-  { test, failure }: Extract<Advice, { kind: 'unknown' }>,
-): readonly (readonly [label: string, text: string])[] {
-  const { rule, seed, during, got, expected } = failure;
-  return [
-    ['Failed', test.name],
-    ['Saw', failure.summary],
-    ...(during === undefined ? [] : [['During', during] as const]),
-    ...(got === undefined ? [] : [['Got', got] as const]),
-    ...(expected === undefined ? [] : [['Expected', expected] as const]),
-    rule ? ['Rule', `${rule.name} (${rule.id}), ${rule.source}`] : ['Source', test.source],
-    ['Statement', `tasks/${task}/README.md`],
-    ['Again', seed === undefined ? `npx grade ${shortId(task)}` : `npx grade replay ${shortId(task)} --seed ${seed}`],
-  ];
 }
 
 function formatHeading({ task, title }: TaskResult, subtitle: string, { paint }: ReportOptions): string {

@@ -1,18 +1,19 @@
 import type { RunTranscript } from '../../harness/suite/outcome.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { frameView } from '../views/frame-view.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
+import { frameLines } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
 import { countRunEvents } from '../views/replayed-runs.ts';
-import { pickFeaturedFailure } from './screen-lines.ts';
 import { runTranscriptLines } from './transcript-lines.ts';
 import { taskLines } from './task-lines.ts';
-import { taskView } from '../views/view.ts';
 import { wrap } from './wrap.ts';
 import { findFaultyEvent } from '../views/faulty-event.ts';
 
@@ -41,10 +42,14 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
     const shown =
       options.isFull || options.isWhole
         ? transcribed
-        : transcribed.filter(({ name }) => name === featuredTestName(task, options.root));
+        : transcribed.filter(({ name }) => name === featuredTestName(task));
     const others = transcribed.filter((test) => !shown.includes(test));
     return [
-      ...shown.flatMap((test, i) => [...(i > 0 ? [''] : []), ...replayedLines(task, test, options)]),
+      ...shown.flatMap((test, i) => [
+        ...(i > 0 ? [''] : []),
+        ...replayedLines(task, test, options),
+        ...markedLines(task, test, options),
+      ]),
       ...(others.length > 0
         ? [
             '',
@@ -58,11 +63,10 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
   });
 }
 
-/** Returns the name of the failing test that the task's report shows in detail. */
-function featuredTestName(task: TaskResult, root: string): string | undefined {
-  const failing = taskView(task, root).results.filter(({ tone }) => tone === 'bad');
-  const name = pickFeaturedFailure(failing)?.test.name;
-  return (task.tests.find((test) => escapeText(test.name) === name) ?? task.tests.find(isFailed))?.name;
+/** Returns the counterexample if it is a cluster run, and otherwise the simplest failing run, if any. */
+function featuredTestName(task: TaskResult): string | undefined {
+  const runs = task.tests.filter(({ told }) => told?.length);
+  return (counterexampleOf({ ...task, tests: runs }) ?? counterexampleOf(task) ?? task.tests.find(isFailed))?.name;
 }
 
 /** Formats a test's transcripts, followed by its failure. */
@@ -106,6 +110,10 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
 }
 
 /** Formats a run's heading. `during` is the name of its scenario. */
+function markedLines({ file }: TaskResult, { failure }: TestResult, options: ReportOptions): readonly string[] {
+  return failure?.frame ? ['', ...frameLines(frameView(failure.frame, failure, file), options)] : [];
+}
+
 function describeRun(run: RunTranscript, isFull: boolean): string {
   const { during, seed, hash } = run;
   return [

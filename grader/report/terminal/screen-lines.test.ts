@@ -59,35 +59,78 @@ function taskOf(...tests: TestResult[]): TaskResult {
   };
 }
 
-test('fits the report on one screen however many tests fail', () => {
-  const names = Array.from({ length: 12 }, (_, i) =>
-    failing(`another test that fails, number ${i}`, { ...run, summary: `${i}` }),
-  );
-  const lines = linesOf(taskOf(failing('keeps what is committed', run), ...names));
+const row: Failure = {
+  summary: 'Two of four are no majority.',
+  during: 'of four',
+  rule,
+  got: 'result of nextCommitIndex: 2',
+  expected: '1',
+  rows: [{ name: 'of four', mismatch: { kind: 'result', field: '', actual: 2, expected: 1 } }],
+  schedule: ['nextCommitIndex(commitIndex 1)'],
+};
+const keyEvents = [
+  {
+    number: 4,
+    at: 10,
+    nodes: ['S1'],
+    text: `S2 ──success(${'entry, '.repeat(12)}last)──▶ S1`,
+    more: ['S1 commitIndex 0 → 2'],
+  },
+  { number: 14, at: 70, nodes: ['S3'], text: 'S2 ──vote──▶ S3', more: ['S3 leads term 3'] },
+];
+
+test('wraps long lines without losing a word, and counts the other failing tests', () => {
+  const others = Array.from({ length: 12 }, (_, i) => failing(`other ${i}`, { ...run, summary: `${i}` }));
+  const lines = linesOf(taskOf(failing('keeps what is committed', { ...run, keyEvents, faultyEvent: 4 }), ...others));
   expect(lines.length).toBeLessThanOrEqual(23);
   expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(80);
-  expect(lines.join('\n')).toMatch(
-    /✗ .*\n[^]*LC[^]*S2 log \[13\] → \[14\][^]*Where it goes wrong: nextCommitIndex, at S1, commitment\.ts:22\n[^]*Also failing: .* more\n[^]*npx grade hint task-03 [^]*npx grade replay task-03 --seed 7 [^]*npx grade task-03 --details +all 13 failing tests in full$/,
+  const text = lines.join(' ').replaceAll(/ +/g, ' ');
+  expect(text).toContain(run.summary.trim());
+  expect(text).toContain(
+    `(3 servers, seed 7, 2 of 14 events) ▶ #4 ${keyEvents[0]?.text} · S1 commitIndex 0 → 2 #14 S2`,
   );
+  expect(text).toMatch(/replay task-03 --seed 7 this run, event by event .* --details 13 failing tests in full$/);
 });
 
-test('features the shortest run over a table row or a longer run', () => {
-  const short = failing('short', { ...run, summary: 'Two votes.', schedule: schedule.slice(0, 4) });
-  const row = failing('row', { summary: 'Too many.', got: '2', expected: '1' });
-  const lines = linesOf(taskOf(row, failing('long', run), short));
-  expect(lines.slice(1, 3)).toEqual(['  ✗ short', '      Two votes.']);
-  expect(lines.join('\n')).toContain('Also failing: row; long');
+test('shows a table row with its inputs before any run, and never the behaviour of the reference', () => {
+  const text = linesOf(taskOf(failing('run', run), failing('row', row))).join('\n');
+  expect(text).toMatch(
+    /Example: of four\n +nextCommitIndex\(commitIndex 1\)\n +expected +result 1\n +got +result 2\n +why +Two of four/,
+  );
+  expect(text).not.toMatch(/S3 leads|returns 2/);
+  expect(text).toContain('a cluster run that also fails');
 });
 
-test("shows a row's actual and expected values", () => {
-  expect(
-    linesOf(taskOf(failing('row', { summary: 'Too many.', during: 'of four', got: '2', expected: '1' }))).join('\n'),
-  ).toMatch(/Too many\.\n +During: of four\n +Got: 2\n +Expected: 1\n/);
+test('shows the shortest run, unless diagnosis chose another', () => {
+  const task = taskOf(failing('long', run), failing('short', { ...run, events: 3 }));
+  expect(linesOf(task).join('\n')).toContain('Test: short');
+  expect(linesOf({ ...task, counterexample: 'long' }).join('\n')).toContain('Test: long');
 });
 
-test('treats a row with an input trace as a row, with no replay command', () => {
-  const text = linesOf(taskOf(failing('row', { summary: 'Too many.', got: '2', schedule }))).join('\n');
-  expect(text).toMatch(/Got: 2\n[^]* Events, the last \d+:\n/);
+test('shows the marked lines with their values, and escapes the source', () => {
+  const frame = {
+    marks: [{ line: 10, function: 'majority', at: 2, notes: ['n = 4', 'returns 2'] }],
+    source: [
+      { line: 9, text: '\tconst n = 4; // \u001B[2J' },
+      { line: 10, text: '\treturn n / 2;' },
+    ],
+  };
+  const text = linesOf(taskOf(failing('row', { ...row, frame }))).join('\n');
+  expect(text).toContain('  tasks/task-03-commitment/commitment.ts:10, in majority\n     9 | const n = 4;');
+  expect(text).toContain('\n  > 10 | return n / 2;\n       | └ call 2: n = 4, returns 2\n');
+  expect(text).not.toContain('\u001B');
+});
+
+test('labels a mistake that only another test shows as a separate finding', () => {
+  const diagnoses = [{ mistake: 'X', title: 'it forgets', signs: [], foundIn: 'run' }];
+  const text = linesOf({ ...taskOf(failing('run', run), failing('row', row)), diagnoses }).join('\n');
+  expect(text).toContain('Separate finding, in “run”: it forgets');
+  expect(text).not.toContain('Most likely');
+});
+
+test('shows the start and end of a long input trace, with no replay command', () => {
+  const text = linesOf(taskOf(failing('row', { ...row, schedule: [...schedule, ...schedule] }))).join('\n');
+  expect(text).toMatch(/S2 log \[0\] → \[1\][^]*\(42 more lines, shown by --details\)[^]*S2 log \[13\] → \[14\]/);
   expect(text).not.toContain('replay');
 });
 
@@ -112,7 +155,7 @@ test('names the next function to write and lists no tests when nothing failed', 
   expect(render(pass, ...tests)[2]).toBe('  Right so far. Next, write quorumMatch:');
   expect(render(pass)).toHaveLength(1);
   // A real failure is still shown.
-  expect(render(failing('row', { summary: 'Too many.' }), ...tests)[1]).toBe('  ✗ row');
+  expect(render(failing('row', { summary: 'Too many.' }), ...tests)[1]).toBe('✗ Too many.');
 });
 
 test('falls back to the detailed report for a task that could not be judged', () => {

@@ -1,5 +1,6 @@
 import type { TaskResult } from '../../results/model.ts';
 import { causeLines } from './cause-lines.ts';
+import { frameLines } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
 import { isRun, scheduleLines } from '../views/failure-view.ts';
 import type { Paint, ReportOptions } from './paint.ts';
@@ -38,6 +39,7 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...typeSlips.flatMap((text) => typeErrorLines(text, options)),
     ...resultLines(results, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
+    ...(task.counterexample?.frame?.rows.length ? ['', ...frameLines(task.counterexample.frame, options)] : []),
     ...diagnosisLines(diagnoses, options),
     ...warningLines(next?.warning ?? [], options),
     ...printedLines(task, options),

@@ -31,6 +31,17 @@ function wrapLine(line: string, width: number): readonly string[] {
   return current.trimEnd() === '' ? lines : [...lines, current.trimEnd()];
 }
 
+/** Wraps text that follows `prefix`. Later lines start with `continuation`, which must be at least as wide. */
+export function wrapAfter(
+  prefix: string,
+  text: string,
+  width: number,
+  continuation = ' '.repeat(widthOf(prefix)),
+): readonly string[] {
+  if (!text.includes('\n') && widthOf(prefix + text) <= width) return [prefix + text];
+  return wrap(text, width - widthOf(continuation)).map((line, i) => (i === 0 ? prefix : continuation) + line);
+}
+
 /** Wraps text to at most `maxLines` lines, ending with an ellipsis if truncated. */
 export function firstLines(text: string, width: number, maxLines: number): readonly string[] {
   const lines = wrap(text, width);
@@ -40,7 +51,7 @@ export function firstLines(text: string, width: number, maxLines: number): reado
 }
 
 /** Fits text on one line, ending with an ellipsis if truncated. */
-export function cut(text: string, width: number): string {
+function cut(text: string, width: number): string {
   const line = text.replaceAll('\n', ' ');
   return widthOf(line) <= width
     ? line

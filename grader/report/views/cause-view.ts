@@ -26,8 +26,8 @@ export function causeView({ function: name, line, node, event, did, should, orde
   const inOrder = order?.map((one) => withLine(one.did, one.line)).join('; ');
   const facts = [
     ['When', event],
-    ['It did', did],
-    ['Correct', should],
+    ['Your code', did],
+    ['Reference', should],
     ['In order', inOrder],
   ] as const;
   return {

@@ -3,6 +3,7 @@ import type { HistoryView } from '../../results/history.ts';
 import { shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';
+import { describeDifference } from './difference.ts';
 import { historyView } from './history-view.ts';
 import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
@@ -76,7 +77,7 @@ export function formatSourceLocation({ file, line, column }: NonNullable<Failure
 /** `during` names the failing row or scenario, and `finding` is a defect code such as `NOT-WRITTEN`. */
 function factsOf(failure: Failure, root: string): readonly Fact[] {
   const { during, rows = [], rule, finding, location, culprits } = failure;
-  const { got, expected } = withShortLogs(failure);
+  const { got, expected } = describeDifference((failure.got === undefined ? undefined : rows[0]) ?? failure);
   const others = rows.length > 1 ? ` (and ${plural(rows.length - 1, 'other example')})` : '';
   return [
     ...fact('During', during === undefined ? undefined : during + others, false),
@@ -85,12 +86,12 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
     ...fact('Got', got, true),
     ...fact('Expected', expected, true),
     ...fact('At', location && formatSourceLocation(location, root), true),
-    ...fact('Culprit', culprits && describeTasksAtFault(culprits), false),
+    ...fact('Culprit', culprits && describeCulprits(culprits), false),
   ];
 }
 
 /** Names the tasks at fault in a test that combines the learner's solutions to several tasks. */
-function describeTasksAtFault(tasks: readonly string[]): string {
+export function describeCulprits(tasks: readonly string[]): string {
   const parts = tasks.map((task) => `${shortId(task)} (${slugOf(task)})`).join(' or of ');
   return `your part of ${parts}: with the reference in its place, all these runs go right`;
 }
@@ -99,26 +100,9 @@ function fact(label: string, text: string | undefined, isCode: boolean): readonl
   return text === undefined ? [] : [{ label, text: escapeText(text), isCode }];
 }
 
-const ENTRY = String.raw`\{"command":\{[^{}]*\},"term":\d+\}`;
-const LOG = new RegExp(String.raw`\[${ENTRY}(?:,${ENTRY})*\]`, 'g');
-
-/** Abbreviates Raft logs to their entries' terms, unless that would hide the difference. */
-function withShortLogs<Values extends Pick<Failure, 'got' | 'expected'>>(values: Values): Values {
-  if (values.got === undefined || values.expected === undefined) return values;
-  const [got, expected] = [values.got, values.expected].map((text) => text.replaceAll(LOG, termsOf)) as [
-    string,
-    string,
-  ];
-  return got.endsWith(expected) ? values : { ...values, got, expected };
-}
-
-function termsOf(log: string): string {
-  return `[${Array.from(log.matchAll(/"term":(\d+)\}/g), ([, term]) => term).join(',')}]`;
-}
-
 function otherRow(row: FailedRow): OtherRow {
-  const { name, got = '', expected = '' } = withShortLogs(row);
-  return { name: escapeText(name), got: escapeText(got), expected: escapeText(expected) };
+  const { got = '', expected = '' } = describeDifference(row);
+  return { name: escapeText(row.name), got: escapeText(got), expected: escapeText(expected) };
 }
 
 function circumstancesOf(failure: Failure): string {

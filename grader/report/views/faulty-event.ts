@@ -10,8 +10,9 @@ import type { Cause } from '../../results/model.ts';
  */
 export function findFaultyEvent(
   events: readonly Scene[],
-  { node, event, eventKey, deviations = [] }: Cause,
+  { node, event, eventNumber, eventKey, deviations = [] }: Cause,
 ): Scene | undefined {
+  if (eventNumber !== undefined) return events.find(({ number }) => number === eventNumber);
   if (event === undefined) return undefined;
   const nodeEvents = events.filter((entry) => entry.number !== undefined && entry.nodes[0] === node);
   const exactMatches = nodeEvents.filter(({ text }) => text === event);

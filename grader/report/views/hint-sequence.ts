@@ -1,6 +1,10 @@
 import type { Advice } from '../../diagnosis/advice.ts';
 import type { Mistake } from '../../diagnosis/mistake.ts';
-import type { Cause } from '../../results/model.ts';
+import type { Failure } from '../../harness/suite/outcome.ts';
+import type { FailedTestResult } from '../../results/counterexample.ts';
+import type { Cause, TaskResult } from '../../results/model.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
 
 /** Three increasingly specific hints for one mistake. */
@@ -16,7 +20,7 @@ export interface HintSequence {
 }
 
 type MistakeAdvice = Extract<Advice, { kind: 'mistake' }>;
-type CauseAdvice = Extract<Advice, { kind: 'cause' }>;
+type CounterexampleAdvice = Extract<Advice, { kind: 'counterexample' }>;
 
 /** Builds the hints for a catalogued mistake. The first hint names the function at fault, if known. */
 export function hintsForMistake(
@@ -38,7 +42,7 @@ export function hintsForMistake(
       : [`If it isn't that, it may be: ${others.map((other) => `${other.title} (${other.mistake})`).join('; ')}.`];
   return {
     id,
-    hints: [cause ? `It goes wrong in ${withLine(cause.function, cause.line)}. ${question}` : question, rule, fix],
+    hints: [cause ? `${describeLocation(cause)} ${question}` : question, rule, fix],
     more: [`In short: ${mistake.fix}`, ...alternatives],
     above: [
       `Most likely: ${title} (${id})`,
@@ -54,25 +58,71 @@ export function hintsForMistake(
   };
 }
 
-/** Builds generic hints for a function at fault that matches no catalogued mistake. */
-export function hintsForCause({ cause, test, failure }: CauseAdvice): HintSequence {
-  const { function: name, line, event, did, should } = cause;
-  const when = event === undefined ? 'in the failing test' : `when this comes: ${event}`;
-  const { rule } = failure;
-  const source = rule ? `${rule.name} (${rule.id}), ${rule.source}` : test.source;
-  const difference =
-    did === undefined || should === undefined
-      ? `With the reference in place of ${name}, everything goes right. Go through it line by line with the example of the report.`
-      : `There, yours does this: ${did}. A correct one does this: ${should}.`;
+/** Builds the hints for a counterexample that matches no catalogued mistake. */
+export function hintsForCounterexample(
+  { test, others }: CounterexampleAdvice,
+  { task, cause }: TaskResult,
+): HintSequence {
+  const separate = others.map(
+    ({ title, foundIn }) => `Separate finding${foundIn === undefined ? '' : `, in “${foundIn}”`}: ${title}.`,
+  );
   return {
-    id: `cause ${name}`,
-    hints: [
-      `It goes wrong in ${withLine(name, line)}, ${when}. Before you look at the code: what should have changed after that, on the server and on its disk, and what should it have sent?`,
-      `The rule that breaks is ${source}. ${failure.summary}`,
-      difference,
-    ],
-    more: [],
-    above: [`It goes wrong in ${withLine(name, line)}. Which of the common mistakes it is, if any, can't be told.`],
-    below: [],
+    id: `cause ${cause?.function ?? test.name}`,
+    hints: [questionFor(test, cause), ruleFor(test, task), pointerFor(test.failure, cause, task)],
+    more: separate,
+    above: [`No catalogued mistake matches the failure in “${test.name}”.`],
+    below: separate,
   };
+}
+
+function describeLocation({ function: name, line, lines }: Cause): string {
+  return lines
+    ? `It goes wrong in a call of ${name}; start at line ${lines[0]}.`
+    : `It goes wrong in ${withLine(name, line)}.`;
+}
+
+function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | undefined): string {
+  const { rows, during, step, violation, summary, keyEvents, faultyEvent, stalledState } = failure;
+  const code = cause?.function ?? 'your code';
+  const event = keyEvents?.find(({ number }) => number !== undefined && number === faultyEvent);
+  if (verdict !== 'fail') return `${toSentence(summary)} Which input or state does ${code} not expect here?`;
+  if (rows)
+    return `Work through the example “${during}” on paper, using only the statement. At which step does ${code} do something else?`;
+  if (violation !== undefined && step === undefined)
+    return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?${stalledState ? ` Your state at the end: ${stalledState.join('; ')}.` : ''}`;
+  if (event) return `Look at event #${event.number}: ${event.text}. What does the statement require of ${code} here?`;
+  return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
+}
+
+function ruleFor({ name, source, verdict, failure }: FailedTestResult, task: string): string {
+  const { rule, rows, summary, violation } = failure;
+  const statement = `The statement is tasks/${task}/README.md.`;
+  if (!rule || verdict !== 'fail') return `The test is “${name}” (${source}). ${statement}`;
+  const { got, expected } = describeDifference(rows?.[0] ?? failure);
+  return [
+    `Rule: ${rule.name} (${rule.id}), ${rule.source}.`,
+    toSentence(violation ?? summary),
+    ...(expected === undefined ? [] : [toSentence(`Expected: ${expected}`)]),
+    ...(got === undefined ? [] : [toSentence(`Got: ${got}`)]),
+    statement,
+  ].join(' ');
+}
+
+function pointerFor({ frame, location }: Failure, cause: Cause | undefined, task: string): string {
+  const [mark] = frame?.marks ?? [];
+  const observed = mark?.notes.length ? ` Observed there: ${mark.notes.join(', ')}.` : '';
+  const fallback = location ? `line ${location.line}` : cause && withLine(cause.function, cause.line);
+  const place = mark ? `line ${mark.line}, in ${mark.function}` : fallback;
+  const start = place === undefined ? '' : `Start at ${place}.${observed} `;
+  if (frame?.passesIf !== undefined)
+    return `${start}This failure disappears if ${frame.passesIf}. That is a clue, and not necessarily the fix.`;
+  const comparison =
+    cause?.did === undefined || cause.should === undefined
+      ? ''
+      : `Your code: ${cause.did}. The reference, which is only one correct solution: ${cause.should}. `;
+  return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}`;
+}
+
+function toSentence(text: string): string {
+  return /[.?!]$/.test(text) ? text : `${text}.`;
 }

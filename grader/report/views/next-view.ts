@@ -30,7 +30,7 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   const canPlay = playableTasks().includes(task) && failed.some(({ suite }) => suite !== 'unit');
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
   return {
-    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, cause?.line))}.`,
+    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, cause?.lines?.[0] ?? cause?.line))}.`,
     commands: [hint, ...(seed === undefined ? [] : [replay]), ...(canPlay ? [play] : []), debug],
   };
 }

@@ -1,10 +1,12 @@
 import { basename } from 'node:path';
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
+import { counterexampleView, type CounterexampleView } from './counterexample-view.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
@@ -51,6 +53,7 @@ export interface TaskView {
   readonly results: readonly TestView[];
   /** The function at fault, if identified. */
   readonly cause: CauseView | null;
+  readonly counterexample: CounterexampleView | null;
   readonly diagnoses: readonly DiagnosisView[];
   readonly next: NextView | null;
 }
@@ -80,12 +83,14 @@ export interface TestView {
   readonly failure: FailureView | null;
   /** The command that replays the failing run; empty if there is no run. */
   readonly replay: string;
+  readonly seed: number | null;
   /** The earlier test that shows the same failure in full. */
   readonly sameAs: { readonly name: string; readonly anchor: string } | null;
 }
 
 export interface DiagnosisView {
-  readonly lead: 'Most likely' | 'Or';
+  /** `Most likely`, `Or`, or for a mistake that the counterexample doesn't show, the test that does. */
+  readonly lead: string;
   readonly title: string;
   /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
@@ -144,6 +149,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     typeSlips: hasResults ? formatTypeErrors(task) : [],
     results: hasResults ? resultsOf(task, root) : [],
     cause: hasResults && cause ? causeView(cause, task.file) : null,
+    counterexample: hasResults ? counterexampleView(task, root) : null,
     diagnoses: hasResults ? diagnoses.map(diagnosisView) : [],
     next: hasResults ? nextView(task, root) : null,
   };
@@ -209,14 +215,16 @@ function describeFailingSolutions(standIns: readonly ReplacedPart[]): readonly s
 }
 
 /** Builds the test views. A repeated failure refers to its first occurrence. */
-function resultsOf({ task, tests }: TaskResult, root: string): readonly TestView[] {
+function resultsOf(result: TaskResult, root: string): readonly TestView[] {
+  const { task, tests } = result;
+  const counterexample = counterexampleOf(result);
   const byFailure = new Map<string, TestView>();
   return tests.map((test, i) => {
     const view = testView(test, anchorOf(task, i));
     if (!test.failure || isNotWritten(test)) return view;
     const key = failureKey(test.failure);
     const earlier = byFailure.get(key);
-    if (earlier) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
+    if (earlier && test !== counterexample) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
     byFailure.set(key, view);
     const failure = failureView(test.failure, root);
     return { ...view, failure, replay: isRun(failure) ? replayCommandFor(task, test, tests) : '' };
@@ -250,6 +258,7 @@ function testView(test: TestResult, anchor: string): TestView {
     note: isPassed(test) && test.reach?.[INCOMPLETE_EXPLORATIONS] ? 'search cut short' : notes[verdict],
     failure: null,
     replay: '',
+    seed: test.failure?.seed ?? null,
     sameAs: null,
   };
 }
@@ -272,9 +281,10 @@ function failureKey({ summary, rule, finding, got, expected, location }: NonNull
   return JSON.stringify([summary, rule?.id, finding, got, expected, location]);
 }
 
-function diagnosisView({ title, signs }: Diagnosis, index: number): DiagnosisView {
+function diagnosisView({ title, signs, foundIn }: Diagnosis, index: number): DiagnosisView {
   return {
-    lead: index === 0 ? 'Most likely' : 'Or',
+    lead:
+      foundIn === undefined ? (index === 0 ? 'Most likely' : 'Or') : escapeText(`Separate finding, in “${foundIn}”`),
     title: escapeText(title),
     signs: signs.map(({ says, line }) => escapeText(withLine(says, line))),
   };

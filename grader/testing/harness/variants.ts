@@ -56,7 +56,7 @@ export async function runVariants(
     root,
     tasks: submissions,
     toolkit,
-    options: { seeds: null, firstSeed: 1, ...options },
+    options: { seeds: null, firstSeed: 1, withoutLines: true, ...options },
     ...(children !== undefined && { children }),
     ...(wanted && { wanted }),
   });

@@ -60,7 +60,7 @@ export class SequenceDiagram {
     ]);
   }
 
-  /** A row's y offset, allowing for the extra "Correct:" line below the faulty call. */
+  /** A row's y offset, allowing for the extra "Reference:" line below the faulty call. */
   topOf(moment: number): number {
     const { fault } = this.#run.diagram;
     return (moment + (fault?.should !== undefined && moment > fault.moment ? 1 : 0)) * this.#layout.row;
@@ -259,7 +259,7 @@ export class SequenceDiagram {
     const { fault } = this.#run.diagram;
     const correct =
       i === fault?.moment && fault.should !== undefined
-        ? [textSpan('correct', `${position}; margin-top: ${row}px`, [`Correct: ${fault.should}`])]
+        ? [textSpan('correct', `${position}; margin-top: ${row}px`, [`Reference: ${fault.should}`])]
         : [];
     return [
       ...time,

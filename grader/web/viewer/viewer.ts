@@ -203,8 +203,8 @@ export class Viewer {
         : []),
       ...(fault && step === fault.moment
         ? renderFailure(`Where it goes wrong: ${fault.place}`, [
-            ['It did', fault.did],
-            ['Correct', fault.should],
+            ['Your code', fault.did],
+            ['Reference', fault.should],
           ])
         : []),
       ...renderTranscriptLines(lines),

@@ -48,7 +48,9 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
     'export const majority = (servers: string[]) => Math.ceil(servers.length / 2);',
   );
   expect((await grade('41')).out).toContain('Most likely: half of the servers were taken for a majority');
-  expect((await grade('hint', '41')).out).toContain('How many of four servers make a majority?');
+  expect((await grade('hint', '41')).out.replaceAll(/\s+/g, ' ')).toContain(
+    'How many of four servers make a majority?',
+  );
   expect((await grade('reset', '41', '--yes')).code).toBe(0);
 
   const checked = await grade('dev', 'check', '41', '--json');

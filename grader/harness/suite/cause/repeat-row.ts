@@ -26,7 +26,16 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
       const failure = `${thrown.verdict} at call ${calls.length}: ${isError ? '' : (thrown.failure.got ?? '')}`;
       const call = row.calls[calls.length];
       const last: readonly StepRecord[] = call
-        ? [{ ...identifyCall(row, call), before: {}, after: {}, departures: [], threw: thrown.failure.summary }]
+        ? [
+            {
+              ...identifyCall(row, call),
+              callNumber: calls.length + 1,
+              before: {},
+              after: {},
+              departures: [],
+              threw: thrown.failure.summary,
+            },
+          ]
         : [];
       return { steps: [...recordsOf(row, calls), ...last], failure, isError };
     }
@@ -45,6 +54,7 @@ function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord
     return [
       {
         ...identifyCall(row, row.calls[i] ?? { call: '' }),
+        callNumber: i + 1,
         before: states[first] ?? {},
         after: states[i + 1] ?? {},
         // The emitted effects, except `answer`, which duplicates `result`.

@@ -11,5 +11,5 @@ test('treats a run that exceeds a limit as an error', async () => {
     failure: 'queue',
     isError: true,
   });
-  expect(await attemptFor({})).toEqual({ steps: [], isError: false });
+  expect(await attemptFor({})).toEqual({ steps: [], isError: false, run: { trace: { events: [] } } });
 });

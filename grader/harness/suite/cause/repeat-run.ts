@@ -2,6 +2,7 @@ import type { OpenNode } from '../../cluster/hosted-node.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import { formatTrigger } from '../../transcript/transcript.ts';
 import { toStepRecords } from './compare-steps.ts';
+import type { StepRecord } from './step-record.ts';
 import type { Reproducer } from './trials.ts';
 
 /**
@@ -13,8 +14,13 @@ export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
     // Instance 0 is the primary copy of the submission's module.
     const run = await play((init) => host.openNode(0, init));
     const failure = failureKeyOf(run);
+    let steps: readonly StepRecord[] | undefined;
     return {
-      steps: toStepRecords(run.trace.events),
+      run,
+      // Computed lazily, because most reruns need only the verdict.
+      get steps() {
+        return (steps ??= toStepRecords(run.trace.events));
+      },
       ...(failure !== undefined && { failure }),
       isError: (run.error ?? run.ceiling) !== undefined,
       ...(run.broken?.isInvariant && { breaksInvariant: true }),

@@ -20,6 +20,8 @@ export interface StepRecord {
   readonly message?: unknown;
   /** The function called, if the step is a call in a table-driven test. */
   readonly function?: string;
+  /** The 1-based position of that call in its row. */
+  readonly callNumber?: number;
   readonly before: StateCopy;
   readonly after: StateCopy;
   /** The effects that the step emitted, in order. */

@@ -1,3 +1,4 @@
+import type { Run } from '../../cluster/simulation.ts';
 import type { CallAction } from '../../cluster/trial-data.ts';
 import type { CodeHost } from '../code-host.ts';
 import type { StepRecord } from './step-record.ts';
@@ -12,6 +13,8 @@ export interface RerunOutcome {
   /** Whether the failure is a safety violation, as opposed to a lack of progress. */
   readonly breaksInvariant?: boolean;
   readonly steps: readonly StepRecord[];
+  /** Present for a cluster run. */
+  readonly run?: Run;
 }
 
 /** Reruns a failure, using `host` to execute the code under test. */

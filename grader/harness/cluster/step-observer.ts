@@ -1,0 +1,16 @@
+import type { NodeEvent, NodeId } from '../node/node.ts';
+import type { Effect } from './hosted-node.ts';
+
+/** Observes the steps of all nodes in this realm, so that changes can be attributed to lines of the submission. */
+export interface StepObserver {
+  /** `state` is the node's mutable state object. */
+  onStep(node: NodeId, event: NodeEvent, state: object): void;
+  onEffect(effect: Effect): void;
+}
+
+/** Set only while an instrumented submission runs. */
+export let stepObserver: StepObserver | undefined;
+
+export function setStepObserver(observer: StepObserver | undefined): void {
+  stepObserver = observer;
+}

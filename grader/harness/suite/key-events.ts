@@ -1,0 +1,69 @@
+import type { Run } from '../cluster/simulation.ts';
+import { isRecord } from '../kernel/plain.ts';
+import { buildScenes, type Scene } from '../transcript/scenes.ts';
+import { describeValue } from './lines/describe-values.ts';
+
+const KEY_EVENTS_MAX = 4;
+
+/**
+ * Selects the events that explain a failing run: the faulty steps, the violation, and then the latest changes and
+ * crashes at the nodes involved. Changes to the fields that the first two touch take priority.
+ */
+export function selectKeyEvents({ trace, broken, error }: Run, faultyEvents: readonly number[] = []): readonly Scene[] {
+  const scenes = buildScenes(trace.events.slice(0, broken?.step), error);
+  const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
+  // The last event of a stalled run is arbitrary.
+  const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];
+  const involved = new Set([...required.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(broken?.violation.nodes ?? [])]);
+  const fields = required.flatMap(({ changed = [] }) => changed);
+  const latestFirst = scenes
+    .filter(({ nodes: [node] }) => node !== undefined && (involved.size === 0 || involved.has(node)))
+    .filter((scene) => (!scene.isQuiet || isCrashOrRestart(scene)) && !required.includes(scene))
+    .reverse();
+  const related = latestFirst.filter((scene) => scene.changed?.some((field) => fields.includes(field)));
+  const candidates = [...related, ...latestFirst];
+  const byPriority = new Set([
+    ...required,
+    ...latestFirst.filter(isCrashOrRestart).slice(0, 1),
+    ...[...involved].flatMap((node) => candidates.find(({ nodes }) => nodes[0] === node) ?? []),
+    ...candidates,
+  ]);
+  const selected = [...byPriority].slice(0, Math.max(KEY_EVENTS_MAX, required.length));
+  // Context events keep only their state changes, unless a crash makes the order of writes and sends matter.
+  const needsEffects = (scene: Scene): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
+  return scenes
+    .filter((scene) => selected.includes(scene))
+    .map((scene) => (needsEffects(scene) ? scene : { ...scene, more: scene.more.slice(0, 1) }));
+}
+
+function isCrashOrRestart({ number, eventKey }: Scene): boolean {
+  return number !== undefined && eventKey === undefined;
+}
+
+/** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
+export function selectEventfulSteps({ trace }: Run): readonly Scene[] {
+  return buildScenes(trace.events)
+    .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
+    .slice(0, 3 * KEY_EVENTS_MAX);
+}
+
+const PRIVATE_FIELDS_MAX = 6;
+
+/** For a stalled run, describes what the submission has stored in `state.own` at each node that is waiting. */
+export function describeStalledState({ trace, broken }: Run): readonly string[] {
+  if (!broken || broken.isInvariant) return [];
+  const nodesByText = new Map<string, readonly string[]>();
+  for (const node of broken.violation.nodes) {
+    const last = trace.events.findLast((event) => event.kind === 'step' && event.node === node);
+    const own = last?.kind === 'step' ? last.after['own'] : undefined;
+    const text = Object.entries(isRecord(own) ? own : {})
+      .flatMap(([field, value]) => {
+        const shown = describeValue(value, 160);
+        return shown === undefined ? [] : [`own.${field} = ${shown}`];
+      })
+      .slice(0, PRIVATE_FIELDS_MAX)
+      .join(', ');
+    if (text !== '') nodesByText.set(text, [...(nodesByText.get(text) ?? []), node]);
+  }
+  return [...nodesByText].map(([text, nodes]) => `${nodes.join(', ')}: ${text}`);
+}

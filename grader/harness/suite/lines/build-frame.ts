@@ -1,0 +1,96 @@
+import type { CodeFrame, MarkedLine } from '../outcome.ts';
+import { changeDescriptions } from './interventions.ts';
+import type { ProbeHit } from './probes.ts';
+import { hitsOf, type Hit, type LineEvidence } from './rank-lines.ts';
+
+/** Operands are added to a line's notes, outermost first, for as long as the notes stay within this length. */
+const NOTES_LENGTH_MAX = 72;
+const ACTIONS_MAX = 3;
+
+export interface FrameOptions {
+  readonly source: readonly string[];
+  /** For lines that ran several times, the hits whose values matter. The default is a line's last execution. */
+  readonly decisiveHits: readonly ProbeHit[];
+  /** Converts a turn to `MarkedLine.at`. */
+  readonly timeOf: (turn: number) => number | undefined;
+}
+
+/** Annotates the chosen lines with what was observed on them. */
+export function buildFrame(
+  lines: readonly number[],
+  evidence: LineEvidence,
+  { source, decisiveHits, timeOf }: FrameOptions,
+): CodeFrame {
+  const { probes, repairs, faultyTurn } = evidence;
+  const hits = hitsOf(evidence);
+  const decisive = decisiveHits.flatMap(
+    ({ probe, nth }) => hits.find((hit) => hit.probe === probe && hit.nth === nth) ?? [],
+  );
+  // Other lines are shown at the execution closest to the best line's, so that their values belong together.
+  const anchor = decisive[0] ? hits.indexOf(decisive[0]) : hits.length;
+  const marks = lines.map((line): MarkedLine => {
+    const [closest = -1] = hits
+      .flatMap((hit, i) => (hit.line === line ? [i] : []))
+      .sort((a, b) => Math.abs(a - anchor) - Math.abs(b - anchor));
+    const hit = decisive.find((one) => one.line === line) ?? hits[closest];
+    const at = hit && timeOf(hit.turn);
+    return {
+      line,
+      function: probes.find((probe) => probe.line === line)?.function ?? '',
+      ...(at !== undefined && { at }),
+      notes: hit ? describeExecution(executionAround(hit, hits)) : [],
+    };
+  });
+  const context =
+    lines.length === 1 ? lines.map((line) => line - 1).filter((line) => /\w/.test(source[line - 1] ?? '')) : [];
+  const shown = [...lines, ...context].sort((a, b) => a - b);
+  const entry = hits.find(({ turn }) => turn === faultyTurn)?.function;
+  const repair = repairs.find(({ probe, quality }) => quality === 1 && lines.includes(probes[probe]?.line ?? 0));
+  const repaired = repair && probes[repair.probe];
+  const subject = repair?.change === 'skip' ? 'the statement' : repaired?.text && `\`${repaired.text}\``;
+  return {
+    marks,
+    ...(entry !== undefined && { entry }),
+    source: shown.map((line) => ({ line, text: source[line - 1] ?? '' })),
+    ...(repaired &&
+      subject && { passesIf: `${subject} on line ${repaired.line} ${changeDescriptions[repair.change]}` }),
+  };
+}
+
+/**
+ * Returns the hits of the one execution of a line that includes `hit`. A probe that repeats starts another execution, so
+ * values from different iterations of a loop or callback are never mixed.
+ */
+function executionAround(hit: Hit, hits: readonly Hit[]): readonly Hit[] {
+  let execution: Hit[] = [];
+  for (const next of hits.filter(({ line, turn }) => line === hit.line && turn === hit.turn)) {
+    const repeated = execution.findIndex(({ probe }) => probe === next.probe);
+    if (repeated >= 0 && execution.includes(hit)) break;
+    execution = [...(repeated < 0 ? execution : execution.slice(0, repeated)), next];
+  }
+  return execution;
+}
+
+function describeExecution(hits: readonly Hit[]): readonly string[] {
+  const actions = hits.flatMap(({ canAct, changes, effects }) =>
+    canAct ? [...changes, ...effects].map(({ text }) => text) : [],
+  );
+  const outcomes = [...hits.flatMap(describeOutcome).slice(-1), ...actions.slice(0, ACTIONS_MAX)];
+  const operands: string[] = [];
+  for (const { kind, isOperand, text, value, defines } of hits.toReversed()) {
+    if (kind === 'action' || !isOperand || text === undefined || value === undefined || defines !== undefined) continue;
+    const note = `${text} = ${value}`;
+    const notes = [...operands, ...outcomes];
+    if (!notes.includes(note) && (notes.length === 0 || [note, ...notes].join(', ').length <= NOTES_LENGTH_MAX))
+      operands.unshift(note);
+  }
+  return [...operands, ...outcomes];
+}
+
+function describeOutcome({ role, defines, value, isOperand, text }: Hit): readonly string[] {
+  if (value === undefined) return [];
+  if (defines !== undefined) return [`${defines} = ${value}`];
+  if (role === undefined || (isOperand && text !== undefined)) return [];
+  if (role === 'result') return [`returns ${value}`];
+  return [`condition ${!['false', 'null', 'undefined', '0', 'NaN', '""'].includes(value)}`];
+}

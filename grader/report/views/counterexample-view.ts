@@ -1,0 +1,131 @@
+import type { Failure } from '../../harness/suite/outcome.ts';
+import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
+import type { TaskResult } from '../../results/model.ts';
+import { escapeText } from '../../support/escape.ts';
+import { plural } from '../../support/plural.ts';
+import { describeDifference } from './difference.ts';
+import { describeCulprits, formatSourceLocation } from './failure-view.ts';
+import { frameView, type FrameView } from './frame-view.ts';
+
+/** The one failure that a report explains. Every field describes the same table row or cluster run. */
+export interface CounterexampleView {
+  /** The test's index in its task. */
+  readonly testIndex: number;
+  /** Whether it is a table row, as opposed to a cluster run. */
+  readonly isExample: boolean;
+  /** The violated rule, and how it was violated. */
+  readonly headline: string;
+  /** The row's name, or the run's test, size and seed. */
+  readonly setting: string;
+  /** A row's state and calls, or a run's key events. */
+  readonly steps: readonly StepView[];
+  readonly facts: readonly { readonly label: string; readonly text: string }[];
+  /** The faulty code. It has no rows if only the function or an error's position is known. */
+  readonly frame: FrameView | null;
+}
+
+export interface StepView {
+  /** The event's number, such as `#9`, or empty. */
+  readonly number: string;
+  readonly text: string;
+  readonly changes: readonly string[];
+  readonly isFaulty: boolean;
+}
+
+/** More output is left to the detailed report. */
+const OUTPUT_LINES_MAX = 3;
+/** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
+const INPUT_LINES = { max: 30, start: 4, end: 10 } as const;
+
+export function counterexampleView(result: TaskResult, root: string): CounterexampleView | null {
+  const test = counterexampleOf(result);
+  if (!test) return null;
+  const { failure } = test;
+  return {
+    testIndex: result.tests.indexOf(test),
+    isExample: failure.rows !== undefined,
+    headline: escapeText(headlineOf(test)),
+    setting: escapeText(settingOf(test)),
+    steps: stepsOf(failure),
+    facts: factsOf(test),
+    frame: failure.frame ? frameView(failure.frame, failure, result.file) : locationOnly(result, failure, root),
+  };
+}
+
+/** For a table row with a wrong outcome, `summary` is the reason for the expectation, and not what happened. */
+function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
+  return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
+}
+
+function headlineOf(test: FailedTestResult): string {
+  const { rule, violation, summary } = test.failure;
+  // An error is no violation of the rule that its test was written for.
+  if (!rule || test.verdict !== 'fail') return summary;
+  const citation = `${rule.name} (${rule.id}, ${rule.source})`;
+  return isWrongRow(test) ? citation : `${citation}: ${violation === undefined ? summary : `${violation}.`}`;
+}
+
+function settingOf({ name, failure: { during, rows, servers, seed, events, keyEvents } }: FailedTestResult): string {
+  if (rows) return `Example: ${during ?? name}`;
+  const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
+  const details = [
+    ...(during === undefined || seed !== undefined ? [] : [during]),
+    ...(servers === undefined ? [] : [plural(servers, 'server')]),
+    ...(seed === undefined ? [] : [`seed ${seed}`]),
+    ...(events === undefined ? [] : [`${shown === events ? '' : `${shown} of `}${plural(events, 'event')}`]),
+  ];
+  return `Test: ${name}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
+}
+
+function stepsOf({ keyEvents, faultyEvent, schedule = [] }: Failure): readonly StepView[] {
+  if (!keyEvents)
+    return withoutMiddle(schedule).map((text) => ({
+      number: '',
+      text: escapeText(text),
+      changes: [],
+      isFaulty: false,
+    }));
+  return keyEvents.map(({ number, text, more }) => ({
+    number: number === undefined ? '' : `#${number}`,
+    text: escapeText(text),
+    changes: more.map(escapeText),
+    isFaulty: number !== undefined && number === faultyEvent,
+  }));
+}
+
+function withoutMiddle(lines: readonly string[]): readonly string[] {
+  const { max, start, end } = INPUT_LINES;
+  if (lines.length <= max) return lines;
+  return [
+    ...lines.slice(0, start),
+    `(${lines.length - start - end} more lines, shown by --details)`,
+    ...lines.slice(-end),
+  ];
+}
+
+/** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
+function factsOf(test: FailedTestResult): CounterexampleView['facts'] {
+  const { failure } = test;
+  const { rows, summary, stalledState = [], culprits, output = [] } = failure;
+  const { got, expected } = describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
+  const moreOutput = output.length - OUTPUT_LINES_MAX;
+  const printed = [
+    ...output.slice(0, OUTPUT_LINES_MAX),
+    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')})`] : []),
+  ];
+  return Object.entries({
+    expected,
+    got,
+    why: isWrongRow(test) ? summary : undefined,
+    'at the end': stalledState.join('\n'),
+    cause: culprits && describeCulprits(culprits),
+    printed: printed.join('\n'),
+  }).flatMap(([label, text]) => (text ? [{ label, text: escapeText(text) }] : []));
+}
+
+function locationOnly({ file, cause }: TaskResult, { location }: Failure, root: string): FrameView | null {
+  if (location) return { location: formatSourceLocation(location, root), rows: [] };
+  if (!cause) return null;
+  const line = cause.line === undefined ? '' : `:${cause.line}`;
+  return { location: escapeText(`${file}${line}, somewhere in ${cause.function} or its helpers`), rows: [] };
+}

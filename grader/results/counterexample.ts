@@ -1,0 +1,26 @@
+import { rankCounterexamples } from '../harness/suite/counterexamples.ts';
+import type { Failure } from '../harness/suite/outcome.ts';
+import { isNotWritten } from './is-not-written.ts';
+import type { TaskResult, TestResult } from './model.ts';
+
+export type FailedTestResult = TestResult & { readonly failure: Failure };
+
+/** Returns the tests that the submission got wrong, as opposed to those that reached a stub or were not judged. */
+export function failedTestsOf({ tests }: Pick<TaskResult, 'tests'>): readonly FailedTestResult[] {
+  return tests.filter(
+    (test): test is FailedTestResult =>
+      test.failure !== undefined &&
+      test.verdict !== 'not-run' &&
+      test.verdict !== 'grader-error' &&
+      !isNotWritten(test),
+  );
+}
+
+/**
+ * Returns the one failed test that the report, hints, replay and debugger are about. Diagnosis chooses it; without a
+ * diagnosis, it is the simplest.
+ */
+export function counterexampleOf(result: TaskResult): FailedTestResult | undefined {
+  const failed = failedTestsOf(result);
+  return failed.find(({ name }) => name === result.counterexample) ?? rankCounterexamples(result.task, failed)[0];
+}

@@ -1,0 +1,122 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { adviceFor } from '../diagnosis/advice.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
+import { counterexampleLines } from '../report/terminal/counterexample-lines.ts';
+import { plain } from '../report/terminal/paint.ts';
+import { counterexampleView } from '../report/views/counterexample-view.ts';
+import { hintsForCounterexample } from '../report/views/hint-sequence.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
+import { discover } from '../workbook/discover.ts';
+import { run } from './run.ts';
+import type { RunnerRequest } from './runner.ts';
+import { toolkitIn } from './toolkit.ts';
+
+const root = join(import.meta.dirname, '../..');
+const { findBundle } = (await import(join(root, 'grader/bin/bundle.js'))) as {
+  findBundle: (root: string) => Promise<string>;
+};
+const toolkit = toolkitIn(await findBundle(root));
+const sandbox = await sandboxForTests(toolkit.host);
+
+/** Grades `code` with the task's table tests, unless `request` selects others. */
+async function grade(id: string, code: string, request: Partial<RunnerRequest> = {}) {
+  const task = (await discover(root)).tasks.find((one) => one.id === id);
+  if (!task) throw new Error(`There is no ${id}.`);
+  const folder = mkdtempSync(join(tmpdir(), 'lines-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const submission = join(folder, 'solution.ts');
+  writeFileSync(submission, code);
+  const graded = await run({
+    root,
+    toolkit,
+    tasks: [{ ...task, submission }],
+    options: { seeds: 1, firstSeed: 1 },
+    wanted: (name) => task.manifest.tests.some((one) => one.name === name && one.suite === 'unit'),
+    ...request,
+  });
+  expect(graded.graderError).toBeUndefined();
+  const [result] = (await diagnose(graded, { root, mistakes: [], withCode: false })).tasks;
+  if (!result) throw new Error('Nothing was graded.');
+  return { result, failure: counterexampleOf(result)?.failure };
+}
+
+// Forcing the loop's condition to true makes it infinite, which the search has to survive.
+const halfIsEnough = `function isMajority(count, size) {
+  return 2 * count >= size;
+}
+export function quorumMatch({ self, voters, matchIndex, lastDurableSelf }) {
+  const held = voters.map((id) => (id === self ? lastDurableSelf : (matchIndex[id] ?? 0)));
+  let index = Math.max(...held);
+  while (!isMajority(held.filter((last) => last >= index).length, voters.length)) index--;
+  return index;
+}
+export function nextCommitIndex(view) {
+  const index = quorumMatch(view);
+  return index > view.commitIndex && view.termAt(index) === view.currentTerm ? index : view.commitIndex;
+}`;
+
+test('marks a wrong comparison in a helper, and gives three different hints about that row', async () => {
+  const { result, failure } = await grade('task-03-commitment', halfIsEnough);
+  expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
+  expect(result.cause?.lines).toContain(2);
+  expect(failure?.frame?.marks).toContainEqual({
+    line: 2,
+    function: 'isMajority',
+    notes: ['count = 1', 'size = 2', 'returns true'],
+  });
+  const advice = adviceFor(result);
+  if (advice.kind !== 'counterexample') throw new Error(advice.kind);
+  const [question, rule, pointer] = hintsForCounterexample(advice, result).hints;
+  expect(question).toContain(failure?.during);
+  expect(question).not.toContain('disk');
+  expect(rule).toContain(failure?.summary);
+  expect(pointer).toMatch(/^Start at line \d.* disappears if/);
+});
+
+test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
+  const local = await grade('task-03-commitment', halfIsEnough);
+  const isolated = await grade('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
+  expect(local.failure?.frame).toBeDefined();
+  expect(isolated.failure?.frame).toEqual(local.failure?.frame);
+});
+
+test('keeps every verdict if the code hangs only when it is instrumented', async () => {
+  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) for (;;);`;
+  const { result, failure } = await grade('task-03-commitment', hanging, { limits: { silenceMsMax: 2000 } });
+  const expected = await grade('task-03-commitment', halfIsEnough);
+  expect(failure?.frame).toBeUndefined();
+  expect(result.tests.map(({ verdict, runs }) => [verdict, runs])).toEqual(
+    expected.result.tests.map(({ verdict, runs }) => [verdict, runs]),
+  );
+});
+
+test('marks the statement that stores a wrong value, as the README shows', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
+  const code = reference.replace('...entries.slice(firstNew)', '...entries');
+  const line = code.split('\n').findIndex((text) => text.includes('ctx.log.append')) + 1;
+  const { result, failure } = await grade('task-02-log-matching', code);
+  expect(failure?.frame?.marks.find((mark) => mark.line === line)?.notes.at(-1)).toMatch(/^log \[.*\] → \[.*\]$/);
+  const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
+  const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');
+  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\n${screen}\n`);
+});
+
+test('shows the private state and the condition that block a stalled run, even if no table test is selected', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-04-state-machine/state-machine.ts'), 'utf8');
+  const code = `export function applyCommitted(state, ...rest) {
+  if (state.own.isParked) return;
+  state.own.isParked = state.commitIndex === 0;
+  return applyAll(state, ...rest);
+}
+${reference.replace(/export (async )?function applyCommitted/, '$1function applyAll')}`;
+  const { failure } = await grade('task-04-state-machine', code, {
+    wanted: (name) => name === 'applies nothing that another leader replaces',
+  });
+  expect(failure?.stalledState?.[0]).toContain('own.isParked = true');
+  expect(failure?.frame?.marks.find(({ line }) => line === 2)?.notes).toEqual(['state.own.isParked = true']);
+  expect(failure?.keyEvents?.map(({ number }) => number)).toContain(failure?.faultyEvent);
+});

@@ -1,0 +1,58 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { setStepObserver } from '../harness/cluster/step-observer.ts';
+import type { SuiteBinding } from '../harness/suite/binding.ts';
+import type { CaseLog } from '../harness/suite/lines/case-log.ts';
+import { locateLines, type InstrumentedSubmission } from '../harness/suite/lines/locate-lines.ts';
+import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
+import type { LineFindings } from '../harness/suite/outcome.ts';
+import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
+import type { ChildCodeHost } from '../isolate/child-code-host.ts';
+import type { CompiledScript } from './compile/compile-script.ts';
+import { importCompiled } from './compile/import-compiled.ts';
+import { insertProbes } from './compile/insert-probes.ts';
+
+/** Compiled files above this length, source map included, are not searched. The longest reference has a tenth of it. */
+const COMPILED_LENGTH_MAX = 512 * 1024;
+
+export interface LineSearch {
+  readonly binding: SuiteBinding;
+  readonly logs: readonly CaseLog[];
+  /** The URL of the compiled submission. */
+  readonly url: string;
+  /** In isolated grading, starts a sandbox for the instrumented code. */
+  readonly openSandbox: ((code: string) => ChildCodeHost) | undefined;
+  readonly onFindings: (test: string, findings: LineFindings) => void;
+}
+
+/** Instruments a submission and reports the faulty lines of its failures. */
+export async function searchLines({ binding, logs, url, openSandbox, onFindings }: LineSearch): Promise<void> {
+  const text = readFileSync(new URL(url), 'utf8');
+  if (text.length > COMPILED_LENGTH_MAX) return;
+  const { code, probes, source } = openSandbox
+    ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
+    : insertProbes({ code: text, map: inlineSourceMapOf(text) }, 'module');
+  const sandbox = openSandbox?.(code);
+  const load: SuiteBinding['submission'] = () => {
+    const instrumented = new URL(`${url}.probed.mjs`);
+    writeFileSync(instrumented, code);
+    return importCompiled(instrumented.href);
+  };
+  const host = sandbox ?? new RealmCodeHost({ ...binding, submission: load, hasProbes: true });
+  const submission: InstrumentedSubmission = {
+    host: new MonitoredCodeHost(host, () => binding.onAnswer?.()),
+    probes,
+    file: binding.submissionFile,
+    source,
+  };
+  try {
+    for (const cases of logs)
+      for await (const [{ name }, findings] of locateLines(binding.task, cases, submission)) onFindings(name, findings);
+  } finally {
+    setStepObserver(undefined);
+    sandbox?.close();
+  }
+}
+
+function inlineSourceMapOf(module: string): string {
+  return Buffer.from(module.slice(module.lastIndexOf(',') + 1), 'base64').toString();
+}
