@@ -100,12 +100,13 @@ function diagnosisSection({ tasks, tallies: { hints, causes } }: QualityPageData
     ),
     list(tasks, hints, ({ confused }) => confused),
     `In ${formatNumber(pairs)} programs that combine two catalogued mutants, one of the two ranks first in ${countAndShare(first, pairs)} and in the top three in ${countAndShare(listed, pairs)}.`,
-    '**Before tuning.** Both samples are model-written and model-labelled, and were measured once:',
+    '**Before tuning.** These samples are model-written and model-labelled, and were measured once:',
     [
       '- At 8a7ff70e, 62 of 66 new second mutants were diagnosed correctly. The rules were then tuned to them in ae918513.',
       '- At 8649c812, the faulty function was right for 85 of 87 failing solutions written from the task statements alone. Those files are not in this repository.',
+      '- Just before 2a7107f1, on 30 more such solutions: the function was right for all 30. The faulty line was among the three marked for 17, and first for 7. A mistake was named for 18, and 3 of those names were wrong, each for an uncatalogued bug.',
     ].join('\n'),
-    'There is no figure for how often an uncatalogued bug gets a wrong hint. `npm run proof -- diagnoses task-03 --seed 7 --limit 100` lists the diagnoses of generated mutants for review.',
+    '`npm run proof -- diagnoses task-03 --seed 7 --limit 100` lists the diagnoses of generated mutants for review.',
   ];
 }
 
