@@ -112,7 +112,7 @@ function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'pu
 }
 
 function grade(tasks: readonly Task[], wanted?: (test: string) => boolean): Promise<RunResult> {
-  if (!host) throw new Error('Without a fence nothing hostile is run.');
+  if (!host) throw new Error('Hostile code must not run without a sandbox.');
   const limits = { silenceMsMax: 1500, stopsMax: 9 };
   return run({
     root: workbook.root,
@@ -154,6 +154,11 @@ const hiddenLines = kinds.flatMap((kind) => {
 });
 
 const ABSOLUTE_PATH = /(?<![\w.:/])\/(?:tmp|root|home|work|usr|etc|var|proc|host\.mjs|node)\b|file:\/\//;
+
+/** A code frame quotes the submission, so a path literal that its author typed is no leak. */
+function withoutOwnPaths(report: string, { text = '' }: SubmissionCase): string {
+  return report.replaceAll(/\w+\('\/[\w/]+'\)/g, (call) => (text.includes(call) ? '' : call));
+}
 
 interface GradedCase {
   readonly row: SubmissionCase;
@@ -230,7 +235,7 @@ describe.runIf(host)('untrusted code', () => {
     const shown = (text: string): string[] => graded.filter((one) => one.shown.includes(text)).map(({ row }) => row.id);
     expect(hiddenLines.flatMap(shown)).toEqual([]);
     const documents = graded.map(
-      ({ row, result }) => [row.id, jsonReport({ tasks: [result] }, workbook.root)] as const,
+      ({ row, result }) => [row.id, withoutOwnPaths(jsonReport({ tasks: [result] }, workbook.root), row)] as const,
     );
     expect(
       documents
@@ -242,7 +247,7 @@ describe.runIf(host)('untrusted code', () => {
     ).toEqual([]);
     expect(
       graded
-        .filter((one) => ABSOLUTE_PATH.test(one.shown) || one.shown.includes(repository))
+        .filter((one) => ABSOLUTE_PATH.test(withoutOwnPaths(one.shown, one.row)) || one.shown.includes(repository))
         .map(({ row, shown: text }) => [row.id, text]),
     ).toEqual([]);
     expect(

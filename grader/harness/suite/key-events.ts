@@ -10,7 +10,7 @@ const KEY_EVENTS_MAX = 4;
  * crashes at the nodes involved. Changes to the fields that the first two touch take priority.
  */
 export function selectKeyEvents({ trace, broken, error }: Run, faultyEvents: readonly number[] = []): readonly Scene[] {
-  const scenes = buildScenes(trace.events.slice(0, broken?.step), error);
+  const scenes = tryBuildScenes(trace.events.slice(0, broken?.step), error);
   const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
   // The last event of a stalled run is arbitrary.
   const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];
@@ -36,13 +36,22 @@ export function selectKeyEvents({ trace, broken, error }: Run, faultyEvents: rea
     .map((scene) => (needsEffects(scene) ? scene : { ...scene, more: scene.more.slice(0, 1) }));
 }
 
+/** A malformed message or state may be impossible to format, and that must not change the verdict. */
+function tryBuildScenes(...args: Parameters<typeof buildScenes>): readonly Scene[] {
+  try {
+    return buildScenes(...args);
+  } catch {
+    return [];
+  }
+}
+
 function isCrashOrRestart({ number, eventKey }: Scene): boolean {
   return number !== undefined && eventKey === undefined;
 }
 
 /** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
 export function selectEventfulSteps({ trace }: Run): readonly Scene[] {
-  return buildScenes(trace.events)
+  return tryBuildScenes(trace.events)
     .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
     .slice(0, 3 * KEY_EVENTS_MAX);
 }

@@ -4,7 +4,9 @@ import type { FailedRow } from '../../harness/suite/outcome.ts';
 
 type Difference = Pick<FailedRow, 'got' | 'expected'>;
 
-/** Formats a table row's actual and expected value alike, in the protocol's short form unless that hides the difference. */
+/**
+ * Formats a table row's actual and expected value alike, in the protocol's short form unless that hides the difference.
+ */
 export function describeDifference(row: Difference & Pick<FailedRow, 'mismatch'>): Difference {
   const { kind, field = '', actual, expected } = row.mismatch ?? {};
   if ((kind !== 'state' && kind !== 'result') || actual === undefined || expected === undefined) return row;

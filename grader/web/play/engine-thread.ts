@@ -5,8 +5,8 @@ import type { EngineRequest, EngineMessage } from './engine.ts';
 const STEP_TIMEOUT_MS = 4000;
 
 /**
- * The simulator's final response, which excludes heartbeats (`'heartbeat'`) and step announcements (`begins`). `stuck` is
- * the schedule up to an aborted step, and is empty if the learner's file hung while loading.
+ * The simulator's final response, which excludes heartbeats (`'heartbeat'`) and step announcements (`begins`). `stuck`
+ * is the schedule up to an aborted step, and is empty if the learner's file hung while loading.
  */
 export type EngineResult =
   | Exclude<EngineMessage, 'heartbeat' | { begins: ScheduleStep }>

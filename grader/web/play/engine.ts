@@ -33,8 +33,8 @@ export interface EngineRequest {
 }
 
 /**
- * A message from the worker. `'heartbeat'` is a heartbeat. `begins` announces a step and its index (`place`), so that the
- * page can identify a step that hangs. The other messages are final results.
+ * A message from the worker. `'heartbeat'` is a heartbeat. `begins` announces a step and its index (`place`), so that
+ * the page can identify a step that hangs. The other messages are final results.
  */
 export type EngineMessage =
   | 'heartbeat'

@@ -6,6 +6,8 @@ import { hitsOf, type Hit, type LineEvidence } from './rank-lines.ts';
 /** Operands are added to a line's notes, outermost first, for as long as the notes stay within this length. */
 const NOTES_LENGTH_MAX = 72;
 const ACTIONS_MAX = 3;
+/** A minified file would otherwise fill the report. */
+const LINE_LENGTH_MAX = 400;
 
 export interface FrameOptions {
   readonly source: readonly string[];
@@ -51,15 +53,15 @@ export function buildFrame(
   return {
     marks,
     ...(entry !== undefined && { entry }),
-    source: shown.map((line) => ({ line, text: source[line - 1] ?? '' })),
+    source: shown.map((line) => ({ line, text: quote(source[line - 1] ?? '') })),
     ...(repaired &&
       subject && { passesIf: `${subject} on line ${repaired.line} ${changeDescriptions[repair.change]}` }),
   };
 }
 
 /**
- * Returns the hits of the one execution of a line that includes `hit`. A probe that repeats starts another execution, so
- * values from different iterations of a loop or callback are never mixed.
+ * Returns the hits of the one execution of a line that includes `hit`. A probe that repeats starts another execution,
+ * so values from different iterations of a loop or callback are never mixed.
  */
 function executionAround(hit: Hit, hits: readonly Hit[]): readonly Hit[] {
   let execution: Hit[] = [];
@@ -69,6 +71,10 @@ function executionAround(hit: Hit, hits: readonly Hit[]): readonly Hit[] {
     execution = [...(repeated < 0 ? execution : execution.slice(0, repeated)), next];
   }
   return execution;
+}
+
+function quote(line: string): string {
+  return line.length > LINE_LENGTH_MAX ? `(a line of ${line.length} characters)` : line;
 }
 
 function describeExecution(hits: readonly Hit[]): readonly string[] {

@@ -46,7 +46,9 @@ export async function measureSuspicion(
   );
 }
 
-/** Lists the interventions that can affect a case. The most promising come first, because long runs allow only a few. */
+/**
+ * Lists the interventions that can affect a case. The most promising come first, because long runs allow only a few.
+ */
 async function listInterventions(
   experiments: Experiments,
   reproduce: Reproducer,

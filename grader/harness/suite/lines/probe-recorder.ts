@@ -35,7 +35,10 @@ export function beginPureTurn(): void {
   activeRecorder?.onPureCall();
 }
 
-/** Carries out one `ProbePlan`. It runs in the same process as the submission, and so inside the sandbox if there is one. */
+/**
+ * Carries out one `ProbePlan`. It runs in the same process as the submission, and so inside the sandbox if there is
+ * one.
+ */
 class ProbeRecorder implements StepObserver {
   readonly #plan: ProbePlan;
   readonly #reached = new Map<number, string[]>();

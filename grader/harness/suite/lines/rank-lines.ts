@@ -60,7 +60,9 @@ export function rankLines(evidence: LineEvidence): readonly number[] {
   return [...new Set(all.filter((line) => line !== undefined))].slice(0, LINES_MAX);
 }
 
-/** If a table row rejects the value of a state field, returns the line that last changed that field in the faulty call. */
+/**
+ * If a table row rejects the value of a state field, returns the line that last changed that field in the faulty call.
+ */
 function findWrongAssignment(evidence: LineEvidence): number | undefined {
   const mismatch = evidence.failure.rows?.[0]?.mismatch;
   const name = mismatch?.kind === 'state' ? mismatch.field?.split('.')[0] : undefined;
@@ -166,7 +168,9 @@ function findDecider(producer: Hit, hits: readonly Hit[]): Hit | undefined {
     .findLast((hit) => hit.role === 'test' && hit.function === producer.function && hit.line !== producer.line);
 }
 
-/** Passes each line's score on to the lines that computed its variables and the results of the helpers that it calls. */
+/**
+ * Passes each line's score on to the lines that computed its variables and the results of the helpers that it calls.
+ */
 function scoreInputs(scores: Scores, hits: readonly Hit[]): Scores {
   const executed = new Set(hits.map(({ line }) => line));
   const definitions = new Map<string, number>();
