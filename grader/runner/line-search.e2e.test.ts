@@ -120,3 +120,12 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
   expect(failure?.frame?.marks.find(({ line }) => line === 2)?.notes).toEqual(['state.own.isParked = true']);
   expect(failure?.keyEvents?.map(({ number }) => number)).toContain(failure?.faultyEvent);
 });
+
+test('finds the same lines when the failing test runs in a process of its own, as in watch mode', async () => {
+  const { result, failure } = await grade('task-03-commitment', halfIsEnough);
+  const split = await grade('task-03-commitment', halfIsEnough, {
+    runsSeparately: ({ name }) => name === result.counterexample,
+  });
+  expect(failure?.frame).toBeDefined();
+  expect(split.failure?.frame).toEqual(failure?.frame);
+});

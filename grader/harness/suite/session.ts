@@ -13,7 +13,7 @@ import type { CodeHost, Instance } from './code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
-import type { CaseLog } from './lines/case-log.ts';
+import type { LoggedRow } from './lines/case-log.ts';
 import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
@@ -89,6 +89,7 @@ export class Session {
   /** The functions blamed for the failures so far. */
   readonly #blamedFunctions: string[] = [];
   readonly #earlyChecker: EarlyChecker;
+  readonly #testNames: string[] = [];
   #test = '';
   #stats = emptyStats();
   /** True during a warm-up or a trial, when nothing is emitted. */
@@ -145,12 +146,13 @@ export class Session {
   }
 
   /** Saves a table row for the search for the faulty lines. */
-  logRow(row: CaseLog['rows'][number]): void {
-    if (!this.#isRerun) this.binding.cases?.rows.push(row);
+  logRow(row: Omit<LoggedRow, 'testIndex'>): void {
+    if (!this.#isRerun) this.binding.cases?.rows.push({ testIndex: this.#testNames.indexOf(this.#test), ...row });
   }
 
   /** Declares a hidden test. The name must match its entry in `task.json`. */
   readonly test = (name: string, body: () => Promise<void>): void => {
+    this.#testNames.push(name);
     this.binding.register(
       name,
       () => this.#run(name, body),

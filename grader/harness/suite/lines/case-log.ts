@@ -4,8 +4,16 @@ import type { Failure } from '../outcome.ts';
 
 /** The test cases that ran on one submission, saved so that the search for the faulty lines can rerun them. */
 export interface CaseLog {
-  readonly rows: { readonly calls: readonly Call[]; readonly hasPassed: boolean; readonly reproduce: Reproducer }[];
+  readonly rows: LoggedRow[];
   readonly failedTests: FailedTest[];
+}
+
+export interface LoggedRow {
+  /** The position of the row's test in its suite. Watch mode runs tests in another order. */
+  readonly testIndex: number;
+  readonly calls: readonly Call[];
+  readonly hasPassed: boolean;
+  readonly reproduce: Reproducer;
 }
 
 export interface FailedTest {

@@ -113,9 +113,9 @@ async function observe(
   const lines = rankLines(evidence);
   const decisiveHits: ProbeHit[] = [];
   for (const line of workOf(baseline) > FOLLOW_UP_WORK ? [] : lines) {
-    // A weak repair on a secondary line may work by accident, at an unrelated moment.
+    // A weak repair on a secondary line, or in a cluster run, may work by accident, at an unrelated moment.
     const repair = clues.repairs.find(
-      ({ probe, quality }) => clues.probes[probe]?.line === line && (quality >= 0.5 || line === lines[0]),
+      ({ probe, quality }) => clues.probes[probe]?.line === line && (quality >= 0.5 || (!run && line === lines[0])),
     );
     const hit = repair && (await findDecisiveHit(experiments, reproduce, repair, evidence.log));
     if (hit) decisiveHits.push(hit);
@@ -137,7 +137,8 @@ function eventFindings({ cause }: Failure, run: Run, faultyEvent: number, frame?
 }
 
 /** Picks table rows from all over the suites, preferring those that call the faulty function. */
-async function drawSample(experiments: Experiments, { rows }: CaseLog, test: FailedTest | undefined): Promise<Sample> {
+async function drawSample(experiments: Experiments, cases: CaseLog, test: FailedTest | undefined): Promise<Sample> {
+  const rows = cases.rows.toSorted((a, b) => a.testIndex - b.testIndex);
   const name = test?.failure.cause?.function;
   const position = rows.findIndex(({ reproduce }) => reproduce === test?.reproduce);
   const nearby = position < 0 ? [] : rows.slice(Math.max(0, position - NEARBY_ROWS), position + NEARBY_ROWS);
