@@ -1,3 +1,4 @@
+import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept } from '../messages.ts';
@@ -10,7 +11,7 @@ interface CheckerState {
   /** Number of acceptors. */
   readonly servers: number;
   /** For each ballot, its value and every acceptor that has ever accepted it. */
-  readonly votes: Readonly<Record<string, { readonly v: Plain; readonly by: readonly NodeId[] }>>;
+  readonly votes: LayeredRecord<{ readonly v: Plain; readonly by: readonly NodeId[] }>;
   /** The first value accepted by a majority under one ballot, even if since overwritten. */
   readonly chosen: { readonly v: Plain; readonly n: string } | null;
 }
@@ -25,7 +26,7 @@ export const agreement: Checker<CheckerState> = {
   source: 'Paxos Made Simple §2.1',
   // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
-  start: { servers: 0, votes: {}, chosen: null },
+  start: { servers: 0, votes: [], chosen: null },
   step(memory, event) {
     if (event.kind === 'begin')
       return Object.entries(event.disks).reduce<CheckerState | Broken>(
@@ -57,11 +58,11 @@ function voteInReply(request: Message, reply: unknown): Vote | undefined {
 function recordVote(memory: CheckerState, node: NodeId, { acceptedN, acceptedV }: Vote): CheckerState | Broken {
   if (acceptedN === null) return memory;
   const key = canonicalText(acceptedN);
-  const before = memory.votes[key] ?? { v: acceptedV, by: [] };
+  const before = lookUp(memory.votes, key) ?? { v: acceptedV, by: [] };
   // Ignore a repeated vote. Also ignore a second value under one ballot, which the ONE-VALUE checker reports.
   if (before.by.includes(node) || !isEqual(before.v, acceptedV)) return memory;
   const voters = [...before.by, node].sort();
-  const votes = { ...memory.votes, [key]: { v: acceptedV, by: voters } };
+  const votes = withEntry(memory.votes, key, { v: acceptedV, by: voters });
   if (2 * voters.length <= memory.servers) return { ...memory, votes };
   const { chosen } = memory;
   if (chosen === null) return { ...memory, votes, chosen: { v: acceptedV, n: ballotText(acceptedN) } };

@@ -1,3 +1,4 @@
+import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Prepare } from '../messages.ts';
@@ -9,7 +10,7 @@ interface CheckerState {
   /** Number of crashes of each proposer since its first ballot. */
   readonly lives: Readonly<Record<NodeId, number>>;
   /** For each ballot, the proposer that first used it (`by`) and its crash count at the time (`life`). */
-  readonly begun: Readonly<Record<string, { readonly by: NodeId; readonly life: number }>>;
+  readonly begun: LayeredRecord<{ readonly by: NodeId; readonly life: number }>;
 }
 
 /** Checks that no ballot is used by two proposers, or reused after a crash. */
@@ -19,7 +20,7 @@ export const ballotUnique: Checker<CheckerState> = {
   source: 'Paxos Made Simple §2.2, §2.5',
   // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
-  start: { lives: {}, begun: {} },
+  start: { lives: {}, begun: [] },
   step(memory, event) {
     if (event.kind === 'crash')
       return hasUsedBallot(memory, event.node)
@@ -30,9 +31,10 @@ export const ballotUnique: Checker<CheckerState> = {
     if (n === undefined || event.kind !== 'leave') return memory;
     const { node } = event;
     const key = canonicalText(n);
-    const firstUse = memory.begun[key];
+    const firstUse = lookUp(memory.begun, key);
     const crashCount = memory.lives[node] ?? 0;
-    if (firstUse === undefined) return { ...memory, begun: { ...memory.begun, [key]: { by: node, life: crashCount } } };
+    if (firstUse === undefined)
+      return { ...memory, begun: withEntry(memory.begun, key, { by: node, life: crashCount }) };
     // A proposer sends the same prepare to every acceptor and may resend it.
     if (firstUse.by === node && firstUse.life === crashCount) return memory;
     return new Broken({
@@ -51,7 +53,7 @@ export const ballotUnique: Checker<CheckerState> = {
 };
 
 function hasUsedBallot({ begun }: CheckerState, node: NodeId): boolean {
-  return Object.values(begun).some(({ by }) => by === node);
+  return begun.some((layer) => Object.values(layer).some(({ by }) => by === node));
 }
 
 function ballotOf(message: { readonly type: string }): Ballot | undefined {

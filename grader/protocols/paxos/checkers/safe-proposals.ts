@@ -1,3 +1,4 @@
+import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';
@@ -16,7 +17,7 @@ interface CheckerState {
    * For each ballot, the vote reported in each acceptor's first promise. Null once the ballot's proposal has been
    * checked.
    */
-  readonly promises: Readonly<Record<string, Readonly<Record<NodeId, ReportedVote>> | null>>;
+  readonly promises: LayeredRecord<Readonly<Record<NodeId, ReportedVote>> | null>;
 }
 
 /**
@@ -29,7 +30,7 @@ export const safeProposals: Checker<CheckerState> = {
   source: 'Paxos Made Simple §2.2 (P2c)',
   // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
   ofEffects: true,
-  start: { servers: 0, promises: {} },
+  start: { servers: 0, promises: [] },
   step(memory, event) {
     if (event.kind === 'begin') return { ...memory, servers: Object.keys(event.disks).length };
     // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
@@ -45,22 +46,22 @@ export const safeProposals: Checker<CheckerState> = {
 function recordPromise(memory: CheckerState, node: NodeId, { n }: Prepare, reply: unknown): CheckerState {
   if (!isRecord(reply) || reply['type'] !== 'promise') return memory;
   const key = canonicalText(n);
-  const known = memory.promises[key] === undefined ? {} : memory.promises[key];
-  if (known === null || node in known) return memory;
+  const known = lookUp(memory.promises, key);
+  if (known === null || node in (known ?? {})) return memory;
   const acceptedN = reply['acceptedN'] as Ballot | null | undefined;
   const reported: ReportedVote =
     acceptedN === null || acceptedN === undefined ? null : { n: acceptedN, v: reply['acceptedV'] as Plain };
-  return { ...memory, promises: { ...memory.promises, [key]: { ...known, [node]: reported } } };
+  return { ...memory, promises: withEntry(memory.promises, key, { ...known, [node]: reported }) };
 }
 
 function checkProposal(memory: CheckerState, node: NodeId, accept: Accept): CheckerState | Broken {
   const key = canonicalText(accept.n);
-  const promises = memory.promises[key] === undefined ? {} : memory.promises[key];
+  const promises = lookUp(memory.promises, key);
   if (promises === null) return memory;
   return (
-    findViolation(memory.servers, promises, node, accept) ?? {
+    findViolation(memory.servers, promises ?? {}, node, accept) ?? {
       ...memory,
-      promises: { ...memory.promises, [key]: null },
+      promises: withEntry(memory.promises, key, null),
     }
   );
 }
