@@ -29,12 +29,16 @@ export interface LivenessCheckOptions {
  */
 export class LivenessCheck {
   readonly #options: LivenessCheckOptions;
-  /** The trace index at which this phase began. */
-  readonly #firstEventIndex: number;
+  /** The first trace event of this phase that has not been read. */
+  #nextEventIndex: number;
+  /** The log index at which the final request was first applied during this phase. */
+  #appliedAt: number | undefined;
+  /** The operations that each client has completed successfully during this phase. */
+  readonly #completed = new Map<NodeId, Set<unknown>>();
 
   constructor(options: LivenessCheckOptions) {
     this.#options = options;
-    this.#firstEventIndex = options.judge.trace.events.length;
+    this.#nextEventIndex = options.judge.trace.events.length;
   }
 
   async run(): Promise<void> {
@@ -95,28 +99,35 @@ export class LivenessCheck {
     }));
   }
 
+  #readNewEvents(): void {
+    const { judge, protocol, clients } = this.#options;
+    const { events } = judge.trace;
+    while (this.#nextEventIndex < events.length) {
+      const event = events[this.#nextEventIndex++] as TraceEvent;
+      // A `leave` event records that a node emitted an effect (`departure`).
+      if (event.kind !== 'leave') continue;
+      const { node, departure } = event;
+      if (
+        departure.kind === 'apply' &&
+        this.#appliedAt === undefined &&
+        protocol.isOf(departure.entry, protocol.lastRequest)
+      )
+        this.#appliedAt = departure.index;
+      if (departure.kind === 'answer' && clients?.includes(node) && protocol.isSuccess?.(departure.reply) === true)
+        this.#completed.set(node, (this.#completed.get(node) ?? new Set()).add(departure.request));
+    }
+  }
+
   // Server progress.
 
   /** Returns a correct server on which the final request has not taken effect. */
   #findLaggingServer(): NodeId | undefined {
     const { cluster, protocol, faulty } = this.#options;
-    const appliedAt = this.#appliedAt(protocol.lastRequest);
+    this.#readNewEvents();
     return cluster.fleet.servers.find(
-      (id) => !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, appliedAt),
+      (id) =>
+        !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, this.#appliedAt),
     );
-  }
-
-  /** The log index at which the request was first applied during this phase. */
-  #appliedAt(request: unknown): number | undefined {
-    const { judge, protocol } = this.#options;
-    const { events } = judge.trace;
-    for (let i = this.#firstEventIndex; i < events.length; i++) {
-      const event = events[i] as TraceEvent;
-      // A `leave` event records that a node emitted an effect (`departure`).
-      if (event.kind !== 'leave' || event.departure.kind !== 'apply') continue;
-      if (protocol.isOf(event.departure.entry, request)) return event.departure.index;
-    }
-    return undefined;
   }
 
   /** Submits the final request to the leader. Returns false if there is no leader. */
@@ -150,15 +161,8 @@ export class LivenessCheck {
 
   /** Returns the first final operation that this client has not completed successfully. */
   #nextOperationOf(client: NodeId): unknown {
-    const { judge, protocol } = this.#options;
-    const { events } = judge.trace;
-    const remaining = new Set(protocol.lastOperations);
-    for (let i = this.#firstEventIndex; i < events.length; i++) {
-      const event = events[i] as TraceEvent;
-      if (event.kind !== 'leave' || event.node !== client || event.departure.kind !== 'answer') continue;
-      if (protocol.isSuccess?.(event.departure.reply) === true) remaining.delete(event.departure.request);
-    }
-    return [...remaining][0];
+    this.#readNewEvents();
+    return this.#options.protocol.lastOperations?.find((operation) => !this.#completed.get(client)?.has(operation));
   }
 
   async #submitToClients(): Promise<void> {
