@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { TestLine } from '../harness/suite/outcome.ts';
@@ -14,7 +15,8 @@ export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly p
 
 /**
  * Runs the diagnosis in a worker thread. The thread starts at the first failure, so that loading the TypeScript
- * compiler (about a second) overlaps with the remaining tests.
+ * compiler (about a second) overlaps with the remaining tests. On one core that would only add to the peak memory, so
+ * there it starts after them.
  */
 export interface DiagnosisWorker {
   /** Creates a listener for the test events of one run. */
@@ -27,6 +29,7 @@ export interface DiagnosisWorker {
 /** `file` is the thread's entry point. The thread is reused across runs, so the compiler loads only once. */
 export function createDiagnosisWorker(file: string, root: string): DiagnosisWorker {
   let thread: Worker | undefined;
+  const deferred: DiagnosisRequest[] = [];
   // Node.js 22 and later cache the compiled code of TypeScript (9 MB) here, which halves later load times.
   const env = { NODE_COMPILE_CACHE: join(dirname(file), 'compile-cache'), ...process.env };
   const send = (request: DiagnosisRequest): Worker => {
@@ -47,10 +50,12 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
         const failure = line.kind === 'ended' || line.kind === 'end' ? line.failure : undefined;
         if (!failure || failure.finding === 'NOT-WRITTEN' || failing.has(submission)) return;
         failing.add(submission);
-        send({ root, failing: submission });
+        if (thread || availableParallelism() > 1) send({ root, failing: submission });
+        else deferred.push({ root, failing: submission });
       };
     },
     diagnose: async (result) => {
+      for (const request of deferred.splice(0)) send(request);
       if (!thread) return null;
       const worker = send({ root, result });
       return new Promise((resolve) => {
