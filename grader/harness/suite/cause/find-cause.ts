@@ -267,6 +267,11 @@ async function findFixingFunction(
   return attempt.failure === undefined ? { cause: { function: only } } : undefined;
 }
 
+/** In a long stall, the budget would be spent on calls that were made long after the cluster got stuck. */
+function isLongStall({ run }: RerunOutcome): boolean {
+  return run?.broken?.isInvariant === false && run.handled * CALLS_MAX > WORK_MAX;
+}
+
 interface CallSearch {
   readonly functions: readonly string[];
   /** The functions that keep the submission's code. Defaults to all. */
@@ -284,6 +289,7 @@ async function findLastFixingCall(
   { functions, own, areSure, reference }: CallSearch,
 ): Promise<CauseSearchResult | undefined> {
   if (attempt.failure === undefined) return undefined;
+  if (attempt.run?.ceiling || isLongStall(attempt)) return undefined;
   const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
   for (const call of suspicious.slice(0, CALLS_MAX)) {
     const { attempt: patched } = await trials.run({ call, ...(own && { own }) });
