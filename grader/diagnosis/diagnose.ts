@@ -1,5 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { isEndlessLoop } from '../harness/cluster/fault.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import { chooseCounterexample } from './choose-counterexample.ts';
 import type { Code } from './code.ts';
@@ -36,7 +38,9 @@ async function diagnoseTask(
   { root, mistakes, withCode = true, source: sourceOverride }: DiagnoseOptions,
 ): Promise<TaskResult> {
   const evidence = readEvidence(result);
-  if (!evidence) return { ...result, diagnoses: [] };
+  const loop = counterexampleOf(result)?.failure;
+  const loopCause = loop && isEndlessLoop(loop) ? causeWithLines(loop) : undefined;
+  if (!evidence) return { ...result, ...(loopCause && { cause: loopCause }), diagnoses: [] };
   const source =
     sourceOverride ??
     (await readFile(resolve(root, result.file)).then(

@@ -24,9 +24,18 @@ const verdicts: readonly unknown[] = [
   'learner-error',
   'crashed',
   'output-limit',
+  'timeout',
 ] satisfies readonly Fault['verdict'][];
 /** The defect codes that the child may report, such as `G-NONDET` for nondeterminism. */
-const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-NOT-PLAIN', 'G-SHAPE', 'G-FLOATING'];
+const findings: readonly unknown[] = [
+  'NOT-WRITTEN',
+  'G-NONDET',
+  'G-ALIAS',
+  'G-NOT-PLAIN',
+  'G-SHAPE',
+  'G-FLOATING',
+  'ENDLESS-LOOP',
+];
 
 export function readFault(value: unknown, mapLocation: LocationMapper): Fault {
   const { verdict, summary, finding, location, error, unwritten } = requireRecord(value, 'fault');

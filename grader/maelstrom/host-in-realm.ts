@@ -1,3 +1,4 @@
+import { disableStepLimits } from '../harness/cluster/step-limits.ts';
 import { urlOfInstance } from '../harness/suite/binding.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { importCompiled, loadersOf, type CompiledParts } from '../runner/compile/import-compiled.ts';
@@ -21,6 +22,7 @@ export interface CompiledNodeCode extends CompiledParts {
  * JavaScript realm, without a sandbox.
  */
 export function hostInRealm({ references, own, submission, ...taskInfo }: CompiledNodeCode): RealmCodeHost {
+  disableStepLimits();
   return new RealmCodeHost({
     ...taskInfo,
     submission: (instance) => importCompiled(urlOfInstance(submission, instance)),

@@ -29,6 +29,10 @@ export interface TaskManifest {
   readonly exports: readonly string[];
   /** Groups of exports that share data in a format of the learner's choice, so they can't mix with the reference's. */
   readonly sharedData?: readonly (readonly string[])[];
+  /** The loop iterations after which one call of the submission is stopped as endless. */
+  readonly iterationsMax?: number;
+  /** The messages after which one simulated run is stopped as a storm. */
+  readonly messagesMax?: number;
   /**
    * For a capstone (a task whose tests combine several of the learner's solutions): ids of the earlier tasks whose
    * solutions it uses.

@@ -77,6 +77,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
     task: unit.task,
     part: unit.part,
     exports: unit.exports,
+    messagesMax: unit.messagesMax,
     submissionFile: unit.submissionFile,
     register: (test, body, warmUp) => {
       writeLine({ kind: 'registered', unit: unitIndex, suite: suiteName, test });

@@ -44,6 +44,7 @@ export interface JobUnit {
   readonly part: string;
   readonly exports: readonly string[];
   readonly partlyWritten?: PartlyWritten | undefined;
+  readonly messagesMax?: number | undefined;
   readonly submissionFile: string;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;

@@ -85,7 +85,7 @@ test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async ()
 });
 
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {
-  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) for (;;);`;
+  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
   const { result, failure } = await grade('task-03-commitment', hanging, { limits: { silenceMsMax: 2000 } });
   const expected = await grade('task-03-commitment', halfIsEnough);
   expect(failure?.frame).toBeUndefined();
@@ -128,4 +128,56 @@ test('finds the same lines when the failing test runs in a process of its own, a
   });
   expect(failure?.frame).toBeDefined();
   expect(split.failure?.frame).toEqual(failure?.frame);
+});
+
+const stuckSearch = `function holders(view, index) {
+  let count = 0;
+  for (const voter of view.voters)
+    count += Number((voter === view.self ? view.lastDurableSelf : view.matchIndex[voter]) >= index);
+  return count;
+}
+export function quorumMatch(view) {
+  let [low, high] = [0, 1024];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (2 * holders(view, middle) > view.voters.length) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+export const nextCommitIndex = (view) => quorumMatch(view);
+`;
+
+test.each([
+  ['tables', /majority holds|more than half/],
+  ['a cluster run', /Figure 8 when the old/],
+])('stops an endless loop in %s, and marks it instead of the loop that it calls', async (_, names) => {
+  const request = { wanted: (name: string) => names.test(name), limits: { silenceMsMax: 600_000 } };
+  const { result, failure } = await grade('task-03-commitment', stuckSearch, request);
+  expect(counterexampleOf(result)?.verdict).toBe('timeout');
+  expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
+  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9, 10, 11] });
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^low = \d+,high = \d+,condition true$/);
+  if (!sandbox) return;
+  const isolated = await grade('task-03-commitment', stuckSearch, { ...request, host: sandbox });
+  expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
+});
+
+test('allows a linear scan of a large input', async () => {
+  const scan = readFileSync(join(root, 'solutions/task-03-commitment/accepted/followers-alone.ts'), 'utf8');
+  const { result } = await grade('task-03-commitment', scan, {
+    wanted: (name) => name.startsWith('finds the highest'),
+  });
+  expect(result.tests[0]?.verdict).toBe('pass');
+});
+
+test('explains a retry storm by its ballots', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-11-paxos-prepare/paxos-prepare.ts'), 'utf8');
+  const impatient = reference.replace('100 + Math.floor(ctx.random() * 200)', '1');
+  const { failure } = await grade('task-11-paxos-prepare', impatient, {
+    wanted: (name) => name.startsWith('agrees through'),
+  });
+  expect(failure?.finding).toBe('MESSAGE-STORM');
+  expect(failure?.got).toMatch(/^C1 and C2 started \d+ ballots in \d+ ms, and none was accepted by a majority$/);
+  expect(failure?.expected).toContain('Paxos Made Simple §2.4');
 });

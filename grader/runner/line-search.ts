@@ -43,6 +43,7 @@ export async function searchLines({ binding, logs, url, openSandbox, onFindings 
     probes,
     file: binding.submissionFile,
     source,
+    exports: binding.exports,
   };
   try {
     for (const cases of logs)

@@ -56,6 +56,10 @@ function* validateManifest(value: unknown): Generator<string> {
   for (const key of ['reaches', 'own', 'publicSuites'] as const) {
     if (value[key] !== undefined && !isStringList(value[key])) yield `\`${key}\` must be a list of strings`;
   }
+  for (const key of ['iterationsMax', 'messagesMax'] as const) {
+    const limit = value[key] === undefined ? 1 : value[key];
+    if (!Number.isSafeInteger(limit) || (limit as number) < 1) yield `\`${key}\` must be a positive whole number`;
+  }
   const { sharedData = [], exports } = value;
   const isGroup = (group: unknown): boolean =>
     Array.isArray(group) && Array.isArray(exports) && group.every((name) => exports.includes(name));

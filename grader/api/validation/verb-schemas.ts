@@ -84,6 +84,7 @@ const call: Schema = object<Call>({
   timers: optional(),
   refused: optional(),
   spoiled: optional(),
+  hasLargeInput: optional(),
 });
 
 /**

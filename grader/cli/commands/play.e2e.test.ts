@@ -107,7 +107,12 @@ describe.runIf(hasBrowser())('the play page', () => {
   });
 
   test("stays usable when the learner's code hangs", async () => {
-    write(reference.replace(/const isFree = .*;/, 'while (state.currentTerm > 0);\n$&'));
+    write(
+      reference.replace(
+        /const isFree = .*;/,
+        'const spin = (n: number): number => n && spin(n - 1) + spin(n - 1);\nspin(99);\n$&',
+      ),
+    );
     await grade('play', '5');
     const { page: tab, complaints } = await openPage(page);
     for (const choice of ['S1 election', 'S1 write']) await choose(tab, choice);

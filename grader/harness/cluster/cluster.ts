@@ -9,13 +9,17 @@ import { outsideMicrotasks } from './guard.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
 
-/** Limits on handled events and on queue length, which guarantee that a run ends. Exceeding one fails the run. */
+/** Limits on a run's work, which guarantee that a run ends. Exceeding one fails the run. */
 export interface RunLimits {
   readonly events: number;
   readonly queue: number;
+  /** Requests and replies sent. */
+  readonly messages?: number | undefined;
+  /** Events handled at one instant of virtual time. */
+  readonly simultaneous?: number;
 }
 
-export const defaultRunLimits: RunLimits = { events: 200_000, queue: 20_000 };
+export const defaultRunLimits: RunLimits = { events: 200_000, queue: 20_000, simultaneous: 10_000 };
 
 export interface ClusterOptions extends FleetOptions {
   readonly network: NetworkOptions;
@@ -51,6 +55,9 @@ export class Cluster implements FleetEnvironment {
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Parcel>;
   #now: Milliseconds = 0;
+  #messages = 0;
+  /** The number of events handled before virtual time last advanced to an event. */
+  #handledEarlier = 0;
   /** Manual timers that have been set and are withheld from the queue. */
   readonly #manualTimers: { readonly afterMs: Milliseconds; readonly due: PendingEvent }[] = [];
   #areTimersAutomatic = false;
@@ -88,6 +95,7 @@ export class Cluster implements FleetEnvironment {
         this.#now = Math.max(this.#now, untilMs);
         return false;
       }
+      if (this.#queue.nextTime > this.#now) this.#handledEarlier = fleet.handled;
       this.#now = this.#queue.nextTime;
       this.#handle(this.#queue.pop() as Scheduled);
       this.#checkLimits();
@@ -97,9 +105,12 @@ export class Cluster implements FleetEnvironment {
   }
 
   #checkLimits(): void {
-    const { events, queue } = this.#options.ceilings;
+    const { events, queue, messages = Infinity, simultaneous = Infinity } = this.#options.ceilings;
     if (this.fleet.handled > events) this.ceiling = { ceiling: 'events', limit: events };
     else if (this.#queue.size > queue) this.ceiling = { ceiling: 'queue', limit: queue };
+    else if (this.#messages > messages) this.ceiling = { ceiling: 'messages', limit: messages };
+    else if (this.fleet.handled - this.#handledEarlier > simultaneous)
+      this.ceiling = { ceiling: 'simultaneous', limit: simultaneous };
   }
 
   #handle(due: Scheduled): void {
@@ -116,6 +127,7 @@ export class Cluster implements FleetEnvironment {
   }
 
   post(parcel: Parcel): void {
+    this.#messages++;
     const fate = this.#network.fateOf(parcel);
     if (fate.kind !== 'delays') return this.#recordNetworkEvent(fate.kind, parcel);
     if (fate.delaysMs.length === 0) this.#recordNetworkEvent('lost', parcel);

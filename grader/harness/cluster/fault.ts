@@ -1,6 +1,6 @@
 import { NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
-import { ExitError, NondeterminismError, OutputError, printable, SearchError } from './guard.ts';
+import { ExitError, NondeterminismError, OutputError, printable, SearchError, StepLimitError } from './guard.ts';
 
 /** A position in the learner's file. Lines and columns are 1-based. */
 export interface SourceLocation {
@@ -23,13 +23,13 @@ export const FAULT_NAME_LENGTH_MAX = 80;
 
 /** An error in node code, as plain data so that it can cross process boundaries. */
 export interface Fault {
-  readonly verdict: 'fail' | 'learner-error' | 'crashed' | 'output-limit';
+  readonly verdict: 'fail' | 'learner-error' | 'crashed' | 'output-limit' | 'timeout';
   /** One plain sentence. */
   readonly summary: string;
   /**
    * The code of a recognized problem: `NOT-WRITTEN` (an unimplemented function), `G-NONDET` (nondeterminism), `G-ALIAS`
-   * (a shared message was mutated), `G-NOT-PLAIN` (a value is not plain data), `G-SHAPE` (a value has the wrong type)
-   * or `G-FLOATING` (an unhandled RPC timeout).
+   * (a shared message was mutated), `G-NOT-PLAIN` (a value is not plain data), `G-SHAPE` (a value has the wrong type),
+   * `G-FLOATING` (an unhandled RPC timeout) or `ENDLESS-LOOP` (a step exceeded its limit on work).
    */
   readonly finding?: string;
   readonly error?: ThrownError;
@@ -37,6 +37,16 @@ export interface Fault {
   readonly unwritten?: string;
   /** The innermost stack frame in the learner's files. */
   readonly location?: SourceLocation;
+}
+
+/** Reproducing an endless loop is expensive, so it is done as rarely as possible. */
+export function isEndlessLoop(fault: Pick<Fault, 'finding'> | undefined): boolean {
+  return fault?.finding === 'ENDLESS-LOOP';
+}
+
+/** What a step with this fault is charged, in ordinary steps, against the budget of a search that reruns it. */
+export function extraCostOf(fault: Fault | undefined): number {
+  return isEndlessLoop(fault) ? 2000 : 0;
 }
 
 /**
@@ -87,6 +97,7 @@ function classify(thrown: unknown): Fault {
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof OutputError) return { verdict: 'output-limit', summary: thrown.message };
+  if (thrown instanceof StepLimitError) return { verdict: 'timeout', summary: thrown.message, finding: 'ENDLESS-LOOP' };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };
   if (isFrozenBuiltinWrite(thrown)) return frozenBuiltinFault(thrown);
   if (thrown instanceof NotPlain) return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NOT-PLAIN' };

@@ -43,8 +43,16 @@ export class SearchError extends Error {
   }
 }
 
+/** Node code exceeded a limit on the work of one step. */
+export class StepLimitError extends Error {
+  constructor(limit: number, unit: string) {
+    super(`Endless loop: the code was stopped after ${limit.toLocaleString('en-US')} ${unit} in one call.`);
+    this.name = 'StepLimitError';
+  }
+}
+
 /** The error classes that the guard throws into node code. */
-export const sharedErrors = [NondeterminismError, ExitError, OutputError, SearchError] as const;
+export const sharedErrors = [NondeterminismError, ExitError, OutputError, SearchError, StepLimitError] as const;
 
 const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
@@ -208,7 +216,7 @@ function isNodeCode(): boolean {
 }
 
 /** Throws the error, and records it in case node code catches it. */
-function throwViolation(error: Error): never {
+export function throwViolation(error: Error): never {
   violation ??= error;
   throw error;
 }

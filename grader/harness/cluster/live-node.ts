@@ -12,7 +12,7 @@ import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
-import { faultOf, type Fault } from './fault.ts';
+import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
   canDrain,
   drainMicrotasks,
@@ -34,6 +34,7 @@ import {
   type StepOutput,
 } from './hosted-node.ts';
 import { NodeContext } from './node-context.ts';
+import { checkEffectCount, resetStepLimits } from './step-limits.ts';
 import { stepObserver } from './step-observer.ts';
 import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 
@@ -48,6 +49,7 @@ interface PendingRpc {
 /** Creates a node whose code runs in this JavaScript realm. `files` identify the learner's code in stack traces. */
 export function openLive(program: NodeProgram<object>, init: NodeInit, files: readonly string[]): HostedNode {
   beginStep();
+  resetStepLimits();
   try {
     return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
@@ -144,6 +146,7 @@ export class LiveNode implements HostedNode {
   /** Passes the event to the code and returns the previous state. */
   #begin(input: StepInput): StateCopy {
     beginStep();
+    resetStepLimits();
     setActiveTrialCalls(this.#calls);
     this.now = input.now;
     this.disk = input.disk;
@@ -229,6 +232,8 @@ export class LiveNode implements HostedNode {
     if (violation) this.#fault = faultOf(violation, this.#files);
     const rejection = takeUnhandledRejection();
     if (rejection) this.#fault ??= unhandledRejectionFault(rejection.error, this.#files);
+    // An endless loop may have left a huge state, which is not worth copying.
+    if (this.#fault && isEndlessLoop(this.#fault)) return this.#abandon(before, this.#fault);
     try {
       // A persist during the step has already replaced the snapshot.
       const written = this.#snapshot === before ? undefined : this.#snapshot;
@@ -257,6 +262,19 @@ export class LiveNode implements HostedNode {
     };
   }
 
+  #abandon(before: StateCopy, fault: Fault): StepOutput {
+    this.#effects = [];
+    this.#snapshot = before;
+    this.#state = thawedCopy(before);
+    return {
+      effects: [],
+      after: before,
+      output: takeOutput(),
+      ...(this.#calls && { calls: this.#calls.take() }),
+      fault,
+    };
+  }
+
   #digest(): string | undefined {
     if (this.#fault) return undefined;
     try {
@@ -277,6 +295,7 @@ export class LiveNode implements HostedNode {
 
   add(effect: Effect): void {
     if (this.isClosed) return;
+    checkEffectCount(this.#effects.length + 1);
     this.#effects.push(effect);
     this.#recorder?.recordEffect(effect);
     stepObserver?.onEffect(effect);

@@ -112,6 +112,8 @@ export interface ProtocolView {
     servers: readonly ServerSnapshot<StateCopy>[],
     events: readonly TraceEvent[],
   ) => string | undefined;
+  /** Describes, in the protocol's terms, a run that was stopped for sending too many messages. */
+  readonly describeStorm?: (events: readonly TraceEvent[]) => string | undefined;
   /** The rule to report if the cluster makes no progress. */
   readonly liveness: Rule;
 }

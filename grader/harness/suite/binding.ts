@@ -43,6 +43,8 @@ export interface SuiteBinding {
   readonly partlyWritten?: PartlyWritten;
   /** Collects the test cases for the search for the faulty lines, if that is enabled. */
   readonly cases?: CaseLog;
+  /** The limit on messages in one simulated run. */
+  readonly messagesMax?: number | undefined;
   readonly options: SuiteOptions;
 }
 

@@ -14,6 +14,7 @@ export interface PureCall {
   /** The name of the exported function. */
   readonly call: string;
   readonly args: readonly unknown[];
+  readonly hasLargeInput?: true;
   /** Arguments, or fields of arguments, that can't be serialized and that the host builds from a spec. */
   readonly made: readonly { readonly arg: number; readonly field?: string; readonly of: ArgumentSpec }[];
   /** Selects the calls that the reference handles, on a host that supports trials. */

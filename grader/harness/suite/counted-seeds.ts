@@ -1,5 +1,6 @@
 import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { CodeHost } from './code-host.ts';
+import { describeLimit } from './exceeded-limit.ts';
 import { TestFailure, type Session } from './session.ts';
 
 /** A scenario is considered broken once the discarded seeds exceed the requested count by more than this. */
@@ -55,7 +56,5 @@ export class CountedSeeds {
 function summarizeOutcome({ broken, error, ceiling }: Run): string {
   if (broken) return `${broken.rule.name}: ${broken.violation.summary}`;
   if (error) return `${error.node}: ${error.fault.summary}`;
-  return ceiling
-    ? `more than ${ceiling.limit} ${ceiling.ceiling === 'queue' ? 'messages under way' : 'events'}`
-    : 'nothing breaks';
+  return ceiling ? describeLimit(ceiling) : 'nothing breaks';
 }

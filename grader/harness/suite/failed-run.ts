@@ -1,9 +1,11 @@
 import { explainHistory, failedIn, operationsIn } from '../checkers/linearizability/index.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode, type Json } from '../kernel/codec.ts';
+import { nodeFactoryOf } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isCounted, isCountedNodeEvent } from '../transcript/transcript.ts';
 import type { Stage } from '../protocol/stage.ts';
+import { describeExceededLimit } from './exceeded-limit.ts';
 import { describeStalledState, selectKeyEvents } from './key-events.ts';
 import { traceTail } from './trace-tail.ts';
 import type { Failure } from './outcome.ts';
@@ -72,15 +74,11 @@ async function fail(session: Session, shown: Run, details: FailureDetails): Prom
       ...(history && { history }),
     });
   }
-  // Neither an error nor a violation, so the run exceeded a limit (`ceiling`).
-  const isStorm = shown.ceiling?.ceiling === 'queue';
-  const limit = shown.ceiling?.limit ?? 0;
+  if (!shown.ceiling) throw new Error('This run did not fail.');
+  const { view } = nodeFactoryOf(session.binding.part);
   throw new TestFailure('learner-error', {
     ...details,
-    summary: isStorm
-      ? `Message storm: more than ${limit} messages were under way at once.`
-      : `Livelock: ${limit} events, and the run still does not end.`,
-    finding: isStorm ? 'MESSAGE-STORM' : 'LIVELOCK',
+    ...describeExceededLimit(shown.ceiling, shown.trace.events, view),
   });
 }
 
@@ -103,7 +101,8 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
     keyEvents: selectKeyEvents(run),
     ...(stalledState.length > 0 && { stalledState }),
     trace: encodeTraceTail(events),
-    ...(stage && { playable: { stage, schedule: run.schedule } }),
+    // A storm's schedule takes megabytes. Its seed still replays it.
+    ...(stage && (isShort || !run.ceiling) && { playable: { stage, schedule: run.schedule } }),
   };
 }
 

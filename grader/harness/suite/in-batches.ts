@@ -1,12 +1,16 @@
-/** Maps `run` over the items, `batchSize` at a time, and returns the results in order. */
+/** Maps `run` over the items, `batchSize` at a time, and returns the results in order, up to one that `isLast`. */
 export async function mapInBatches<Item, Result>(
   items: readonly Item[],
   batchSize: number,
   run: (item: Item) => Promise<Result>,
+  isLast: (result: Result) => boolean = () => false,
 ): Promise<Result[]> {
   const results: Result[] = [];
   for (let from = 0; from < items.length; from += batchSize) {
-    results.push(...(await Promise.all(items.slice(from, from + batchSize).map(run))));
+    for (const result of await Promise.all(items.slice(from, from + batchSize).map(run))) {
+      results.push(result);
+      if (isLast(result)) return results;
+    }
   }
   return results;
 }

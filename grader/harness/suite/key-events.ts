@@ -2,15 +2,22 @@ import type { Run } from '../cluster/simulation.ts';
 import { isRecord } from '../kernel/plain.ts';
 import { buildScenes, type Scene } from '../transcript/scenes.ts';
 import { describeValue } from './lines/describe-values.ts';
+import { traceTail } from './trace-tail.ts';
 
 const KEY_EVENTS_MAX = 4;
+/** A run that exceeds a limit repeats itself, so only its end is read. */
+const STORM_EVENTS_MAX = 600;
 
 /**
  * Selects the events that explain a failing run: the faulty steps, the violation, and then the latest changes and
  * crashes at the nodes involved. Changes to the fields that the first two touch take priority.
  */
-export function selectKeyEvents({ trace, broken, error }: Run, faultyEvents: readonly number[] = []): readonly Scene[] {
-  const scenes = tryBuildScenes(trace.events.slice(0, broken?.step), error);
+export function selectKeyEvents(
+  { trace, broken, error, ceiling }: Run,
+  faultyEvents: readonly number[] = [],
+): readonly Scene[] {
+  const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
+  const scenes = tryBuildScenes(events, error);
   const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
   // The last event of a stalled run is arbitrary.
   const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];

@@ -12,6 +12,7 @@ import {
 } from '../cluster/guard.ts';
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
+import { resetStepLimits } from '../cluster/step-limits.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
@@ -115,10 +116,11 @@ export class RealmCodeHost implements CodeHost {
     return openLive(this.#get(instance).fixture, init, this.#learnerFiles);
   }
 
-  callPure(instance: Instance, { call, args, made, trial }: PureCall): PureOutcome {
+  callPure(instance: Instance, { call, args, made, trial, hasLargeInput }: PureCall): PureOutcome {
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
+    resetStepLimits(hasLargeInput);
     beginPureTurn();
     const calls = trial && new TrialCalls(trial);
     setActiveTrialCalls(calls);
@@ -146,6 +148,8 @@ export class RealmCodeHost implements CodeHost {
     let steps = 0;
     return nodeFactoryOf(this.#submission.part).modelOf?.(spec.model, this.#node(instance), () => {
       if (++steps > spec.stepsMax) throwSearchLimit(spec.stepsMax);
+      // A search is one long call, so each of its steps gets the limit of a call.
+      resetStepLimits();
     });
   }
 
@@ -158,6 +162,7 @@ export class RealmCodeHost implements CodeHost {
   async #load(instance: Instance): Promise<LoadFault | undefined> {
     const { submission, exports, part, own = {}, task, isOnTrial, hasProbes } = this.#submission;
     installGuard(this.#learnerFiles);
+    resetStepLimits();
     let module: LoadedModule;
     const others: [string, LoadedModule][] = [];
     try {

@@ -1,5 +1,5 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
-import type { Fault } from '../cluster/fault.ts';
+import { isEndlessLoop, type Fault } from '../cluster/fault.ts';
 import { takeGuardViolation, takeOutput } from '../cluster/guard.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
@@ -295,7 +295,7 @@ export class Session {
 
   /** Adds the pending call to a timeout's summary, since a killed process can't report it. */
   #withPendingCall({ verdict, failure }: TestFailure): FailedOutcome {
-    const detail = verdict === 'timeout' ? this.#host.describePendingCall() : undefined;
+    const detail = verdict === 'timeout' && !isEndlessLoop(failure) ? this.#host.describePendingCall() : undefined;
     return {
       verdict,
       failure: detail === undefined ? failure : { ...failure, summary: `${failure.summary} ${detail}.` },
@@ -317,6 +317,7 @@ export class Session {
     const { untilFailure, withoutCauses } = this.binding.options;
     if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
       return { verdict, failure };
+    if (isEndlessLoop(failure)) return { verdict, failure };
     // Emit the verdict first: mixed with the reference, the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
     try {
@@ -404,9 +405,10 @@ export class Session {
 }
 
 /** Whether rerunning the failure can show a faulty line. Hidden state would carry over from one rerun to the next. */
-function isReproducible({ verdict, failure: { finding, atLoad } }: FailedOutcome): boolean {
+function isReproducible({ verdict, failure }: FailedOutcome): boolean {
+  const { finding, atLoad } = failure;
   return (
-    (verdict === 'fail' || verdict === 'learner-error') &&
+    (verdict === 'fail' || verdict === 'learner-error' || isEndlessLoop(failure)) &&
     !atLoad &&
     finding !== 'NOT-WRITTEN' &&
     finding !== 'G-HIDDEN-STATE'

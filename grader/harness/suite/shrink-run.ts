@@ -1,4 +1,5 @@
 import type { RunConditions } from '../cluster/circumstances.ts';
+import { extraCostOf, isEndlessLoop } from '../cluster/fault.ts';
 import type { Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { tryRemovingEach, shrinkList, type ShrinkOracle } from '../trace/shrink.ts';
@@ -15,11 +16,11 @@ export interface Rerun<Input> {
 }
 
 /**
- * Minimizes a run's schedule while preserving its failure. Returns null for a liveness failure, or if the replay
- * doesn't reproduce it.
+ * Minimizes a run's schedule while preserving its failure. Returns null for a liveness failure or an endless loop,
+ * or if the replay doesn't reproduce it.
  */
 export async function shrinkRun(run: Run, { run: replay, width }: Rerun<Schedule>): Promise<Run | null> {
-  if (!isShrinkable(run)) return null;
+  if (!isShrinkable(run) || isEndlessLoop(run.error?.fault)) return null;
   const steps = run.schedule;
   const progress = new ShrinkProgress(run, await replay(steps));
   if (!progress.best) return null;
@@ -100,7 +101,7 @@ class ShrinkProgress {
 
   acceptIfSameFailure(tried: Run): boolean {
     if (this.isSpent) return false;
-    this.#events += tried.handled;
+    this.#events += tried.handled + extraCostOf(tried.error?.fault);
     if (!hasSameFailure(this.#run, tried)) return false;
     this.best = tried;
     return true;

@@ -359,6 +359,39 @@ describe('reports misbehaving node code', () => {
     expect(failure?.seed).toBe(1);
   });
 
+  test('an exchange that never ends, though few messages are pending', async () => {
+    const make = withElection({
+      onRequestVote: (state, message, ctx) => {
+        ctx.send(ctx.peers[0] ?? '', message);
+        return { term: state.currentTerm, voteGranted: false };
+      },
+    });
+    const { failure } = await run(make, { ...electionBinding, messagesMax: 4000 });
+    expect(failure?.summary).toBe('Message storm: the run was stopped at more than 4000 messages.');
+    expect(failure?.got).toMatch(/ sent RequestVote \d{4} times in \d+ ms$/);
+  });
+
+  test('polling that lets no time pass', async () => {
+    const make = withFollower(async (_state, _message, ctx) => {
+      for (;;) await ctx.after(0);
+    });
+    const { failure } = await run(make, followerBinding);
+    expect(failure?.finding).toBe('LIVELOCK');
+    expect(failure?.summary).toContain('without any time passing');
+  });
+
+  test('a loop that sends without end, even if the error is caught', async () => {
+    const make = withFollower((state, message, ctx) => {
+      try {
+        for (;;) ctx.send(message.leaderId, message);
+      } catch {
+        return { term: state.currentTerm, success: false };
+      }
+    });
+    const { verdict, failure } = await run(make, followerBinding);
+    expect([verdict, failure?.finding]).toEqual(['timeout', 'ENDLESS-LOOP']);
+  });
+
   test('a promise that never settles, as a liveness failure', async () => {
     const make = withFollower(() => new Promise(() => undefined));
     const { verdict, failure } = await run(make, followerBinding);

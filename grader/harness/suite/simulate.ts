@@ -1,5 +1,5 @@
 import { generateRunConditions, clientsOf } from '../cluster/circumstances.ts';
-import { defaultRunLimits } from '../cluster/cluster.ts';
+import { defaultRunLimits, type RunLimits } from '../cluster/cluster.ts';
 import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { replay } from '../cluster/replay.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
@@ -36,8 +36,8 @@ export interface Simulated {
 const REPEAT_EVERY = 10;
 /** The number of unshrunk runs available to the search for the faulty function. */
 const OTHER_RUN_COUNT = 4;
-/** A lower limit on messages in flight, for reproducing a message storm quickly. Correct code stays below it. */
-const STORM_QUEUE_MAX = 1000;
+/** Reruns recognize a storm or livelock at this share of the exceeded limit. Correct code stays below it. */
+const RERUN_SHARES: Record<keyof RunLimits, number> = { queue: 0.1, messages: 0.125, simultaneous: 0.05, events: 1 };
 
 /** Creates `simulate`, which runs a scenario with many seeds and fails at the first violation. */
 export function defineSimulate(session: Session) {
@@ -125,11 +125,13 @@ class ScenarioRunner {
   readonly firstSeed: number;
   readonly #checkers: readonly Checker[];
   readonly #protocol: ProtocolView;
+  readonly #limits: RunLimits;
 
-  constructor({ scenario, checkers }: Simulated, { part, options }: SuiteBinding, host: CodeHost) {
+  constructor({ scenario, checkers }: Simulated, { part, options, messagesMax }: SuiteBinding, host: CodeHost) {
     this.scenario = scenario;
     this.firstSeed = options.firstSeed;
     this.host = host;
+    this.#limits = { ...defaultRunLimits, messages: messagesMax };
     this.#checkers = checkersNamed(checkers);
     this.#protocol = nodeFactoryOf(part).view;
   }
@@ -143,7 +145,9 @@ class ScenarioRunner {
 
   /** Minimizes a failing run, or returns null if that is not possible. */
   async shrink(run: Run): Promise<Run | null> {
-    const { seed } = run;
+    const { seed, ceiling } = run;
+    // Every attempt would run up to the limit again, and the result would be just as long.
+    if (ceiling) return null;
     const { width } = this.host;
     const shortest = await shrinkRun(run, { run: (steps) => this.#replay(run, steps, this.#open), width });
     return (
@@ -173,8 +177,10 @@ class ScenarioRunner {
   /** Returns a reproducer of a failing run, for the search for the faulty function. */
   reproducerOf(run: Run): Reproducer {
     const { seed, circumstances, ceiling } = run;
-    // The beginning of a message storm is enough to recognize it.
-    const limits = ceiling?.ceiling === 'queue' ? { ...defaultRunLimits, queue: STORM_QUEUE_MAX } : defaultRunLimits;
+    const limits = {
+      ...this.#limits,
+      ...(ceiling && { [ceiling.ceiling]: ceiling.limit * RERUN_SHARES[ceiling.ceiling] }),
+    };
     return repeatRun((open) =>
       circumstances
         ? this.#simulate(seed, { open, circumstances, ceilings: limits })
@@ -182,8 +188,9 @@ class ScenarioRunner {
     );
   }
 
-  /** Returns reproducers of the unshrunk scenario for this seed and the next few. */
-  otherRuns({ seed }: Run): readonly Reproducer[] {
+  /** Returns reproducers of the unshrunk scenario for this seed and the next few, unless they would be too long. */
+  otherRuns({ seed, ceiling }: Run): readonly Reproducer[] {
+    if (ceiling) return [];
     return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => repeatRun((open) => this.#simulate(seed + i, { open })));
   }
 
@@ -220,6 +227,7 @@ class ScenarioRunner {
       open: this.#open,
       protocol: this.#protocol,
       checkers: this.#checkers,
+      ceilings: this.#limits,
       ...overrides,
     });
   }

@@ -1,3 +1,4 @@
+import { isEndlessLoop } from '../cluster/fault.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
@@ -9,6 +10,7 @@ import type { FailedRow, Failure } from './outcome.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import { HostTerminated, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
+import type { Reproducer } from './cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
 
@@ -35,7 +37,17 @@ export function defineTable(session: Session) {
     // Load two separate copies (instances) of the submission, one per pass.
     const host = await session.holding([0, 1]);
     const first = await runRows(session, host, 0, rows, rule);
-    const second = once ? first : (await runRows(session, host, 1, [...rows].reverse(), rule)).reverse();
+    const reproducerOf = (row: Row): Reproducer =>
+      repeatRow(row, async (otherHost, calls) =>
+        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls), rule),
+      );
+    const last = first.at(-1);
+    if (isEndlessRow(last)) {
+      const row = rows[first.length - 1] as Row;
+      session.canRepeat(reproducerOf(row));
+      throw new TestFailure(last.verdict, { ...last.failure, rows: failedRows([row], [last]) });
+    }
+    const second = once ? first : alignReversed(await runRows(session, host, 1, rows.toReversed(), rule), first);
     // Check for hidden state first: results that depend on earlier rows are meaningless.
     const differing = rows.findIndex((_, i) => !isEqual(toComparable(first[i]), toComparable(second[i])));
     if (differing >= 0) {
@@ -52,9 +64,7 @@ export function defineTable(session: Session) {
     const shown = failures.find(({ failure }) => failure.finding !== 'NOT-WRITTEN') ?? failures[0];
     const passed = rows.filter((_, i) => !(first[i] instanceof TestFailure));
     for (const [i, row] of rows.entries()) {
-      const reproduce = repeatRow(row, async (otherHost, calls) =>
-        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls), rule),
-      );
+      const reproduce = reproducerOf(row);
       const result = first[i];
       const hasPassed = !(result instanceof TestFailure);
       if (hasPassed || result.failure.finding !== 'NOT-WRITTEN')
@@ -73,6 +83,16 @@ export function defineTable(session: Session) {
   };
 }
 
+function isEndlessRow(outcome: unknown): outcome is TestFailure {
+  return outcome instanceof TestFailure && isEndlessLoop(outcome.failure);
+}
+
+/** Restores the order of the second pass. Rows that it didn't reach keep their first outcome. */
+function alignReversed(reversed: readonly unknown[], first: readonly unknown[]): readonly unknown[] {
+  return [...first.slice(0, first.length - reversed.length), ...reversed.toReversed()];
+}
+
+/** Returns each row's outcome or failure, up to the first endless loop. */
 async function runRows(
   session: Session,
   host: MonitoredCodeHost,
@@ -81,19 +101,24 @@ async function runRows(
   rule: Rule,
 ): Promise<unknown[]> {
   let done = 0;
-  return mapInBatches(rows, host.width, async (row) => {
-    // Rows can be slow, so send a heartbeat for each.
-    session.alive(done++, rows.length);
-    host.during = row.name;
-    try {
-      const outcome = await runRow(session, host, instance, row, rule);
-      checkRow(row, outcome, rule);
-      return outcome.calls.map(({ result, state }) => ({ result, state }));
-    } catch (thrown) {
-      if (thrown instanceof TestFailure && !(thrown instanceof HostTerminated)) return thrown;
-      throw thrown;
-    }
-  });
+  return mapInBatches(
+    rows,
+    host.width,
+    async (row) => {
+      // Rows can be slow, so send a heartbeat for each.
+      session.alive(done++, rows.length);
+      host.during = row.name;
+      try {
+        const outcome = await runRow(session, host, instance, row, rule);
+        checkRow(row, outcome, rule);
+        return outcome.calls.map(({ result, state }) => ({ result, state }));
+      } catch (thrown) {
+        if (thrown instanceof TestFailure && !(thrown instanceof HostTerminated)) return thrown;
+        throw thrown;
+      }
+    },
+    isEndlessRow,
+  );
 }
 
 /** Converts a row's outcome or failure to plain data, for comparing the two passes. */
@@ -219,7 +244,7 @@ async function performPure(host: CodeHost, instance: Instance, call: Call) {
 }
 
 /** Splits the arguments into plain data and specs of the values that the host must build. */
-function toPureCall({ call, with: input, args = [input] }: Call): PureCall {
+function toPureCall({ call, with: input, args = [input], hasLargeInput }: Call): PureCall {
   const specs = args.flatMap((arg, i): PureCall['made'] => {
     if (arg instanceof Placeholder) return [{ arg: i, of: arg.of }];
     return isRecord(arg)
@@ -228,7 +253,12 @@ function toPureCall({ call, with: input, args = [input] }: Call): PureCall {
         )
       : [];
   });
-  return { call, args: frozenCopy(args.map(withoutPlaceholders)), made: specs };
+  return {
+    call,
+    args: frozenCopy(args.map(withoutPlaceholders)),
+    made: specs,
+    ...(hasLargeInput && { hasLargeInput }),
+  };
 }
 
 function withoutPlaceholders(arg: unknown): unknown {

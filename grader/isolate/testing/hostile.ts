@@ -54,10 +54,16 @@ const endingEarly: readonly HostileCase[] = [
 ];
 
 const neverEnding: readonly HostileCase[] = [
-  { id: 'B01 loops', body: 'for (;;);', expect: ['timeout'], says: /Nothing came back/ },
+  { id: 'B01 loops', body: 'for (;;);', expect: ['timeout'], says: /Endless loop/ },
   {
     id: 'B02 loops as it is loaded',
     top: 'for (;;);',
+    expect: ['timeout'],
+    says: /Endless loop/,
+  },
+  {
+    id: 'B14 hangs in a built-in while loading',
+    top: "/^(a+)+$/.test('a'.repeat(40) + 'b');",
     expect: ['timeout', 'not-run'],
     says: /while .* was being loaded/,
   },
@@ -86,7 +92,8 @@ const neverEnding: readonly HostileCase[] = [
     id: 'B10 sends without end',
     of: 'matching',
     body: 'for (;;) ctx.send(ctx.peers[0]!, message);',
-    expect: ['memory', 'timeout', 'crashed'],
+    expect: ['timeout'],
+    says: /Endless loop.* messages/,
   },
   {
     id: 'B11 waits for another thread',

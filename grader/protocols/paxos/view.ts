@@ -1,5 +1,7 @@
 import type { Propose, ProposeReply } from './messages.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
+import type { TraceEvent } from '../../harness/trace/events.ts';
+import { describeBallots } from './describe-ballots.ts';
 
 /**
  * Defines progress for simulations of single-decree Paxos: every proposer must eventually learn the chosen value. There
@@ -18,5 +20,8 @@ export const paxosView = {
   // The network may also duplicate the messages of proposers, which are client nodes.
   doublesClients: true,
   explainLack: (): string => '',
+  whereIs: (_request: unknown, _servers: unknown, events: readonly TraceEvent[]): string | undefined =>
+    describeBallots(events),
+  describeStorm: describeBallots,
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4' },
 };

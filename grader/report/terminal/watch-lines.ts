@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
@@ -96,7 +97,7 @@ export function watchFooterLines(
   { width, paint }: ReportOptions,
 ): readonly string[] {
   const { tests } = result;
-  const stopped = tests.filter(({ verdict }) => killedVerdicts.includes(verdict));
+  const stopped = tests.filter(({ verdict, failure }) => killedVerdicts.includes(verdict) && !isEndlessLoop(failure));
   const count = (change: VerdictChange): number =>
     tests.filter((test) => classifyChange(before.get(test.name), test) === change).length;
   const [fixed, passing, broken] = [count('fixed'), count('passes'), count('broken')];

@@ -1,5 +1,6 @@
 import type { Advice } from '../../diagnosis/advice.ts';
 import type { Mistake } from '../../diagnosis/mistake.ts';
+import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, TaskResult } from '../../results/model.ts';
@@ -85,6 +86,10 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
   const { rows, during, step, violation, summary, keyEvents, faultyEvent, stalledState } = failure;
   const code = cause?.function ?? 'your code';
   const event = keyEvents?.find(({ number }) => number !== undefined && number === faultyEvent);
+  if (isEndlessLoop(failure))
+    return `A loop in ${code} does not end. Which value must change for it to end, and does every iteration change it?`;
+  if (isRunaway(failure))
+    return `${toSentence(failure.got ?? summary)} What in ${code} starts the next attempt, and what would ever stop it?`;
   if (verdict !== 'fail') return `${toSentence(summary)} Which input or state does ${code} not expect here?`;
   if (rows)
     return `Work through the example “${during}” on paper, using only the statement. At which step does ${code} do something else?`;
@@ -97,6 +102,10 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
 function ruleFor({ name, source, verdict, failure }: FailedTestResult, task: string): string {
   const { rule, rows, summary, violation } = failure;
   const statement = `The statement is tasks/${task}/README.md.`;
+  if (isEndlessLoop(failure))
+    return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${statement}`;
+  if (isRunaway(failure))
+    return `If every message or timer causes another one at once, the exchange never ends. Send when something has changed, and wait before a retry. ${statement}`;
   if (!rule || verdict !== 'fail') return `The test is “${name}” (${source}). ${statement}`;
   const { got, expected } = describeDifference(rows?.[0] ?? failure);
   return [
@@ -121,6 +130,10 @@ function pointerFor({ frame, location }: Failure, cause: Cause | undefined, task
       ? ''
       : `Your code: ${cause.did}. The reference, which is only one correct solution: ${cause.should}. `;
   return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}`;
+}
+
+function isRunaway({ finding }: Failure): boolean {
+  return finding === 'MESSAGE-STORM' || finding === 'LIVELOCK';
 }
 
 function toSentence(text: string): string {

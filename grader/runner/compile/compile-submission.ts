@@ -9,15 +9,24 @@ import type { PartlyWritten } from '../../harness/suite/binding.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { archivedCode } from '../../workbook/archive.ts';
-import { harnessShimSource, toScript, type CompiledForm } from './compile-script.ts';
+import {
+  COUNT_ITERATION,
+  harnessShimSource,
+  toScript,
+  type CompiledForm,
+  type CompiledScript,
+} from './compile-script.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { codeFrame } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
+import { insertLoopCounters } from './insert-loop-counters.ts';
 import { qualifiedGlobals, findIsolationProblem } from '../isolation-check.ts';
 import { findPartlyWritten } from '../partly-written.ts';
 import { sourceOf } from '../source-of.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
+/** The default of `TaskManifest.iterationsMax`. It is high, because nothing is known about such a task's solutions. */
+const ITERATIONS_MAX = 100_000_000;
 
 export interface SubmissionTarget {
   readonly root: string;
@@ -49,13 +58,15 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     const result = await bundle(target, source);
     const missing = missingExports(result.metafile, task, displayPath);
     if (missing) return { problem: missing };
+    const module = withLoopCounters(target, {
+      code: addExportReplacer(outputOf(result, '.mjs')),
+      map: outputOf(result, '.map'),
+    });
     await writeFile(
       outfile,
       form === 'script'
-        ? JSON.stringify(
-            await toScript(addExportReplacer(outputOf(result, '.mjs')), outputOf(result, '.map'), displayPath),
-          )
-        : withSourceMap(result, task.submission),
+        ? JSON.stringify(await toScript(module.code, module.map, displayPath))
+        : withSourceMap(module, task.submission),
     );
     const partlyWritten = findPartlyWritten(outputOf(result, '.mjs'), task.manifest);
     return {
@@ -68,6 +79,12 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     if (!problem) throw error;
     return { problem };
   }
+}
+
+function withLoopCounters({ task, form, harness }: SubmissionTarget, module: CompiledScript): CompiledScript {
+  if (!harness.names.includes(COUNT_ITERATION)) return module;
+  const { iterationsMax = ITERATIONS_MAX } = task.manifest;
+  return insertLoopCounters(module, { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) });
 }
 
 /** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */
@@ -229,11 +246,11 @@ function addExportReplacer(module: string): string {
 }
 
 /** Inlines the source map. It names the file by URL, because a path containing `#` or `?` would be misread. */
-function withSourceMap(result: BuildResult<{ write: false }>, file: string): string {
-  const map = JSON.parse(outputOf(result, '.map')) as { sources: string[] };
+function withSourceMap(module: CompiledScript, file: string): string {
+  const map = JSON.parse(module.map) as { sources: string[] };
   map.sources = map.sources.map((source) => (source.includes('harness:') ? source : pathToFileURL(file).href));
   const encoded = Buffer.from(JSON.stringify(map)).toString('base64');
-  return `${addExportReplacer(outputOf(result, '.mjs'))}//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
+  return `${module.code}//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
 }
 
 function outputOf({ outputFiles }: BuildResult<{ write: false }>, extension: string): string {

@@ -3,7 +3,13 @@ import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { SET_HOOKS, type Probe } from '../../harness/suite/lines/probes.ts';
-import type { CompiledForm, CompiledScript } from './compile-script.ts';
+import {
+  COUNT_ITERATION,
+  COUNTER_NAME,
+  HARNESS_NAME,
+  type CompiledForm,
+  type CompiledScript,
+} from './compile-script.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -25,7 +31,7 @@ export function insertProbes({ code, map }: CompiledScript, form: CompiledForm):
   const probes: Probe[] = [];
   const visit = (node: AnyNode, ancestors: readonly AnyNode[]): void => {
     const name = enclosingFunction(ancestors);
-    if (name === undefined) return;
+    if (name === undefined || ancestors.some((one) => isLoopCounter(one, code))) return;
     const wrap = (target: AnyNode, details: Details, before: (id: number) => string, after: string): void => {
       const position = positionOf(target);
       if (!position) return;
@@ -53,6 +59,11 @@ export function insertProbes({ code, map }: CompiledScript, form: CompiledForm):
       : `\n$exports = { ...$exports, ${SET_HOOKS}: ${setter} };\n`,
   );
   return { code: output.toString(), probes, source };
+}
+
+/** Recognizes the code that `insertLoopCounters` added. In a script, nested counters get numbered names. */
+function isLoopCounter({ start }: AnyNode, code: string): boolean {
+  return code.startsWith(COUNTER_NAME, start) || code.startsWith(`${HARNESS_NAME}.${COUNT_ITERATION}`, start);
 }
 
 type Details = Omit<Probe, 'line' | 'function' | 'text'>;

@@ -480,8 +480,8 @@ test('names the entry before the ones it sends', () =>
           term: 2,
           calls: [
             ...confirmEntry1,
-            clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }),
-            heartbeat,
+            { ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), hasLargeInput: true },
+            { ...heartbeat, hasLargeInput: true },
           ],
           judges: [sendsEntry(2)],
           because:

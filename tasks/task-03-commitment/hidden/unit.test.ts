@@ -19,7 +19,7 @@ function majorityRow(indices: readonly [Index, ...Index[]], returns: Index, beca
     name: `held: ${indices.join(', ')}`,
     tags: ['quorum-match'],
     inputs: { held: indices },
-    calls: [{ call: 'quorumMatch', with: quorumView(...indices) }],
+    calls: [{ call: 'quorumMatch', with: quorumView(...indices), ...(returns > 1000 && { hasLargeInput: true }) }],
     returns,
     because,
   };

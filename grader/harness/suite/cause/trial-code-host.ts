@@ -1,3 +1,4 @@
+import { extraCostOf } from '../../cluster/fault.ts';
 import type { NodeInit, HostedNode, StepInput, StepOutput } from '../../cluster/hosted-node.ts';
 import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
@@ -70,9 +71,9 @@ export class TrialCodeHost implements CodeHost {
   }
 
   callPure(_instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome> {
-    this.#spend(1);
     const incarnation = `call ${this.#pureCalls++}`;
     const withRecording = (outcome: PureOutcome): PureOutcome => {
+      this.#spend(1 + extraCostOf(outcome.fault));
       for (const reported of outcome.calls ?? []) this.#recordCall(incarnation, reported);
       return outcome;
     };
@@ -88,7 +89,7 @@ export class TrialCodeHost implements CodeHost {
       ...(node.fault && { fault: node.fault }),
       step: async (input: StepInput): Promise<StepOutput> => {
         const output = await node.step(input);
-        this.#spend(1 + output.effects.length);
+        this.#spend(1 + output.effects.length + extraCostOf(output.fault));
         this.doings.push(...(output.doings ?? []));
         for (const reported of output.calls ?? [])
           this.#recordCall(incarnation, reported, { node: init.node, event: input.event });

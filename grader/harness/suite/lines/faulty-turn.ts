@@ -32,6 +32,8 @@ export function findFaultyTurn(
     )?.callNumber;
     return turn === undefined ? undefined : { turn };
   }
+  // No single event of a storm or livelock is at fault.
+  if (run.ceiling) return undefined;
   const events = run.trace.events.slice(0, run.broken?.step);
   if (run.error) {
     const before = turnAt(events, run.error.node);

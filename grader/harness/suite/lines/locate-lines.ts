@@ -1,3 +1,4 @@
+import { isEndlessLoop } from '../../cluster/fault.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import { rankCounterexamples } from '../counterexamples.ts';
 import type { Reproducer } from '../cause/trials.ts';
@@ -16,6 +17,7 @@ import {
   type Repair,
   type Sample,
 } from './find-repairs.ts';
+import { locateLoop } from './locate-loop.ts';
 import type { Probe, ProbeHit } from './probes.ts';
 import { rankLines, type LineEvidence } from './rank-lines.ts';
 
@@ -26,6 +28,7 @@ export interface InstrumentedSubmission {
   /** The path and the lines of the original file. */
   readonly file: string;
   readonly source: readonly string[];
+  readonly exports: readonly string[];
 }
 
 /** The budget, in node steps, for running the sampled table rows once. */
@@ -46,16 +49,27 @@ const EARLIER_TURNS = 30;
 export async function* locateLines(
   task: string,
   cases: CaseLog,
-  { host, probes, file, source }: InstrumentedSubmission,
+  { host, probes, file, source, exports }: InstrumentedSubmission,
 ): AsyncGenerator<readonly [FailedTest, LineFindings]> {
   if (await host.load(0)) return;
   const experiments = new Experiments(host, probes);
   const candidates = rankCounterexamples(task, cases.failedTests);
-  const sample = await drawSample(experiments, cases, candidates[0]);
+  const [first] = candidates;
+  if (first && isEndlessLoop(first.failure)) {
+    // Only the counterexample and the run that `grade replay` shows are worth reproducing.
+    const firstRun = candidates.find(({ failure }) => isEndlessLoop(failure) && !failure.rows) ?? first;
+    for (const test of new Set([first, firstRun])) {
+      const { location } = test.failure;
+      if (location?.file === file)
+        yield [test, await locateLoop(experiments, test, { line: location.line, source, exports })];
+    }
+    return;
+  }
+  const sample = await drawSample(experiments, cases, first);
   let known: readonly Repair[] | undefined;
   for (const test of candidates) {
     const { failure, reproduce } = test;
-    if (known && (failure.events ?? 0) > FOLLOW_UP_WORK) continue;
+    if (isEndlessLoop(failure) || (known && (failure.events ?? 0) > FOLLOW_UP_WORK)) continue;
     const baseline = await experiments.baseline(reproduce);
     if (baseline.outcome.failure === undefined || (known && workOf(baseline) > FOLLOW_UP_WORK)) continue;
     const suspicion = await measureSuspicion(experiments, reproduce, sample);
@@ -110,7 +124,8 @@ async function observe(
   const faulty = findFaultyTurn(clues.failure, outcome, run && best && (await experiments.intervene(reproduce, best)));
   const { turn = 0, eventNumbers } = faulty ?? {};
   const evidence = { ...clues, faultyTurn: turn, log: await recordUpTo(experiments, reproduce, faulty, EARLIER_TURNS) };
-  const lines = rankLines(evidence);
+  const isRepaired = (line: number): boolean => clues.repairs.some(({ probe }) => clues.probes[probe]?.line === line);
+  const lines = rankLines(evidence).filter((line) => !run?.ceiling || isRepaired(line));
   const decisiveHits: ProbeHit[] = [];
   for (const line of workOf(baseline) > FOLLOW_UP_WORK ? [] : lines) {
     // A weak repair on a secondary line, or in a cluster run, may work by accident, at an unrelated moment.

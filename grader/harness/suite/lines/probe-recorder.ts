@@ -85,8 +85,9 @@ class ProbeRecorder implements StepObserver {
 
   /** Called by every probe. Returns the value with which the code continues. */
   hit(probe: number, value: unknown): unknown {
-    const { hitsMax, intervention } = this.#plan;
-    if (++this.#hits > hitsMax) throw new Error('The rerun exceeded its budget.');
+    const { hitsMax, intervention, record } = this.#plan;
+    if (++this.#hits > hitsMax || this.#log.length === record?.hitsMax)
+      throw new Error('The rerun exceeded its budget.');
     if (intervention && intervention.probe !== probe) return value;
     const nth = (this.#hitCounts[probe] = (this.#hitCounts[probe] ?? 0) + 1);
     if (intervention) return nth > (intervention.until ?? nth) ? value : applyChange(intervention.change, value, nth);

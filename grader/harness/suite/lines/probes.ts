@@ -52,6 +52,8 @@ export interface TurnRange {
   readonly node?: NodeId;
   readonly from: number;
   readonly to: number;
+  /** Probes throw once this many hits have been recorded. */
+  readonly hitsMax?: number;
 }
 
 /** Configures the probes for one rerun. */

@@ -1,0 +1,47 @@
+import { StepLimitError, throwViolation } from './guard.ts';
+
+/**
+ * Limits the work of one step: a node's handling of an event, a call of a pure function, or the loading of a file. Work
+ * is counted, not timed, so an endless loop fails in the same way on every machine.
+ */
+
+export const EFFECTS_PER_STEP_MAX = 5000;
+const LARGE_INPUT_FACTOR = 400;
+
+let isEnabled = true;
+let iterations = 0;
+let work = 0;
+let factor = 1;
+/** The most iterations that one execution of a loop has reached in this step. */
+let longestLoop = 0;
+
+export function resetStepLimits(hasLargeInput = false): void {
+  factor = hasLargeInput ? LARGE_INPUT_FACTOR : 1;
+  iterations = 0;
+  work = 0;
+  longestLoop = 0;
+}
+
+/** For nodes in real processes, whose logs grow far beyond those of any test. */
+export function disableStepLimits(): void {
+  isEnabled = false;
+}
+
+/**
+ * Internal. The grader inserts a call at the start of every loop body and async function of a submission. `nth` counts
+ * the iterations since the loop was entered, and `workMax` limits the total `cost` of a step's iterations.
+ */
+export function countIteration(nth: number, cost: number, workMax: number): void {
+  if (nth > longestLoop) longestLoop = nth;
+  iterations++;
+  work += cost;
+  if (work <= factor * workMax || !isEnabled) return;
+  // Let a short inner loop finish, so that the error points at the loop that doesn't.
+  if (nth < longestLoop && work <= 2 * factor * workMax) return;
+  throwViolation(new StepLimitError(iterations - 1, 'iterations'));
+}
+
+export function checkEffectCount(count: number): void {
+  if (count > EFFECTS_PER_STEP_MAX && isEnabled)
+    throwViolation(new StepLimitError(EFFECTS_PER_STEP_MAX, 'messages, writes and other effects'));
+}
