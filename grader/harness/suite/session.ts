@@ -21,6 +21,8 @@ import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscri
 
 /** The search for faulty functions stops once this many consecutive searches have blamed the same one. */
 const SAME_CAUSE_LIMIT = 3;
+/** Searching a longer run for the faulty function takes about a second. */
+const SHORT_RUN_EVENTS = 300;
 
 /** Thrown to end the current test with a verdict and a failure report. */
 export class TestFailure extends Error {
@@ -317,7 +319,7 @@ export class Session {
     const { untilFailure, withoutCauses } = this.binding.options;
     if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
       return { verdict, failure };
-    if (isEndlessLoop(failure)) return { verdict, failure };
+    if (isEndlessLoop(failure) || this.#isExplainedByTable(failure)) return { verdict, failure };
     // Emit the verdict first: mixed with the reference, the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
     try {
@@ -337,6 +339,12 @@ export class Session {
       if (error instanceof HostTerminated) this.#trialHost = undefined;
       return { verdict, failure };
     }
+  }
+
+  /** A function that fails a table row on its own is reported, whatever the search of a long run would find. */
+  #isExplainedByTable({ events = 0 }: Failure): boolean {
+    const earlier = this.binding.cases?.failedTests ?? [];
+    return events > SHORT_RUN_EVENTS && earlier.some(({ failure }) => failure.rows && failure.cause?.isAlone);
   }
 
   /**
