@@ -85,8 +85,8 @@ const harnessModules = {
 const layers = [
   ['harness'],
   ['protocols'],
-  ['api'],
-  ['isolate', 'support'],
+  ['api', 'support'],
+  ['isolate'],
   ['results'],
   ['workbook'],
   ['diagnosis', 'progress', 'runner'],

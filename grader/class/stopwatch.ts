@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import { csvTable } from '../report/formats/csv.ts';
 import type { Task } from '../results/model.ts';
+import { retryWhileLocked } from '../support/platform.ts';
 import { putFile } from './put-file.ts';
 
 const HEADER = csvTable([['seconds', 'task', 'submission']]);
@@ -32,7 +33,7 @@ export class Stopwatch {
       const ms = this.#elapsedMs.get(task);
       return ms === undefined ? [] : [[Number((ms / 1000).toFixed(1)), task.id, id]];
     });
-    await appendFile(this.#file, csvTable(rows));
+    await retryWhileLocked(this.#file, () => appendFile(this.#file, csvTable(rows)));
   }
 }
 

@@ -1,9 +1,10 @@
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { isRecord } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
-import { replaceFile, syncFolder } from '../support/replace-file.ts';
+import { FileLockedError } from '../support/platform.ts';
+import { removeFile, replaceFile, syncFolder } from '../support/replace-file.ts';
 
 const VERSION = 1;
 
@@ -25,7 +26,7 @@ export async function openNodeDisk(folder: string, node: string, keepExisting: b
   const file = join(folder, `${encodeURIComponent(node)}.json`);
   try {
     await mkdir(folder, { recursive: true });
-    if (!keepExisting) await rm(file, { force: true });
+    if (!keepExisting) await removeFile(file);
     const before = keepExisting ? await readDisk(file, node) : undefined;
     const incarnation = before?.life ?? 0;
     const contents = before?.contents ?? {};
@@ -44,9 +45,8 @@ export async function openNodeDisk(folder: string, node: string, keepExisting: b
 
 function rethrowAsDiskProblem(file: string): (error: unknown) => never {
   return (error) => {
-    throw new DiskProblem(
-      `The server's disk ${file} can't be written: ${(error as Error).message}. Free some space, or choose another folder with --dir.`,
-    );
+    const advice = error instanceof FileLockedError ? '' : ' Free some space, or choose another folder with --dir.';
+    throw new DiskProblem(`The server's disk ${file} can't be written: ${(error as Error).message}.${advice}`);
   };
 }
 

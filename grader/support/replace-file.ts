@@ -1,5 +1,6 @@
 import { mkdir, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { retryWhileLocked } from './platform.ts';
 
 let draftCount = 0;
 
@@ -24,9 +25,9 @@ export async function replaceFile(file: string, data: string | Uint8Array): Prom
     } finally {
       await handle.close();
     }
-    await rename(draft, target);
+    await retryWhileLocked(target, () => rename(draft, target));
   } catch (error) {
-    await rm(draft, { force: true });
+    await rm(draft, { force: true }).catch(() => undefined);
     throw error;
   }
 }
@@ -39,7 +40,7 @@ export async function writeFileWithParents(file: string, data: string | Uint8Arr
 
 /** Removes a regular file if it exists. Pipes and devices are left alone. */
 export async function removeFile(file: string): Promise<void> {
-  if ((await stat(file).catch(() => null))?.isFile()) await rm(file, { force: true });
+  if ((await stat(file).catch(() => null))?.isFile()) await retryWhileLocked(file, () => rm(file, { force: true }));
 }
 
 /** Makes a folder's new entries durable. Does nothing on systems that can't sync folders. */

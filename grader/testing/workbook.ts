@@ -35,7 +35,7 @@ export interface FixtureTask {
  * Creates a workbook with a minimal fake harness. Its folder name contains awkward characters to test path handling.
  */
 export function fixtureWorkbook(tasks: readonly FixtureTask[]): FixtureWorkbook {
-  const root = scratchFolder('work book #1 50% ä? ');
+  const root = scratchFolder(`work book #1 50% ä${process.platform === 'win32' ? '' : '?'} `);
   const write = writerIn(root);
   for (const task of tasks) writeTask(task, write);
   const real = realBundle();
@@ -54,7 +54,7 @@ export function emptyWorkbook(): FixtureWorkbook {
   const root = scratchFolder('work book ');
   const write = writerIn(root);
   for (const folder of ['grader', 'templates', 'node_modules'])
-    symlinkSync(join(repository, folder), join(root, folder));
+    symlinkSync(join(repository, folder), join(root, folder), 'junction');
   for (const file of ['package.json', 'tsconfig.json']) copyFileSync(join(repository, file), join(root, file));
   cpSync(join(repository, 'solutions'), join(root, 'solutions'), { recursive: true });
   mkdirSync(join(root, 'tasks'));

@@ -1,0 +1,9 @@
+import { onTestFinished } from 'vitest';
+import { platform, type Platform } from '../support/platform.ts';
+
+/** Makes this process behave as on another system until the test ends. */
+export function stubPlatform(features: Partial<Platform>): void {
+  const original = { ...platform };
+  Object.assign(platform, features);
+  onTestFinished(() => void Object.assign(platform, original));
+}
