@@ -6,10 +6,10 @@ import { errorCodes } from '../harness/node/kv.ts';
  * https://github.com/jepsen-io/maelstrom.
  */
 
-export interface Envelope {
+export interface Envelope<B = Body> {
   readonly src: string;
   readonly dest: string;
-  readonly body: Body;
+  readonly body: B;
 }
 
 export interface Body {
@@ -25,13 +25,18 @@ export function errorBody(name: keyof typeof errorCodes, text: string): Body {
   return { type: 'error', code: errorCodes[name].code, text };
 }
 
-export type ParsedLine =
-  | { readonly envelope: Envelope }
+export type ParsedLine<B = Body> =
+  | { readonly envelope: Envelope<B> }
   /** `asked` holds the sender and message id if they are readable, so that an error reply can be sent. */
   | { readonly problem: string; readonly asked?: { readonly by: string; readonly msgId: number } };
 
-/** Parses one line, or describes why it is invalid. */
+/** Parses one line whose body uses the reserved keys, or describes why it is invalid. */
 export function parseLine(line: string): ParsedLine {
+  return parseEnvelope(line, []) as ParsedLine;
+}
+
+/** Like `parseLine`, but a message to one of `servers` may have any body. */
+export function parseEnvelope(line: string, servers: readonly string[]): ParsedLine<unknown> {
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -40,15 +45,19 @@ export function parseLine(line: string): ParsedLine {
   }
   if (!isRecord(value)) return { problem: 'it is not a JSON object' };
   const { src, dest, body } = value;
-  const problem = validateEnvelope(value);
-  if (problem === null) return { envelope: { src, dest, body } as Envelope };
+  const problem = validateEnvelope(value, servers);
+  if (problem === null) return { envelope: { src, dest, body } as Envelope<unknown> };
   const msgId = isRecord(body) ? body['msg_id'] : undefined;
   return { problem, ...(typeof src === 'string' && isInteger(msgId) && { asked: { by: src, msgId } }) };
 }
 
-function validateEnvelope({ src, dest, body }: Readonly<Record<string, unknown>>): string | null {
+function validateEnvelope(
+  { src, dest, body }: Readonly<Record<string, unknown>>,
+  servers: readonly string[],
+): string | null {
   if (typeof src !== 'string') return '`src` is not a string';
   if (typeof dest !== 'string') return '`dest` is not a string';
+  if (servers.includes(dest)) return body === undefined ? '`body` is missing' : null;
   if (!isRecord(body)) return '`body` is not an object';
   if (typeof body['type'] !== 'string') return "the body's `type` is not a string";
   for (const field of ['msg_id', 'in_reply_to']) {

@@ -11,6 +11,7 @@ import {
   type ClusterSettings,
 } from '../../maelstrom/cluster/run-cluster.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { platform } from '../../support/platform.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX, requireInteger } from '../options.ts';
@@ -38,7 +39,12 @@ const clusterOptions = {
     requiresArg: true,
     describe: 'Seed for faults, message loss and requests (default: random, and printed)',
   },
-  faults: { type: 'boolean', default: true, describe: 'Kill, pause and partition nodes; --no-faults disables this' },
+  faults: {
+    type: 'boolean',
+    default: true,
+    describe:
+      'Kill, pause and partition nodes; --no-faults disables this, but 1% of messages between nodes are still lost',
+  },
   operations: { type: 'number', requiresArg: true, describe: 'Stop after starting this many operations' },
   bin: {
     type: 'string',
@@ -59,7 +65,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 cluster task-10', 'Run five nodes for twenty seconds'],
           ['$0 cluster task-10 --seed 7 --time 60', 'Inject the faults of seed 7 for a minute'],
-          ["$0 cluster --bin 'python3 kv.py'", "Test any program that implements Maelstrom's lin-kv workload"],
+          ['$0 cluster --bin "python3 kv.py"', "Test any program that implements Maelstrom's lin-kv workload"],
         ]),
     async (args) => {
       if ((args.task === undefined) === (args.bin === undefined))
@@ -121,10 +127,12 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
   );
 
 async function runAndReport({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
-  const { nodes, clients, seed, forMs, folder } = settings;
+  const { nodes, clients, seed, forMs, folder, plan } = settings;
   terminal.note(
     `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (repeat these faults with --seed ${seed})`,
   );
+  if (plan.length === 0) terminal.note('No faults are planned, but 1% of messages between nodes are still lost.');
+  else if (!platform.hasProcessGroups) terminal.note('On Windows, nodes are killed and partitioned, but not paused.');
   let printedAtMs = 0;
   let result: ClusterResult;
   try {

@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { stubPlatform } from '../../testing/stub-platform.ts';
 import { describeFault, planFaults } from './fault-plan.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
+beforeEach(() => stubPlatform({ hasProcessGroups: true }));
 
 test('the plan is determined by the seed', () => {
   expect(planFaults(7, servers, 20_000)).toEqual(planFaults(7, servers, 20_000));
@@ -35,4 +37,12 @@ test('describes faults in words', () => {
   );
   expect(describeFault({ do: 'restart', node: 'n2' })).toBe('n2 restarts');
   expect(describeFault({ do: 'cut', links: [['n1', 'n2']] })).toBe('cut: n1→n2');
+});
+
+test('without process groups, a plan has no pauses and keeps its other faults', () => {
+  const full = planFaults(7, servers, 200_000);
+  stubPlatform({ hasProcessGroups: false });
+  const reduced = planFaults(7, servers, 200_000);
+  expect(reduced.length).toBeLessThan(full.length);
+  expect(reduced).toEqual(full.filter(({ action }) => !/pause|resume/.test(action.do)));
 });

@@ -1,5 +1,6 @@
 import { generateFaults, type FaultAction, type FaultKind, type TimedFault } from '../../harness/faults/faults.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
+import { platform } from '../../support/platform.ts';
 
 /** The average interval between faults, long enough to allow progress. */
 const EPISODE_MS = 2500;
@@ -16,7 +17,11 @@ export function planFaults(seed: number, servers: readonly string[], forMs: numb
   const networkKinds = servers.length > 2 ? [...networkFaultKinds, 'bridge' as const] : networkFaultKinds;
   const kinds = servers.length > 1 ? [...processFaultKinds, ...networkKinds] : processFaultKinds;
   const episodes = Math.max(1, Math.round(forMs / EPISODE_MS));
-  return generateFaults({ kinds, episodes }, servers, QUIET_MS, forMs, randomFor(seed, 'faults'));
+  const plan = generateFaults({ kinds, episodes }, servers, QUIET_MS, forMs, randomFor(seed, 'faults'));
+  // Remove pauses afterwards, so that a seed's other faults are the same on every system.
+  return platform.hasProcessGroups
+    ? plan
+    : plan.filter(({ action }) => action.do !== 'pause' && action.do !== 'resume');
 }
 
 export function describeFault(action: FaultAction): string {

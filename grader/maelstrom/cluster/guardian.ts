@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { platform } from '../../support/platform.ts';
 import { childEnvironment } from './environment.ts';
 
 /** Tracks process groups from `+id` and `-id` lines on stdin, and kills them when stdin closes. */
@@ -27,6 +28,8 @@ export interface Guardian {
 
 /** Starts a watchdog process that kills leftover nodes when this process ends, even by SIGKILL. */
 export function startGuardian(): Guardian {
+  // Without process groups, the system itself ends the nodes: see `processTreeOptions`.
+  if (!platform.hasProcessGroups) return { guard: () => undefined, release: () => undefined, end: () => undefined };
   const child = spawn(process.execPath, ['--eval', SCRIPT], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],

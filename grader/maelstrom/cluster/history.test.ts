@@ -116,3 +116,11 @@ test('a history records real-time order, omits failures and leaves unfinished op
     'info',
   ]);
 });
+
+test('keeps counting a known failure reason after many distinct ones', async () => {
+  const history = new History(join(scratchFolder(), 'history.jsonl'), () => 0);
+  for (let i = 0; i < 300; i++)
+    for (const why of [`error ${i}`, 'no leader']) history.end(history.invoke('c1', 'n1', read), { type: 'fail', why });
+  expect(history.commonReason).toEqual({ why: 'no leader', count: 300 });
+  await history.close();
+});

@@ -127,7 +127,7 @@ export class History {
     const { id, client, node, operation: call, invokedAt, invokedMs } = invoked;
     this.#pending.delete(invoked);
     this.#counts[outcome.type]++;
-    if (outcome.type === 'fail' && this.#reasons.size < REASONS_MAX)
+    if (outcome.type === 'fail' && (this.#reasons.has(outcome.why) || this.#reasons.size < REASONS_MAX))
       this.#reasons.set(outcome.why, (this.#reasons.get(outcome.why) ?? 0) + 1);
     const details = outcome.type === 'ok' ? { result: outcome.result } : { why: outcome.why };
     const at = this.#write(outcome.type, client, node, call, details);

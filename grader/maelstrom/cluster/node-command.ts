@@ -1,5 +1,5 @@
-import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import type { NodeCommand } from './node-process.ts';
 
 /**
@@ -14,12 +14,12 @@ export function parseNodeCommand(text: string, cwd: string): NodeCommand | null 
   const [program = '', ...args] = words;
   return {
     // A bare name is looked up on PATH.
-    program: program.includes('/') ? resolve(cwd, program) : program,
+    program: basename(program) === program ? program : resolve(cwd, program),
     args: args.map((word) => (isFile(resolve(cwd, word)) ? resolve(cwd, word) : word)),
   };
 }
 
 /** Excludes folders, so that `.` still means the node's own folder. */
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  return existsSync(path) && statSync(path).isFile();
 }

@@ -2,6 +2,7 @@ import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { LINE_CHARACTERS_MAX, readLines } from '../../isolate/read-lines.ts';
+import { killTree, processTreeOptions, signalGroup } from '../../support/platform.ts';
 import type { Envelope } from '../wire.ts';
 import { childEnvironment } from './environment.ts';
 import type { Guardian } from './guardian.ts';
@@ -35,7 +36,7 @@ export interface NodeProcessOptions {
   readonly onNoStart: (reason: string) => void;
 }
 
-/** A node's operating system process from start to exit, in its own process group. A restart creates a new instance. */
+/** A node's operating system process from start to exit. A restart creates a new instance. */
 export class NodeProcess {
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
   /** Resolves when the process has exited. */
@@ -61,7 +62,7 @@ export class NodeProcess {
   }: NodeProcessOptions) {
     const child = spawn(command.program, command.args, {
       cwd: folder,
-      detached: true,
+      ...processTreeOptions,
       stdio: ['pipe', 'pipe', 'pipe'],
       env: childEnvironment(),
     });
@@ -97,12 +98,16 @@ export class NodeProcess {
       });
       child.once('exit', (code, signal) => {
         // Kill any children that it left behind.
-        this.#signal('SIGKILL');
+        killTree(child);
         this.#hasExited = true;
         if (child.pid !== undefined) guardian.release(child.pid);
         const reason = code === null ? `was terminated by ${String(signal)}` : `exited with code ${code}`;
         // Wait for the rest of stderr, with a timeout because a child process may hold the streams open.
-        const timeout = setTimeout(finish, CLOSING_MS_MAX, reason);
+        const timeout = setTimeout(() => {
+          child.stdout.destroy();
+          child.stderr.destroy();
+          finish(reason);
+        }, CLOSING_MS_MAX);
         child.once('close', () => {
           clearTimeout(timeout);
           finish(reason);
@@ -115,16 +120,16 @@ export class NodeProcess {
     return !this.#isKilled;
   }
 
-  send(envelope: Envelope): void {
+  send(envelope: Envelope<unknown>): void {
     const { stdin } = this.#child;
     if (this.#isKilled || stdin.writableLength > UNREAD_BYTES_MAX) return;
     stdin.write(`${JSON.stringify(envelope)}\n`);
   }
 
-  /** Sends SIGKILL to the process group. Resolves when the process has exited. */
+  /** Kills the process and its descendants. Resolves when the process has exited. */
   kill(): Promise<void> {
     this.#isKilled = true;
-    this.#signal('SIGKILL');
+    if (!this.#hasExited) killTree(this.#child);
     return this.exited;
   }
 
@@ -138,13 +143,7 @@ export class NodeProcess {
 
   /** Signals the process group. Does nothing after exit, because the pid may have been reused. */
   #signal(signal: NodeJS.Signals): void {
-    const { pid } = this.#child;
-    if (pid === undefined || this.#hasExited) return;
-    try {
-      process.kill(-pid, signal);
-    } catch {
-      // The group no longer exists.
-    }
+    if (!this.#hasExited) signalGroup(this.#child.pid, signal);
   }
 
   #logStderr(text: string): void {

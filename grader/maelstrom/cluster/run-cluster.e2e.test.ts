@@ -75,6 +75,18 @@ describe('verdicts', () => {
     expect(result.messages.delivered).toBeGreaterThan(0);
   });
 
+  test.each(['{ ask: 1 }', '{ type: 7, msg_id: "a" }', '[1, 2]'])(
+    'delivers the body %s between servers',
+    async (body) => {
+      const sender = script(`if (src.startsWith('n')) return;
+      console.log(JSON.stringify({ src: dest, dest: 'n1', body: ${body} }));
+      say({ type: 'error', code: 20 });`);
+      const result = await shortRun(sender, { operationsMax: 50 });
+      expect(result).not.toHaveProperty('failure');
+      expect(result.messages.delivered).toBeGreaterThan(0);
+    },
+  );
+
   test('passes a correct store across a partition', async () => {
     const plan: readonly TimedFault[] = [{ atMs: 0, action: { do: 'isolate', node: 'leader', way: 'both' } }];
     const result = await shortRun(node('forwarding'), { plan, operationsMax: 100, timeoutMs: 300 });
@@ -105,6 +117,8 @@ describe('reports a misbehaving node', () => {
       { program: process.execPath, args: ['--eval', 'console.error("oh no"); process.exit(7)'] },
       /^n\d exited with code 7\. Last output: oh no$/,
     ],
+    ['its name is empty', { program: '', args: [] }, /could not be started/],
+    ['it answers a client without a type', script('say({})'), /`type` is not a string/],
     ['it dies at the first request', script('process.exit(3)'), /exited with code 3/],
     ['it is ended by a signal', script(`process.kill(process.pid, 'SIGTERM')`), /was terminated by SIGTERM/],
     [

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { Network } from '../../harness/network/network.ts';
 import { escapeText } from '../../support/escape.ts';
-import { parseLine, type Body, type Envelope } from '../wire.ts';
+import { parseEnvelope, type Body, type Envelope } from '../wire.ts';
 import type { Guardian } from './guardian.ts';
 import { NodeProcess, type NodeCommand } from './node-process.ts';
 
@@ -104,10 +104,21 @@ export class ServerGroup {
     // Wait for the node's previous process to exit, so that two never use the same disk at once.
     await server.process?.exited;
     if (this.#isStopped) return;
-    const { id } = server;
     mkdirSync(server.folder, { recursive: true });
+    try {
+      server.process = this.#spawn(server);
+    } catch (error) {
+      // Node.js throws some errors instead of emitting them, such as for a script on Windows.
+      return this.#failToStart(server, (error as Error).message);
+    }
+    server.isPaused = false;
+    await this.#init(server, server.process);
+  }
+
+  #spawn(server: Server): NodeProcess {
+    const { id } = server;
     const { command, folder, guardian, linesPerSecondMax } = this.#options;
-    const process = new NodeProcess({
+    return new NodeProcess({
       command: command(id, server.folder),
       folder: server.folder,
       logFile: join(folder, `${id}.log`),
@@ -115,13 +126,15 @@ export class ServerGroup {
       linesPerSecondMax,
       onLine: (line) => this.#handleLine(server, line),
       onFlood: (reason) => this.#fail(server, `wrote ${reason}, and was terminated.`),
-      onNoStart: (reason) => this.#fail(server, `could not be started: ${reason}. Check the program's name.`, true),
+      onNoStart: (reason) => this.#failToStart(server, reason),
       onEnd: (reason, lastErrorLine) =>
         this.#fail(server, `${reason}.${lastErrorLine === '' ? '' : ` Last output: ${excerpt(lastErrorLine)}`}`),
     });
-    server.process = process;
-    server.isPaused = false;
-    await this.#init(server, process);
+  }
+
+  #failToStart(server: Server, reason: string): void {
+    const advice = 'Check the program\'s name. For a script, name its interpreter too: --bin "python3 kv.py".';
+    this.#fail(server, `could not be started: ${reason}. ${advice}`, true);
   }
 
   async kill(id: string): Promise<void> {
@@ -197,7 +210,7 @@ export class ServerGroup {
 
   #handleLine(server: Server, line: string): void {
     if (this.#isStopped) return;
-    const parsed = parseLine(line);
+    const parsed = parseEnvelope(line, this.ids);
     if ('problem' in parsed) {
       return this.#fail(
         server,
@@ -210,19 +223,19 @@ export class ServerGroup {
     const isForwarded = isClientId(src) && this.#servers.has(dest);
     if (src !== server.id && !isForwarded)
       return this.#fail(server, `sent a message with the wrong \`src\`, ${excerpt(src)}: ${excerpt(line)}`);
-    // `c0` is the client name reserved for `init`.
-    if (dest === 'c0') return server.onInit?.(envelope.body);
     if (this.#servers.has(dest)) return this.#post(server.id, envelope);
-    if (isClientId(dest)) return this.#options.onClientMessage(envelope);
+    const body = envelope.body as Body;
+    // `c0` is the client name reserved for `init`.
+    if (dest === 'c0') return server.onInit?.(body);
+    if (isClientId(dest)) return this.#options.onClientMessage({ src, dest, body });
     this.#fail(
       server,
       `sent a message to ${excerpt(dest)}, but the only valid recipients are ${this.ids.join(', ')} and the clients.`,
     );
   }
 
-  #post(from: string, envelope: Envelope): void {
-    const { dest: to, body } = envelope;
-    const decision = this.#network.fateOf({ from, to, label: body.type });
+  #post(from: string, envelope: Envelope<unknown>): void {
+    const decision = this.#network.fateOf({ from, to: envelope.dest, label: 'message' });
     if (decision.kind !== 'delays' || decision.delaysMs.length === 0 || this.#timers.size > MAX_IN_FLIGHT) {
       this.lost++;
       return;
@@ -231,7 +244,7 @@ export class ServerGroup {
   }
 
   /** Drops the message if its link is cut at arrival time, even if it was sent before the cut. */
-  #deliver(from: string, envelope: Envelope): void {
+  #deliver(from: string, envelope: Envelope<unknown>): void {
     const { process } = this.#server(envelope.dest);
     if (!process?.isUp || this.#network.isCut(from, envelope.dest)) {
       this.lost++;
