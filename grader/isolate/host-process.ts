@@ -3,7 +3,7 @@ import type { Duplex, Readable } from 'node:stream';
 import type { TerminationKind } from '../harness/suite/termination.ts';
 import type { HostCommand } from './sandbox.ts';
 import type { HostLimits } from './host-limits.ts';
-import { hasChildren, cpuTimeMs, residentMb } from './process-stats.ts';
+import { usageFromProc, usageOf, type ProcessUsage } from './process-usage.ts';
 import { readLines } from './read-lines.ts';
 import { createWatchdog } from './watchdog.ts';
 
@@ -42,7 +42,8 @@ export function startHostProcess(
   { onLine, onEnd, onWait }: HostProcessEvents,
 ): HostProcess {
   const child = spawn(command, args, {
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe', ...(isFenced ? (['pipe'] as const) : [])],
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'pipe'],
+    windowsHide: true,
     env,
     cwd: '/',
   });
@@ -56,7 +57,10 @@ export function startHostProcess(
     child.kill('SIGKILL');
     onEnd(kind);
   };
-  const monitor = monitorResources(limits, isFenced ? sandboxedPid(child) : () => child.pid, { end, onWait });
+  const monitor = monitorResources(limits, isFenced ? usageFromProc(sandboxedPid(child)) : usageOf(child), {
+    end,
+    onWait,
+  });
   const output = watchOutput(child, limits, () => end('output-limit'));
   const poll = setInterval(monitor.look, POLL_MS);
   poll.unref();
@@ -96,27 +100,26 @@ function sandboxedPid(child: ChildProcess): () => number | undefined {
 /** Enforces the limits on time, memory and subprocesses. Call `look` periodically, and `heard` on each response. */
 function monitorResources(
   limits: HostLimits,
-  pid: () => number | undefined,
+  usage: ProcessUsage,
   { end, onWait }: { readonly end: (kind: TerminationKind) => void; readonly onWait: () => void },
 ) {
-  const watchdog = createWatchdog(pid, limits);
+  const watchdog = createWatchdog(usage, limits);
   let hasResponded = false;
   let testStartCpuMs = 0;
-  const usedMs = (): number => cpuTimeMs(pid()) ?? 0;
   return {
     heard: (): void => {
-      if (!hasResponded) testStartCpuMs = usedMs();
+      if (!hasResponded) testStartCpuMs = usage.cpuTimeMs();
       hasResponded = true;
       watchdog.recordHeartbeat(true);
     },
     expect: watchdog.expect,
     begin: (): void => {
-      testStartCpuMs = usedMs();
+      testStartCpuMs = usage.cpuTimeMs();
     },
     look: (): void => {
-      if (residentMb(pid()) > limits.residentMbMax) return end('memory');
-      if (hasChildren(pid())) return end('crashed');
-      if (hasResponded && usedMs() - testStartCpuMs > limits.testMsMax) return end('slow');
+      if (usage.residentMb() > limits.residentMbMax) return end('memory');
+      if (usage.hasChildren()) return end('crashed');
+      if (hasResponded && usage.cpuTimeMs() - testStartCpuMs > limits.testMsMax) return end('slow');
       if (watchdog.hasTimedOut()) return end('silent');
       if (watchdog.isExpected()) onWait();
     },

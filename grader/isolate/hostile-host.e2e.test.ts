@@ -247,7 +247,7 @@ describe.runIf(host)('a compromised host process', () => {
     });
     expect(seen).toMatchObject({
       kill: 'ESRCH',
-      env: ['LC_ALL', 'TZ'],
+      env: ['LC_ALL', 'LD_LIBRARY_PATH', 'TZ'],
       argv: ['/node', '/host.mjs'],
       opened: [],
       tz: 'UTC',

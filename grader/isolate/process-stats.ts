@@ -1,17 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { platform } from '../support/platform.ts';
 
-/**
- * The page size assumed for `/proc/<pid>/statm`. All statistics in this file come from `/proc`, so they require Linux.
- */
+// These statistics come from `/proc`. `process-usage.ts` also covers systems without it.
 
-const PAGE_BYTES = 4096;
 /** The kernel's unit of CPU time, which is the same on all machines that Node.js supports. */
 const TICK_MS = 10;
 
 /** Returns a process's resident memory, or 0 if unavailable. Unlike V8's heap limit, this includes buffers. */
 export function residentMb(pid: number | undefined): number {
-  const [, pages = '0'] = readProcFile(pid, 'statm').split(' ');
-  return (Number(pages) * PAGE_BYTES) / 1024 ** 2;
+  const [, kib = '0'] = /^VmRSS:\s*(\d+) kB$/m.exec(readProcFile(pid, 'status')) ?? [];
+  return Number(kib) / 1024;
 }
 
 /** Returns the CPU time of all threads, or null if unavailable. */
@@ -45,7 +43,7 @@ function readStatFields(pid: number | undefined, name = 'stat'): readonly string
 }
 
 function readProcFile(pid: number | undefined, name: string): string {
-  if (pid === undefined || process.platform !== 'linux') return '';
+  if (pid === undefined || !platform.hasProcFs) return '';
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8');
   } catch {

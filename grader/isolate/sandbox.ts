@@ -1,7 +1,9 @@
-import { execFile } from 'node:child_process';
 import { accessSync, constants, realpathSync } from 'node:fs';
-import { delimiter, isAbsolute, join } from 'node:path';
-import { promisify } from 'node:util';
+import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
+import { platform, requiredEnvironment } from '../support/platform.ts';
+import { findNodeFiles } from './node-files.ts';
+import { usageFlags } from './process-usage.ts';
+import { probeSandbox } from './sandbox-probe.ts';
 
 /** The command that starts the process hosting a submission. Plain data, so it can be passed between processes. */
 export interface HostCommand {
@@ -15,11 +17,11 @@ export interface HostCommand {
 const HEAP_MB = 400;
 /** The kernel's memory limit for the process, in KiB: a backstop in case the watchdog reacts too late. */
 const DATA_KIB = 2 * 1024 ** 2;
-const PROBE_MS_MAX = 20_000;
-/** The only files in the sandbox, apart from the shared libraries that Node.js needs. */
+/** The only files in the sandbox, apart from those that Node.js needs. */
 const NODE_PATH = '/node';
 const HOST_PATH = '/host.mjs';
 const INFO_FD = '4';
+const ISOLATION_FLAGS = ['--unshare-all', '--die-with-parent', '--new-session', '--as-pid-1', '--hostname', 'holder'];
 
 /**
  * A shell script that closes inherited descriptors (those above 9 only in bash), forbids core dumps and file writes,
@@ -30,11 +32,22 @@ const applyLimitsScript =
   '*) [ -z "$BASH_VERSION" ] || eval "exec $fd>&-";; esac; done; ' +
   `ulimit -c 0; ulimit -f 0; ulimit -n 64; ulimit -d ${DATA_KIB}; exec /usr/bin/env -i TZ=UTC LC_ALL=C "$@"`;
 
-/** Returns a command without a sandbox. JavaScript is still hardened, but the operating system restricts nothing. */
+/**
+ * Returns a command without a sandbox. JavaScript is still hardened, and Node's permission model denies access to files
+ * and programs, but the operating system restricts nothing.
+ */
 export function unsandboxedHost(file: string): HostCommand {
+  // Node.js would need permission to follow symbolic links.
+  const script = realpathSync(file);
+  const permissionFlags = [
+    process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission',
+    `--allow-fs-read=${script}`,
+    // For the thread that reports CPU time and memory.
+    ...(platform.hasProcFs ? [] : ['--allow-worker']),
+  ];
   return {
     command: process.execPath,
-    args: [`--max-old-space-size=${HEAP_MB}`, file],
+    args: [`--max-old-space-size=${HEAP_MB}`, ...permissionFlags, ...usageFlags(), script],
     env: environment(),
     isFenced: false,
   };
@@ -46,8 +59,7 @@ export function unsandboxedHost(file: string): HostCommand {
  * explains the cause and the fix.
  */
 export async function sandboxedHost(file: string): Promise<HostCommand | { readonly refusal: string }> {
-  if (process.platform !== 'linux')
-    return { refusal: 'The sandbox needs Linux and bubblewrap. Run the grader on Linux.' };
+  if (!platform.hasNamespaces) return { refusal: 'The sandbox needs Linux and bubblewrap. Run the grader on Linux.' };
   const bwrap = findProgram('bwrap');
   if (bwrap === null) {
     return {
@@ -55,101 +67,47 @@ export async function sandboxedHost(file: string): Promise<HostCommand | { reado
         'The sandbox needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).',
     };
   }
-  const sandbox = buildSandboxCommand(bwrap, file);
-  const problem = await probe(sandbox);
-  if (problem === null)
-    return { ...sandbox, args: [...sandbox.args, NODE_PATH, `--max-old-space-size=${HEAP_MB}`, HOST_PATH] };
+  const bash = findProgram('bash');
+  const command = bash ?? '/bin/sh';
+  // Without --norc, bash runs ~/.bashrc if its standard input is a socket, as Node's pipes are.
+  const shellArgs = [...(bash === null ? [] : ['--norc']), '-c', applyLimitsScript, 'sh'];
+  const { flags, mounted } = buildFileSystem(file);
+  const args = [...shellArgs, bwrap, ...ISOLATION_FLAGS, ...flags];
+  const problem = await probeSandbox(command, [...args, '--', NODE_PATH], mounted);
+  if (problem)
+    return {
+      refusal: `The sandbox could not start: bubblewrap is installed, but a test run failed (${problem.cause}). ${problem.advice}`,
+    };
   return {
-    refusal:
-      `The sandbox could not start: bubblewrap is installed, but a test run failed (${problem}). ` +
-      'The usual cause is that user namespaces are disabled. Enable them (on Ubuntu 24.04, `sysctl kernel.apparmor_restrict_unprivileged_userns=0`; ' +
-      'in a container, start it with --security-opt seccomp=unconfined).',
-  };
-}
-
-function buildSandboxCommand(bwrap: string, file: string): HostCommand {
-  const bind = (from: string, to = from): string[] => ['--ro-bind', from, to];
-  const isolationFlags = [
-    '--unshare-all',
-    '--die-with-parent',
-    '--new-session',
-    '--as-pid-1',
-    '--hostname',
-    'holder',
-    '--info-fd',
-    INFO_FD,
-  ];
-  const files = [
-    ...bind(realpathSync(process.execPath), NODE_PATH),
-    ...bind(file, HOST_PATH),
-    ...sharedLibraries().flatMap((library) => bind(library)),
-  ];
-  return {
-    command: findProgram('bash') ?? '/bin/sh',
-    args: [
-      '-c',
-      applyLimitsScript,
-      'sh',
-      bwrap,
-      ...isolationFlags,
-      ...files,
-      '--remount-ro',
-      '/',
-      '--chdir',
-      '/',
-      '--',
-    ],
+    command,
+    args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, `--max-old-space-size=${HEAP_MB}`, HOST_PATH],
     env: environment(),
     isFenced: true,
   };
 }
 
-/** Returns the libraries loaded by this Node.js process, which the sandboxed one needs too. */
-function sharedLibraries(): readonly string[] {
-  const { sharedObjects } = process.report.getReport() as unknown as { readonly sharedObjects: readonly string[] };
-  return sharedObjects.filter((path) => isAbsolute(path) && !path.endsWith('.node'));
-}
-
-/** Runs a script in the sandbox to verify its isolation. Returns the problem, or null if there is none. */
-async function probe({ command, args, env }: HostCommand): Promise<string | null> {
-  const script =
-    "console.log(JSON.stringify([require('fs').readdirSync('/'), require('os').networkInterfaces(), process.pid, process.env]))";
-  const withoutInfo = args.filter((arg, i) => arg !== '--info-fd' && args[i - 1] !== '--info-fd');
-  try {
-    const { stdout } = await promisify(execFile)(command, [...withoutInfo, NODE_PATH, '-e', script], {
-      env,
-      cwd: '/',
-      timeout: PROBE_MS_MAX,
-      killSignal: 'SIGKILL',
-    });
-    const [files, interfaces, pid, variables] = JSON.parse(stdout) as [
-      string[],
-      Record<string, unknown[]>,
-      number,
-      Record<string, string>,
-    ];
-    if (
-      !files.every(
-        (name) => ['node', 'host.mjs', 'lib', 'lib64', 'usr', 'opt', 'nix'].includes(name) || name.startsWith('lib'),
-      )
-    )
-      return `host files are visible in the sandbox: ${files.join(', ')}`;
-    if (Object.keys(interfaces).some((name) => name !== 'lo')) return 'the network is visible in the sandbox';
-    if (pid !== 1) return 'other processes are visible in the sandbox';
-    if (Object.keys(variables).some((name) => !['TZ', 'LC_ALL', 'PWD'].includes(name)))
-      return 'environment variables are visible in the sandbox';
-    return null;
-  } catch (error) {
-    const { stderr = '', message } = error as Error & { readonly stderr?: string };
-    return (stderr.trim().split('\n')[0] || message.split('\n')[0]) ?? 'no reason was given';
-  }
+/** Returns bubblewrap's flags for the sandbox's file system, and the paths of the files in it. */
+function buildFileSystem(hostFile: string): { readonly flags: readonly string[]; readonly mounted: readonly string[] } {
+  const { libraries, builtins } = findNodeFiles();
+  const sources = new Map([
+    [NODE_PATH, realpathSync(process.execPath)],
+    [HOST_PATH, hostFile],
+    ...[...libraries, ...builtins].map((file) => [resolve(file), file] as const),
+  ]);
+  // In the sandbox, the loader has neither its cache nor the executable's original location.
+  const libraryFolders = new Set(libraries.map((library) => dirname(resolve(library))));
+  const flags = [
+    ...[...sources].map(([target, source]) => ['--ro-bind', source, target]),
+    ['--setenv', 'LD_LIBRARY_PATH', [...libraryFolders].join(delimiter)],
+    ['--remount-ro', '/'],
+    ['--chdir', '/'],
+  ];
+  return { flags: flags.flat(), mounted: [...sources.keys()] };
 }
 
 /** A fixed environment, so that the machine's locale and time zone can't affect a verdict. */
 function environment(): Record<string, string> {
-  const { SystemRoot } = process.env;
-  // Windows needs SystemRoot to start a program.
-  return { TZ: 'UTC', LC_ALL: 'C', ...(SystemRoot !== undefined && { SystemRoot }) };
+  return { TZ: 'UTC', LC_ALL: 'C', ...requiredEnvironment() };
 }
 
 function findProgram(name: string): string | null {

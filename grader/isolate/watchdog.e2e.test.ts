@@ -1,24 +1,26 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, describe, expect, test } from 'vitest';
-import { isRunnable } from './process-stats.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { platform } from '../support/platform.ts';
+import { stubPlatform } from '../testing/stub-platform.ts';
+import { usageFlags, usageOf, type ProcessUsage } from './process-usage.ts';
 import { createWatchdog } from './watchdog.ts';
 
 const MS_MAX = 200;
 const children: ChildProcess[] = [];
-afterAll(() => {
-  for (const child of children) child.kill('SIGKILL');
+afterEach(() => {
+  for (const child of children.splice(0)) child.kill('SIGKILL');
 });
 
-/** Spawns a process that runs `program`, and returns its pid once it has started. */
-async function spawnProgram(program: string): Promise<number | undefined> {
-  const child = spawn(process.execPath, ['-e', `require('node:fs').writeSync(1, '.'); ${program}`], {
-    stdio: ['ignore', 'pipe', 'inherit'],
+/** Spawns a process that runs `program`, and returns its usage once it has started. */
+async function spawnProgram(program: string): Promise<ProcessUsage> {
+  const child = spawn(process.execPath, [...usageFlags(), '-e', `require('node:fs').writeSync(1, '.'); ${program}`], {
+    stdio: ['ignore', 'pipe', 'inherit', 'ignore', 'pipe'],
   });
   children.push(child);
   if (child.stdout) await once(child.stdout, 'data');
-  return child.pid;
+  return usageOf(child);
 }
 
 /** Polls until the watchdog times out. */
@@ -26,14 +28,15 @@ async function waitForTimeout(watchdog: ReturnType<typeof createWatchdog>): Prom
   while (!watchdog.hasTimedOut()) await sleep(20);
 }
 
-// The watchdog's process statistics are available only on Linux.
-describe.runIf(process.platform === 'linux')('a process times out', () => {
+describe.each(platform.hasProcFs ? [true, false] : [false])('with /proc: %s, a process times out', (hasProcFs) => {
+  beforeEach(() => stubPlatform({ hasProcFs }));
+
   test.each([
     ['in a loop', 'for (;;);'],
     ['while it waits in vain', 'setTimeout(() => undefined, 1e8);'],
   ])('%s', async (_, program) => {
-    const pid = await spawnProgram(program);
-    const watchdog = createWatchdog(() => pid, { startMsMax: 1e8, silenceMsMax: MS_MAX });
+    const usage = await spawnProgram(program);
+    const watchdog = createWatchdog(usage, { startMsMax: 1e8, silenceMsMax: MS_MAX });
     watchdog.expect(true);
     // The longer startup limit still applies.
     watchdog.hasTimedOut();
@@ -46,12 +49,21 @@ describe.runIf(process.platform === 'linux')('a process times out', () => {
     expect(watchdog.hasTimedOut()).toBe(false);
   });
 
-  test('based on its run state: a busy process is runnable and a sleeping one is not', async () => {
+  test('and is measured while a regular expression blocks it', async () => {
+    const usage = await spawnProgram(
+      `globalThis.kept = Buffer.alloc(200 * 2 ** 20, 1); /(a+)+b/.test('a'.repeat(99));`,
+    );
+    await expect.poll(usage.residentMb).toBeGreaterThan(200);
+    expect(usage.residentMb()).toBeLessThan(400);
+    await expect.poll(usage.cpuTimeMs).toBeGreaterThan(usage.cpuTimeMs() + 100);
+  });
+
+  test.runIf(hasProcFs)('based on its run state: a busy process is runnable and a sleeping one is not', async () => {
     const [busy, idle] = await Promise.all([
       spawnProgram('for (;;);'),
       spawnProgram('setTimeout(() => undefined, 1e8);'),
     ]);
-    expect(isRunnable(busy)).toBe(true);
-    while (isRunnable(idle)) await sleep(20);
+    expect(busy.isRunnable()).toBe(true);
+    while (idle.isRunnable()) await sleep(20);
   });
 });

@@ -1,9 +1,7 @@
-import { isRunnable, cpuTimeMs } from './process-stats.ts';
+import type { ProcessUsage } from './process-usage.ts';
 
-/** If CPU time is unavailable, the limits apply to wall-clock time, multiplied by this factor. */
-const WALL_CLOCK_FACTOR = 3;
-/** A process counts as idle if its CPU time is below this fraction of the elapsed time. */
-const IDLE_SHARE = 0.01;
+/** A process counts as idle if its CPU time is below this fraction of the time limit. Reporting usage takes less. */
+const IDLE_SHARE = 0.05;
 
 /**
  * Limits on the CPU time between heartbeats, which is independent of machine load. For a process that is idle and not
@@ -28,21 +26,20 @@ export interface Watchdog {
 }
 
 /** Creates a watchdog that distinguishes a hung process from one slowed down by a busy machine. */
-export function createWatchdog(pid: () => number | undefined, { startMsMax, silenceMsMax }: WatchdogLimits): Watchdog {
+export function createWatchdog(usage: ProcessUsage, { startMsMax, silenceMsMax }: WatchdogLimits): Watchdog {
   let isExpected = false;
   let hasStarted = false;
   /** Defers the reset to the next poll, because reading the CPU time on every heartbeat would be too slow. */
   let needsReset = true;
   let isOverdue = false;
-  let sinceMs = 0;
-  let sinceCpuMs = 0;
+  let heartbeatCpuMs = 0;
+  let lastActive = { atMs: 0, cpuMs: 0 };
   const exceedsLimit = (): boolean => {
-    const clockMs = performance.now() - sinceMs;
     const msMax = hasStarted ? silenceMsMax : startMsMax;
-    const usedMs = cpuTimeMs(pid());
-    if (usedMs === null) return clockMs > msMax * WALL_CLOCK_FACTOR;
-    if (usedMs - sinceCpuMs > msMax) return true;
-    return clockMs > msMax && usedMs - sinceCpuMs < clockMs * IDLE_SHARE && !isRunnable(pid());
+    const now = { atMs: performance.now(), cpuMs: usage.cpuTimeMs() };
+    if (now.cpuMs - heartbeatCpuMs > msMax) return true;
+    if (now.cpuMs - lastActive.cpuMs > msMax * IDLE_SHARE) lastActive = now;
+    return now.atMs - lastActive.atMs > msMax && !usage.isRunnable();
   };
   return {
     expect: (isWaiting) => {
@@ -56,8 +53,8 @@ export function createWatchdog(pid: () => number | undefined, { startMsMax, sile
     },
     hasTimedOut: () => {
       if (needsReset) {
-        sinceMs = performance.now();
-        sinceCpuMs = cpuTimeMs(pid()) ?? 0;
+        heartbeatCpuMs = usage.cpuTimeMs();
+        lastActive = { atMs: performance.now(), cpuMs: heartbeatCpuMs };
         needsReset = false;
       }
       // Require two consecutive overdue polls, so that a busy caller can first read any buffered heartbeats.

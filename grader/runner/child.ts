@@ -1,5 +1,6 @@
 import { stdin } from 'node:process';
 import { Worker } from 'node:worker_threads';
+import { signalGroup } from '../support/platform.ts';
 import { REPORT_HANG, type Job } from './job.ts';
 import { locateHang } from './locate-hang.ts';
 import { writeLine } from './write-line.ts';
@@ -34,5 +35,8 @@ stdin.on('data', (chunk: string) => {
     else thread.postMessage(line);
   }
 });
-// The end of stdin means that the grader has exited. Don't stay behind as an orphan.
-stdin.on('end', () => process.exit(1));
+// The end of stdin means that the grader has exited. Leave no orphan, including a code host that hangs.
+stdin.on('end', () => {
+  signalGroup(process.pid, 'SIGKILL');
+  process.exit(1);
+});

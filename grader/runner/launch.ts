@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { residentMb } from '../isolate/process-stats.ts';
+import { usageFlags, usageOf } from '../isolate/process-usage.ts';
 import { readLines } from '../isolate/read-lines.ts';
 import { createWatchdog } from '../isolate/watchdog.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
+import { killTree, processTreeOptions } from '../support/platform.ts';
 import { MESSAGE_FD, GO, WARM_UP, REPORT_HANG, type ChildLine, type Job } from './job.ts';
 import type { Limits } from './limits.ts';
 import { SIMULATION_FLAGS } from './v8-flags.ts';
@@ -62,11 +63,11 @@ const stopAll = (): void => running.forEach((stop) => stop());
  * interfere.
  */
 export function launchChild({ file, folder, limits, onLine }: LaunchOptions): SuiteProcess {
-  const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...SIMULATION_FLAGS, file], {
+  const flags = [`--max-old-space-size=${limits.heapMbMax}`, ...SIMULATION_FLAGS, ...usageFlags()];
+  const child = spawn(process.execPath, [...flags, file], {
+    ...processTreeOptions,
     cwd: folder,
-    // A new process group lets us kill the child's descendants too.
-    detached: true,
-    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
     env: childEnvironment(),
   });
   let cause: ChildExit['kind'] | undefined;
@@ -75,13 +76,14 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
   let hangReportTimer: NodeJS.Timeout | undefined;
   const terminate = (kind: ChildExit['kind']): void => {
     cause ??= kind;
-    killGroup(child);
+    killTree(child);
   };
 
-  const watchdog = createWatchdog(() => child.pid, limits);
+  const usage = usageOf(child);
+  const watchdog = createWatchdog(usage, limits);
   const output = watchOutput(child, limits, () => terminate('output-limit'));
   const poll = setInterval(() => {
-    if (residentMb(child.pid) > limits.residentMbMax) terminate('memory');
+    if (usage.residentMb() > limits.residentMbMax) terminate('memory');
     if (hangReportTimer || !watchdog.hasTimedOut()) return;
     hangReportTimer = setTimeout(() => terminate('silent'), limits.hangReportMsMax);
     child.stdin.write(`${REPORT_HANG}\n`);
@@ -112,7 +114,7 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
       running.delete(stop);
       if (running.size === 0) process.off('exit', stopAll);
       // Kill any descendants that are still running.
-      killGroup(child);
+      killTree(child);
       const kind = cause ?? (over ? 'over' : crashKind(output.tail()));
       resolve({ kind, output: output.tail(), ...(over && { over }), ...(stuck && { stuck }) });
     });
@@ -153,16 +155,6 @@ function watchOutput(child: ChildProcess, limits: Limits, onFlood: () => void) {
 /** Classifies an exit without a final message. V8 prints an out-of-memory error before it aborts. */
 function crashKind(output: string): 'memory' | 'crashed' {
   return /heap out of memory|ERR_WORKER_OUT_OF_MEMORY/.test(output) ? 'memory' : 'crashed';
-}
-
-function killGroup(child: ChildProcess): void {
-  if (child.pid === undefined) return;
-  try {
-    process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // The group is gone already, or the system has no groups.
-    child.kill('SIGKILL');
-  }
 }
 
 /** Fixes the locale and time zone so that they can't affect a verdict. */

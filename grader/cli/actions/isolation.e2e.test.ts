@@ -45,15 +45,27 @@ test.runIf(process.platform === 'linux')(
     // This fake bwrap succeeds but isolates nothing.
     const leaky = await gradeWithPrograms(
       {
-        bwrap: `#!/bin/sh\nexec ${process.execPath} -e "console.log(JSON.stringify([['node', 'home'], {}, 1, {}]))"\n`,
+        bwrap: `#!/bin/sh\nexec ${process.execPath} -e "console.log(JSON.stringify([['/node', '/secrets'], {}, 1, {}]))"\n`,
       },
       'one',
       '--isolated',
     );
     expect(leaky.code).toBe(2);
-    expect(leaky.err).toContain('host files are visible in the sandbox: node, home');
+    expect(leaky.err).toContain('host files are visible in the sandbox: /secrets');
   },
 );
+
+test.runIf(process.platform === 'linux').each([
+  ['bwrap: Failed to make / slave: Permission denied', 'apparmor=unconfined', true],
+  ['bwrap: Unknown option --as-pid-1', 'a current bubblewrap', false],
+  ['/node: libnode.so: cannot open shared object file', 'This build of Node.js', false],
+])('the refusal gives the cause and matching advice: %s', async (cause, advice, blamesNamespaces) => {
+  const bwrap = `#!/bin/sh\necho "a warning" >&2\necho "${cause}" >&2\nexit 1\n`;
+  const { err } = await gradeWithPrograms({ bwrap }, 'one', '--isolated');
+  expect(err).toContain(cause);
+  expect(err).toContain(advice);
+  expect(err.includes('namespaces')).toBe(blamesNamespaces);
+});
 
 test('--unsafe warns that the sandbox is off and still isolates the code', async () => {
   expect(await grade('one', '--unsafe')).toMatchObject({ code: 2, out: '' });

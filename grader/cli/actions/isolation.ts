@@ -1,4 +1,5 @@
 import { sandboxedHost, unsandboxedHost, type HostCommand } from '../../isolate/sandbox.ts';
+import { platform } from '../../support/platform.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { RunArguments } from '../options.ts';
 import type { Session } from '../session.ts';
@@ -15,7 +16,10 @@ export async function resolveIsolation(
   if (!isolated) return undefined;
   if (unsafe) {
     terminal.note(
-      'No sandbox (--unsafe): the code runs in hardened JavaScript in a separate process. If it escapes, it can access your files, network and programs.',
+      "No sandbox (--unsafe): the code runs in hardened JavaScript in a separate process, under Node's permission model. If it escapes, it may reach your network, files and programs." +
+        (platform.hasProcFs
+          ? ''
+          : ' On this system the process reports its own CPU time and memory, so escaped code could also evade those limits.'),
     );
     return unsandboxedHost(toolkit.host);
   }

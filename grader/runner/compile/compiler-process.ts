@@ -1,5 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { pathIn } from '../../support/path-in.ts';
+import { killTree, processTreeOptions } from '../../support/platform.ts';
 import type { CompilerReply } from './compile-child.ts';
 import type { CompileResult, SubmissionTarget } from './compile-submission.ts';
 
@@ -32,7 +33,7 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
   let queue: Promise<unknown> = Promise.resolve();
   let isOpen = true;
   const stopProcess = (): void => {
-    if (running) kill(running);
+    if (running) killTree(running);
     running = null;
   };
 
@@ -92,22 +93,13 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
   };
 }
 
-/** Forks into a new process group, so that esbuild's own process can be killed with it. */
+/** Forks the compiler so that esbuild's own process can be killed with it. */
 function start(file: string): ChildProcess {
   const child = fork(file, {
-    detached: process.platform !== 'win32',
+    ...processTreeOptions,
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     execArgv: [],
   });
   child.stderr?.setEncoding('utf8');
   return child;
-}
-
-function kill(child: ChildProcess): void {
-  try {
-    if (process.platform === 'win32' || child.pid === undefined) child.kill('SIGKILL');
-    else process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // The process has already exited.
-  }
 }

@@ -1,0 +1,59 @@
+import { spawnSync } from 'node:child_process';
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../testing/scratch.ts';
+import { stubPlatform } from '../testing/stub-platform.ts';
+import { unsandboxedHost, type HostCommand } from './sandbox.ts';
+import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+
+const folder = scratchFolder('host, ä ');
+
+function write(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+function outputOf({ command, args, env }: HostCommand): string {
+  return spawnSync(command, args, {
+    cwd: folder,
+    env: { ...env, HOME: folder },
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
+    encoding: 'utf8',
+  }).stdout;
+}
+
+const sandbox = await sandboxForTests(write('hello.mjs', "console.log('hello');"));
+
+test.runIf(sandbox)('the sandbox does not run .bashrc', () => {
+  write('.bashrc', 'echo Welcome');
+  expect(sandbox && outputOf(sandbox)).toBe('hello\n');
+});
+
+test('the unsandboxed host starts from a linked folder', () => {
+  const link = join(scratchFolder(), 'link');
+  symlinkSync(folder, link, 'junction');
+  expect(outputOf(unsandboxedHost(join(link, 'hello.mjs')))).toBe('hello\n');
+});
+
+test.each([true, false])('with /proc: %s, the unsandboxed host has no files, programs or threads', (hasProcFs) => {
+  stubPlatform({ hasProcFs });
+  const host = write(
+    'host.mjs',
+    `import { spawnSync } from 'node:child_process';
+    import { readFileSync, writeFileSync } from 'node:fs';
+    import { Worker } from 'node:worker_threads';
+    for (const action of [
+      () => readFileSync('hello.mjs'),
+      () => writeFileSync('new', ''),
+      () => spawnSync(process.execPath, ['--version']),
+      () => new Worker('', { eval: true }),
+    ]) try { action(); } catch (error) { console.log(error.permission ?? error.message); }`,
+  );
+  expect(outputOf(unsandboxedHost(host)).trim().split('\n')).toEqual([
+    'FileSystemRead',
+    'FileSystemWrite',
+    'ChildProcess',
+    hasProcFs ? 'WorkerThreads' : 'Worker is not a constructor',
+  ]);
+});

@@ -1,0 +1,21 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createWatchdog } from './watchdog.ts';
+
+test.each<[string, (ms: number) => number, boolean, number]>([
+  ['has a whole CPU', (ms) => ms, false, 12],
+  ['has a tenth of a CPU', (ms) => ms / 10, false, 102],
+  ['is known to wait for a CPU', (ms) => ms / 100, true, 1002],
+  ['only reports its usage', (ms) => ms / 100, false, 12],
+  ['works for five seconds and then sleeps', (ms) => Math.min(ms, 5000), false, 17],
+])('the timeout of a silent process that %s', (_, cpuMsAt, isRunnable, seconds) => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => clock.mockRestore());
+  const watchdog = createWatchdog(
+    { cpuTimeMs: () => cpuMsAt(nowMs), isRunnable: () => isRunnable, residentMb: () => 0, hasChildren: () => false },
+    { startMsMax: 10_000, silenceMsMax: 10_000 },
+  );
+  watchdog.expect(true);
+  while (!watchdog.hasTimedOut() && nowMs < 1e7) nowMs += 1000;
+  expect(nowMs / 1000).toBe(seconds);
+});
