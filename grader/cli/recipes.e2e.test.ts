@@ -20,7 +20,7 @@ const [id = ''] = readdirSync(join(book.root, 'tasks'));
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
 
 const fakeRoot = scratchFolder();
-symlinkSync(book.root, join(fakeRoot, 'workbook'));
+symlinkSync(book.root, join(fakeRoot, 'workbook'), 'junction');
 
 const sections = readFileSync(new URL('../docs/RESULTS.md', import.meta.url), 'utf8').split(/^## /m);
 
@@ -87,9 +87,10 @@ test.skipIf(process.platform === 'win32')(
 test.skipIf(process.platform === 'win32')(
   'the Exercism test runner exits with 0 and writes the results to the output folder',
   () => {
-    const runner = writeExecutable('run.sh', adaptToFixture(recipe('Exercism', 'bash')[0] ?? ''));
+    const script = adaptToFixture(recipe('Exercism', 'bash')[0] ?? '');
     mkdirSync(join(fakeRoot, 'output'));
-    const submit = (text: string): unknown => {
+    const submit = (text: string, seconds = 150): unknown => {
+      const runner = writeExecutable('run.sh', script.replace(' 17 ', ` ${seconds} `));
       writeExecutable('solution/one.ts', text);
       expect(run(runner, ['one', join(fakeRoot, 'solution/'), join(fakeRoot, 'output/')])).toBe(0);
       return read('output/results.json');
@@ -105,6 +106,10 @@ test.skipIf(process.platform === 'win32')(
       version: 3,
       status: 'error',
       message: expect.stringContaining('does not compile') as string,
+    });
+    expect(submit(`${solution}\n/(a+)+b/.test('a'.repeat(99));`, 1)).toMatchObject({
+      status: 'error',
+      message: expect.stringContaining('took too long') as string,
     });
   },
   200_000,
