@@ -36,7 +36,7 @@ export async function saveLastRun(root: string, { tasks }: Results): Promise<Sav
 }
 
 /** Replaces the file atomically, so concurrent graders need no lock; the last write wins. */
-async function save(file: string, result: TaskResult): Promise<SaveFailure | null> {
+async function save(file: string, { cached: _, ...result }: TaskResult): Promise<SaveFailure | null> {
   try {
     await writeFileWithParents(file, `${JSON.stringify({ version: VERSION, result: await withDiagrams(result) })}\n`);
     return null;

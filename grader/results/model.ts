@@ -162,6 +162,8 @@ export interface TaskResult {
   readonly counterexample?: string;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
+  /** Set if no test ran, because an earlier grading had the same inputs. */
+  readonly cached?: true;
   readonly points: number;
   readonly maxPoints: number;
 }

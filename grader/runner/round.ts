@@ -31,6 +31,8 @@ export interface RunListener {
    * the final result.
    */
   readonly onTask?: (task: Task, result: TaskResult) => void;
+  /** Called when a process crashes or exceeds a limit while it works on the task. */
+  readonly onAbnormalExit?: (task: Task) => void;
 }
 
 /** One grading pass over a set of units, with the child processes that run it. It can be run only once. */
@@ -117,7 +119,7 @@ async function runBatch(
       // The abort may have arrived while the child was being replaced.
       if (signal?.aborted) stop();
       const exit = await attempt.child.ended;
-      recordExit(units, exit, attempt.lastUnit());
+      recordExit(units, exit, attempt.lastUnit(), listener);
       const after = countPending(units);
       if (after === 0 || signal?.aborted) return null;
       // No progress means that tests can't start, unless a preloaded child died while idle or a retry is due.
@@ -203,12 +205,15 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
   };
 }
 
-function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined): void {
+function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined, listener: RunListener): void {
   if (exit.kind === 'stopped') return;
   // `over` is the child's final message, if it sent one.
   const { over } = exit;
   if (over && !over.died) for (const { ledger } of units) ledger.finish(over);
-  else lastUnit?.ledger.recordAbnormalExit(exit);
+  else if (lastUnit) {
+    lastUnit.ledger.recordAbnormalExit(exit);
+    listener.onAbnormalExit?.(lastUnit.task);
+  }
 }
 
 /**

@@ -5,10 +5,10 @@ import { openRunner, type RunnerRequest } from './runner.ts';
 export interface RunRequest extends RunnerRequest, RunListener {}
 
 /** Grades the tasks once in child processes and returns a result for every listed test. */
-export async function run({ signal, onTest, onTask, ...request }: RunRequest): Promise<RunResult> {
+export async function run(request: RunRequest): Promise<RunResult> {
   const runner = openRunner(request);
   try {
-    return await runner.grade({ ...(signal && { signal }), ...(onTest && { onTest }), ...(onTask && { onTask }) });
+    return await runner.grade(request);
   } finally {
     await runner.close();
   }

@@ -5,6 +5,7 @@ import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { screenLines } from '../../report/terminal/screen-lines.ts';
 import { taskViewLines } from '../../report/terminal/task-lines.ts';
+import { withCache, type Grade } from '../cache/with-cache.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasks } from './resolve-tasks.ts';
 import { addDiagnoses } from './add-diagnoses.ts';
@@ -19,12 +20,13 @@ import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './w
 
 export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly tasks: readonly string[];
+  readonly cache?: boolean | undefined;
   readonly details?: boolean | undefined;
 }
 
 /** `grade <task...>`: grades the learner's own files. */
 export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
-  const { root, terminal } = session;
+  const { root, toolkit, terminal } = session;
   const options = suiteOptions(args);
   const documents = resolveDocuments(session, args);
   return withGradePlaceholders(session, documents, async () => {
@@ -37,15 +39,19 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const hashes = await hashSubmissions(tasks);
     const startedAt = performance.now();
-    const diagnosisWorker = host ? undefined : createDiagnosisWorker(session.toolkit.diagnosis, root);
-    const result = await addDiagnoses(
-      session,
-      await runWithStatus(session, tasks, options, {
+    const grade: Grade = async (selected, listener) => {
+      const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
+      const run = await runWithStatus(session, selected, options, {
+        ...listener,
         ...(host && { host }),
         ...(diagnosisWorker && { onTest: diagnosisWorker.listener() }),
-      }),
-      diagnosisWorker,
-    );
+      });
+      return addDiagnoses(session, run, diagnosisWorker);
+    };
+    // A learner can edit the cache, so a course's grade never comes from it.
+    const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
+    const usesCache = args.cache !== false && !args.fresh && !isForCourse;
+    const result = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // A report written to stdout (`file` is null) must be the only output there.
     if (documents.every(({ file }) => file !== null)) {

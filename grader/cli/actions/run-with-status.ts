@@ -20,9 +20,9 @@ export async function runWithStatus(
   { root, toolkit, terminal }: Session,
   tasks: readonly Task[],
   options: SuiteOptions,
-  { host, wanted, onTest }: Pick<RunRequest, 'host' | 'wanted' | 'onTest'> = {},
+  { onTest, ...request }: Pick<RunRequest, 'host' | 'wanted' | 'onTest' | 'onAbnormalExit'> = {},
 ): Promise<RunResult> {
-  const writeStatus = createStatusWriter(terminal, tasks, wanted);
+  const writeStatus = createStatusWriter(terminal, tasks, request.wanted);
   const listener: typeof onTest = (task, line) => {
     writeStatus(task, line);
     onTest?.(task, line);
@@ -36,8 +36,7 @@ export async function runWithStatus(
         toolkit,
         signal,
         onTest: listener,
-        ...(wanted && { wanted }),
-        ...(host && { host }),
+        ...request,
       }),
     );
   } finally {

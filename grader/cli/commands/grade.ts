@@ -22,6 +22,10 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
           type: 'boolean',
           describe: 'Show every failing test in full instead of a one-screen summary',
         })
+        .option('cache', {
+          type: 'boolean',
+          describe: 'Reuse the results of unchanged tasks (default); --no-cache runs them again',
+        })
         .options(formatOptions)
         .options(pageOptions)
         .example([

@@ -52,8 +52,11 @@ export function typeErrorLines(text: string, { width, paint }: ReportOptions): r
   return wrap(text, width - MARK_WIDTH).map((line, i) => `  ${i === 0 ? paint.warn('!') : ' '} ${paint.strong(line)}`);
 }
 
-export function titleLine({ id, title, tests, points, isComplete }: TaskView, { width, paint }: ReportOptions): string {
-  const left = `${id} ${title}`;
+export function titleLine(
+  { id, title, tests, points, isComplete, isCached }: TaskView,
+  { width, paint }: ReportOptions,
+): string {
+  const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
   const right = `${tests}, ${points}`;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);

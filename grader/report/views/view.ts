@@ -39,6 +39,7 @@ export interface TaskView {
   readonly points: string;
   readonly percent: number;
   readonly isComplete: boolean;
+  readonly isCached: boolean;
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
@@ -138,6 +139,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     points: pointsOf(task),
     percent: maxPoints === 0 ? 0 : Math.round((100 * points) / maxPoints),
     isComplete: points === maxPoints,
+    isCached: task.cached === true,
     problem,
     notRun,
     printed: printedViews(tests),

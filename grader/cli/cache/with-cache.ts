@@ -1,0 +1,98 @@
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
+import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
+import type { RunListener } from '../../runner/round.ts';
+import type { Environment } from '../session.ts';
+import { readEntry, writeEntry } from './entries.ts';
+import { snapshotTask, snapshotWorkbook, type Snapshot } from './inputs.ts';
+
+/** Other verdicts may depend on the machine's load or memory. */
+const REPEATABLE_VERDICTS: readonly Verdict[] = ['pass', 'fail', 'learner-error'];
+
+export interface CacheRequest extends Pick<Environment, 'root' | 'toolkit'> {
+  readonly tasks: readonly Task[];
+  readonly options: SuiteOptions;
+}
+
+/** Runs and diagnoses tasks. */
+export type Grade = (tasks: readonly Task[], listener?: Pick<RunListener, 'onAbnormalExit'>) => Promise<RunResult>;
+
+interface Inputs {
+  readonly workbook: Snapshot;
+  readonly byTask: ReadonlyMap<string, Snapshot>;
+}
+
+/** Reuses the results of unchanged tasks, and grades the others. A problem with the cache never fails a grading. */
+export async function withCache(request: CacheRequest, grade: Grade): Promise<RunResult> {
+  const { root, tasks, options } = request;
+  const before = readInputs(request);
+  if (!before) return grade(tasks);
+  const results = new Map<string, TaskResult>();
+  for (const [id, { key }] of before.byTask) {
+    const result = await readEntry(root, id, key);
+    if (result) results.set(id, { ...result, cached: true });
+  }
+  const missing = tasks.filter(({ id }) => !results.has(id));
+  const run: RunResult =
+    missing.length > 0
+      ? await gradeAndStore({ ...request, tasks: missing }, before, grade)
+      : { firstSeed: options.firstSeed, seeds: options.seeds, tasks: [] };
+  for (const result of run.tasks) results.set(result.task, result);
+  return { ...run, tasks: tasks.flatMap(({ id }) => results.get(id) ?? []) };
+}
+
+async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade): Promise<RunResult> {
+  // A killed process may leave no sign in the verdicts, for example if its test was retried with references.
+  const killed = new Set<string>();
+  const run = await grade(request.tasks, { onAbnormalExit: ({ id }) => killed.add(id) });
+  if (run.interrupted || run.graderError !== undefined) return run;
+  const repeatable = run.tasks.filter((result) => isRepeatable(result) && !killed.has(result.task));
+  if (repeatable.length === 0 || !(await isHermeticRun(request, run, before).catch(() => false))) return run;
+  // If a file was saved during the run, it is unknown which version was graded.
+  const after = readInputs(request);
+  if (after?.workbook.revision !== before.workbook.revision) return run;
+  if ([...after.byTask].some(([id, { revision }]) => revision !== before.byTask.get(id)?.revision)) return run;
+  for (const result of repeatable) {
+    const key = after.byTask.get(result.task)?.key;
+    if (key !== undefined) await writeEntry(request.root, key, result).catch(() => undefined);
+  }
+  return run;
+}
+
+/** Returns null if a file is unreadable. */
+function readInputs(request: CacheRequest): Inputs | null {
+  try {
+    const workbook = snapshotWorkbook(request, request.options);
+    return { workbook, byTask: new Map(request.tasks.map((task) => [task.id, snapshotTask(task, workbook)])) };
+  } catch {
+    return null;
+  }
+}
+
+function isRepeatable({ tests, diagnoses, standIns = [] }: TaskResult): boolean {
+  return (
+    tests.every(({ verdict }) => REPEATABLE_VERDICTS.includes(verdict)) &&
+    // Without `diagnoses`, the diagnosis itself has failed.
+    (diagnoses !== undefined || tests.every(({ failure }) => !failure)) &&
+    // The compiler has time and memory limits too.
+    standIns.every(({ problem }) => !problem)
+  );
+}
+
+/**
+ * Whether all code in the run depended only on the hashed inputs. Tasks share processes, so one that changes a built-in
+ * (which earns a `remark`) or a global can affect the results of the others.
+ */
+async function isHermeticRun({ root, tasks }: CacheRequest, run: RunResult, { workbook }: Inputs): Promise<boolean> {
+  if (run.tasks.some(({ remark }) => remark !== undefined)) return false;
+  const notCompiled = run.tasks
+    .flatMap((result) => [result, ...(result.standIns ?? [])])
+    .filter(({ problem }) => problem && problem.kind !== 'load');
+  const submissions = tasks
+    .flatMap((task) => [task, ...(task.own ?? [])])
+    .filter(({ id }) => !notCompiled.some(({ task }) => task === id))
+    .map(({ submission }) => submission);
+  // Imported lazily, so that a cached run doesn't load the compiler.
+  const { areSubmissionsHermetic, areTestsHermetic } = await import('./hermetic.ts');
+  const checks = [areTestsHermetic(root, tasks, workbook.files), areSubmissionsHermetic(root, submissions)];
+  return (await Promise.all(checks)).every(Boolean);
+}
