@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { isInstalledPackage } from '../bin/locate.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { PUBLIC_SUITES } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
@@ -84,7 +85,7 @@ export async function writeHandout(
 }
 
 /** A folder that contains only `.git` counts as empty. */
-async function isOccupied(folder: string): Promise<boolean> {
+export async function isOccupied(folder: string): Promise<boolean> {
   if (!existsSync(folder)) return false;
   const names = await readdir(folder).catch(() => ['not a folder']);
   return names.some((name) => name !== '.git');
@@ -102,8 +103,10 @@ async function collectPlainFiles(
   publishedTasks: readonly Task[],
   solutions: boolean,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
+  // A package has no development files, lock file or .gitignore.
+  const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
-  await findFiles(root, { required: MAINTAINER_FILES });
+  if (!isPackage) await findFiles(root, { required: MAINTAINER_FILES });
   const paths = await findFiles(root, LEARNER_FILES);
   const files = new Map<string, string | Buffer>(
     await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
@@ -112,7 +115,8 @@ async function collectPlainFiles(
     files.set(path, change(await readFile(join(root, path), 'utf8')));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
-  await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text));
+  if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
+  else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text));
   const adaptPage = await createPageAdapter(
     root,
     { points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) },

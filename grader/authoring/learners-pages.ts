@@ -40,6 +40,8 @@ export function createStatementAdapter({ points, allPoints }: HandoutPoints): (t
 
 /** The fields of package.json that this module changes. */
 interface Manifest {
+  readonly bin?: unknown;
+  readonly files?: unknown;
   readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
 }
@@ -49,7 +51,8 @@ interface Manifest {
  * not handed out.
  */
 export function manifestForLearners(text: string): Manifest {
-  const manifest = JSON.parse(text) as Manifest;
+  // A hand-out is not a package. Its `grade` comes from the workspace, which npx starts faster.
+  const { bin: _bin, files: _files, ...manifest } = JSON.parse(text) as Manifest;
   const tools = Object.entries(manifest.devDependencies).filter(
     ([name]) => name === 'typescript' || name.startsWith('@types/'),
   );

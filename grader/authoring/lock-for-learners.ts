@@ -15,7 +15,8 @@ interface Lock {
 /** Replaces the root's `devDependencies` in an npm lock file and removes the packages that are no longer reachable. */
 export function pruneLockFile(devDependencies: Dependencies, text: string): string {
   const lock = JSON.parse(text) as Lock;
-  const root = { ...lock.packages[''], devDependencies };
+  // The hand-out's package.json has no `bin`.
+  const root = { ...lock.packages[''], bin: undefined, devDependencies };
   const all: Lock['packages'] = { ...lock.packages, '': root };
   const needed = new Set(['']);
   for (const path of needed) {

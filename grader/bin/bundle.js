@@ -2,7 +2,8 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
@@ -11,6 +12,10 @@ const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 's
 const LOADED_BY_REQUIRE = 'ts-morph';
 const REQUIRE_SHIM =
   "import { createRequire as createRequireOf } from 'node:module';\nconst require = createRequireOf(import.meta.url);";
+/** On Windows, a rename fails with these codes while a program such as a virus scanner has a file open. */
+const BUSY_CODES = process.platform === 'win32' ? ['EPERM', 'EACCES', 'EBUSY'] : [];
+const RENAME_ATTEMPTS = 20;
+const RENAME_RETRY_MS = 100;
 const STALE_MS = 60 * 60 * 1000;
 
 /**
@@ -60,7 +65,7 @@ function hashSources(grader) {
 }
 
 function isSource(name) {
-  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name === 'bundle.js';
+  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name.endsWith('.js');
 }
 
 async function build(grader, cache, folder) {
@@ -100,7 +105,7 @@ async function build(grader, cache, folder) {
       banner: { js: REQUIRE_SHIM },
     });
     await Promise.all([host, rest]);
-    publish(draft, folder);
+    await publish(draft, folder);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
@@ -137,9 +142,9 @@ async function bundleHost(bundle, common, grader, draft) {
 const packagesByUrl = {
   name: 'packages-by-url',
   setup(build) {
-    build.onResolve({ filter: /^[^./#]/ }, ({ path, kind, importer }) => {
+    build.onResolve({ filter: /^[^./#]/ }, ({ path, kind, importer, namespace }) => {
       if (kind === 'entry-point') return undefined;
-      if (BUNDLED.has(path) || importer.includes('node_modules')) return undefined;
+      if (BUNDLED.has(path) || isDependency(importer, namespace)) return undefined;
       if (kind === 'require-call') return { path: fileURLToPath(import.meta.resolve(path)), external: true };
       if (path === LOADED_BY_REQUIRE) return { path, namespace: 'required' };
       return { path: isBuiltin(path) ? path : import.meta.resolve(path), external: true };
@@ -150,14 +155,31 @@ const packagesByUrl = {
   },
 };
 
+/** The grader itself may be in `node_modules`, so that name in a path doesn't identify a dependency. */
+function isDependency(file, namespace) {
+  const grader = fileURLToPath(new URL('..', import.meta.url));
+  return (
+    namespace === 'file' &&
+    (file.startsWith(grader) ? relative(grader, file) : file).split(sep).includes('node_modules')
+  );
+}
+
 /**
  * Moves a finished build into place. If two graders build at once, the first rename wins; their files are identical.
  */
-function publish(draft, folder) {
-  try {
-    renameSync(draft, folder);
-  } catch (error) {
-    if (!existsSync(join(folder, 'cli.js'))) throw error;
+async function publish(draft, folder) {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return renameSync(draft, folder);
+    } catch (error) {
+      if (existsSync(join(folder, 'cli.js'))) return;
+      if (!BUSY_CODES.includes(error.code)) throw error;
+      if (attempt === RENAME_ATTEMPTS) {
+        error.message += '. Close any program that has files open in that folder, then try again.';
+        throw error;
+      }
+      await sleep(RENAME_RETRY_MS);
+    }
   }
 }
 

@@ -2,12 +2,21 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
+import { findEnclosingWorkbook, installCommand, isInstalledPackage } from './locate.js';
 
 /** Locates the workbook, builds the grader if necessary and runs the CLI. */
 export async function start() {
   const root = fileURLToPath(new URL('../..', import.meta.url));
-  if (!existsSync(join(root, 'node_modules', 'esbuild'))) {
-    fail(`The workbook's packages are not installed: run \`npm ci\` in ${root} first.`);
+  const argv = process.argv.slice(2);
+  const isPackage = isInstalledPackage(root);
+  const workbook = isPackage && canDelegate(argv) ? findEnclosingWorkbook(process.cwd()) : null;
+  if (workbook !== null) {
+    // A workbook's tests need the version of the grader that came with them.
+    await import(pathToFileURL(join(workbook, 'grader/bin/grade.js')).href);
+    return;
+  }
+  if (!isPackage && !existsSync(join(root, 'node_modules', 'esbuild'))) {
+    fail(`The workbook's packages are not installed: run \`${installCommand(root)}\` in ${root} first.`);
     return;
   }
   let bundle;
@@ -18,7 +27,12 @@ export async function start() {
     return;
   }
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);
-  process.exitCode = await main({ root, bundle, argv: process.argv.slice(2) });
+  process.exitCode = await main({ root, bundle, argv });
+}
+
+/** Whoever grades untrusted code may be in a student's workbook, whose grader is untrusted too. */
+function canDelegate(argv) {
+  return argv[0] !== 'init' && !argv.some((word) => word === 'class' || word.startsWith('--isolated'));
 }
 
 function fail(message) {

@@ -5,7 +5,7 @@ import { jsonError } from '../report/json.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';
-import { refuseOtherWorkbook } from './actions/own-workbook.ts';
+import { refuseOtherWorkbook, requireWorkbook } from './actions/own-workbook.ts';
 import { createSession, type Environment, type Session } from './session.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
@@ -28,7 +28,10 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    refuseOtherWorkbook(environment);
+    if (argv[0] !== 'init') {
+      requireWorkbook(environment, argv);
+      refuseOtherWorkbook(environment);
+    }
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);
     return await dispatch(createSession(environment), argv);

@@ -16,6 +16,7 @@ import { addGrade } from './commands/grade.ts';
 import { addHandout } from './commands/handout.ts';
 import { addHint } from './commands/hint.ts';
 import { addImport } from './commands/import.ts';
+import { addInit } from './commands/init.ts';
 import { addInterview } from './commands/interview.ts';
 import { addNext } from './commands/next.ts';
 import { addNode } from './commands/node.ts';
@@ -46,6 +47,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   node: addNode,
   cluster: addCluster,
   completion: addCompletion,
+  init: addInit,
   class: addClass,
   handout: addHandout,
   dev: addDev,

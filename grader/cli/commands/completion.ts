@@ -12,7 +12,7 @@ import type { AddCommand, Session } from '../session.ts';
 export const COMPLETE_FLAG = '--complete-line';
 
 /** Commands whose positional arguments are not tasks. */
-const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import']);
+const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init']);
 
 const shells = ['bash', 'zsh', 'fish'] as const;
 type Shell = (typeof shells)[number];

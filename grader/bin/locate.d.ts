@@ -1,0 +1,3 @@
+export function isInstalledPackage(root: string): boolean;
+export function findEnclosingWorkbook(folder: string): string | null;
+export function installCommand(root: string): string;

@@ -1,0 +1,19 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+
+/** Whether a package manager installed this copy. It is no place for a learner's work, which an update would delete. */
+export function isInstalledPackage(root) {
+  return basename(dirname(root)) === 'node_modules';
+}
+
+/** Returns the workbook that contains `folder`, or null. */
+export function findEnclosingWorkbook(folder) {
+  const hasWorkbookFiles = existsSync(join(folder, 'grader/bin/grade.js')) && existsSync(join(folder, 'tasks'));
+  if (hasWorkbookFiles && !isInstalledPackage(folder)) return folder;
+  return dirname(folder) === folder ? null : findEnclosingWorkbook(dirname(folder));
+}
+
+/** npm leaves lock files out of packages, so a workbook that was created from one has none at first. */
+export function installCommand(root) {
+  return existsSync(join(root, 'package-lock.json')) ? 'npm ci' : 'npm install';
+}
