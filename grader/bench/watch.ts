@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
   mkdirSync,
@@ -63,8 +63,8 @@ const save = (source: string): void => writeFileSync(task.submission, `${source}
 function fakeTerminal() {
   let press: (key: string) => void = () => undefined;
   let onReport: (text: string) => void = () => undefined;
-  // When the first test started, the first feedback line was printed, and the last test ended.
-  const seen: { atFirstTest?: number | undefined; atFirstNews?: number | undefined; atLastTest?: number | undefined } =
+  // When the first test started, the first failure was shown, and the diagnosis ended.
+  const seen: { atFirstTest?: number | undefined; atFirstFailure?: number | undefined; atResult?: number | undefined } =
     {};
   const terminal: Terminal = {
     width: 100,
@@ -73,12 +73,12 @@ function fakeTerminal() {
     print: (lines) => {
       const text = lines.join('\n');
       if (text.includes('graded in')) onReport(text);
-      else seen.atFirstNews ??= performance.now();
     },
     printRaw: () => undefined,
     note: (line) => console.error(line),
-    status: (line) => {
-      if (line === null) seen.atLastTest = performance.now();
+    status: (line, firstFailure = []) => {
+      if (firstFailure.length > 0) seen.atFirstFailure ??= performance.now();
+      if (line === null) seen.atResult = performance.now();
       else seen.atFirstTest ??= performance.now();
     },
     clear: () => undefined,
@@ -104,11 +104,11 @@ async function timeRepeatedly(times: number, once: () => Promise<void>, betweenM
   return durations;
 }
 
-function printTimings(name: string, durations: readonly number[], coldMs: number): number {
+function printTimings(name: string, durations: readonly number[], baselineMs: number, baseline = 'a cold run'): number {
   const sorted = [...durations].sort((a, b) => a - b);
   const quantile = (share: number): number => sorted[Math.floor((sorted.length - 1) * share)] ?? NaN;
   const median = quantile(0.5);
-  const ratio = Number.isNaN(coldMs) ? '' : `  ${(median / coldMs).toFixed(2)} of a cold run`;
+  const ratio = Number.isNaN(baselineMs) ? '' : `  ${(median / baselineMs).toFixed(2)} of ${baseline}`;
   console.log(
     `${name.padEnd(44)} median ${median.toFixed(0).padStart(5)} ms, min ${quantile(0).toFixed(0)}, max ${quantile(1).toFixed(0)}${ratio}`,
   );
@@ -116,10 +116,10 @@ function printTimings(name: string, durations: readonly number[], coldMs: number
 }
 
 interface WatchTimings {
-  /** Milliseconds from each save to the first line about fixed or failing tests. */
-  readonly firstFeedback: readonly number[];
+  /** Milliseconds from each save to the first failure on screen. */
+  readonly firstFailure: readonly number[];
   readonly total: readonly number[];
-  /** Milliseconds outside the tests: from the save to the first test, plus from the last test to the report. */
+  /** Milliseconds outside the tests: from the save to the first test, plus from the diagnosis to the report. */
   readonly overhead: readonly number[];
 }
 
@@ -135,25 +135,36 @@ async function measureWatch(source: string, betweenMs: number): Promise<WatchTim
   if (passes !== (source === referenceSource)) throw new Error(`Unexpected verdict: ${await first}`);
   await pause(1500);
   const overhead: number[] = [];
-  const firstFeedback: number[] = [];
+  const firstFailure: number[] = [];
   const total = await timeRepeatedly(
     Number(saves),
     async () => {
       const next = report();
-      seen.atFirstTest = seen.atFirstNews = undefined;
+      seen.atFirstTest = seen.atFirstFailure = undefined;
       const savedAt = performance.now();
       save(source);
       const text = await next;
       if (text.includes('Solved. ') !== passes || !text.startsWith(`${task?.manifest.file} saved, 1 line changed`))
         throw new Error(`Unexpected verdict: ${text}`);
-      firstFeedback.push((seen.atFirstNews ?? NaN) - savedAt);
-      overhead.push((seen.atFirstTest ?? NaN) - savedAt + performance.now() - (seen.atLastTest ?? NaN));
+      firstFailure.push((seen.atFirstFailure ?? NaN) - savedAt);
+      overhead.push((seen.atFirstTest ?? NaN) - savedAt + performance.now() - (seen.atResult ?? NaN));
     },
     betweenMs,
   );
   press('q');
   await end;
-  return { firstFeedback, total, overhead };
+  return { firstFailure, total, overhead };
+}
+
+/** Returns the median duration of `vitest run` with one empty test. */
+async function measureBareVitest(): Promise<number> {
+  const cwd = join(root, 'bare');
+  mkdirSync(cwd, { recursive: true });
+  writeFileSync(join(cwd, 'empty.test.mjs'), "import { test } from 'vitest';\ntest('nothing', () => {});\n");
+  const durations = await timeRepeatedly(COLD_RUNS, async () => {
+    execFileSync(process.execPath, [join(repository, 'node_modules/vitest/vitest.mjs'), 'run', '--root', '.'], { cwd });
+  });
+  return printTimings('  vitest run, one empty test', durations, NaN);
 }
 
 try {
@@ -173,7 +184,7 @@ try {
     printTimings(
       `${name}: cold, as a command`,
       await timeRepeatedly(COLD_RUNS, async () => {
-        spawnSync(process.execPath, [join(root, 'grade.mjs'), taskId], { cwd: root });
+        spawnSync(process.execPath, [join(root, 'grade.mjs'), taskId, '--no-cache'], { cwd: root });
       }),
       cold,
     );
@@ -181,9 +192,10 @@ try {
       [`${pauseMs} ms after the report`, Number(pauseMs)],
       ['right after the report', 0],
     ] as const) {
-      const { firstFeedback, total, overhead } = await measureWatch(source, betweenMs);
+      const { firstFailure, total, overhead } = await measureWatch(source, betweenMs);
       printTimings(`${name}: saved ${when}`, total, cold);
-      if (source === mutantSource) printTimings('  time to first verdict', firstFeedback, cold);
+      if (source === mutantSource)
+        printTimings('  save to first failure', firstFailure, await measureBareVitest(), 'a bare vitest run');
       printTimings('  overhead outside the tests', overhead, cold);
     }
   }

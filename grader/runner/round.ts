@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
@@ -26,6 +27,8 @@ export interface RunListener {
   /** Stops the run, which then returns partial results. */
   readonly signal?: AbortSignal;
   readonly onTest?: (task: Task, line: TestLine) => void;
+  /** Called with the early verdict of a test that failed last time. The test is also reported through `onTest`. */
+  readonly onPreview?: (task: Task, line: TestLine) => void;
   /**
    * Called when a task's last test reports its verdict. Tasks that end otherwise, such as by a crash, appear only in
    * the final result.
@@ -44,12 +47,20 @@ export interface Round {
   readonly warmUp: () => void;
   /** Runs all pending tests. Returns an error message if a child could not start any; otherwise null. */
   readonly run: (job: Job, listener: RunListener) => Promise<string | null>;
-  /** Kills the initial children and waits for them to exit. */
+  /** Ends the run, kills all its children and waits for them to exit. */
   readonly stop: () => Promise<void>;
 }
 
 /** Spawns the children immediately, so that their slow startup overlaps with compilation. */
-export function startRound({ units, children, launch }: RoundRequest): Round {
+export function startRound({ units, children, launch: spawn }: RoundRequest): Round {
+  const stopped = new AbortController();
+  const running = new Set<SuiteProcess>();
+  const launch: typeof spawn = (onLine) => {
+    const child = spawn(onLine);
+    running.add(child);
+    void child.ended.then(() => running.delete(child));
+    return child;
+  };
   const queue = splitIntoBatches(units, children);
   const first = queue.splice(0, children).map((batch) => ({ units: batch, attempt: startAttempt(launch, batch) }));
   return {
@@ -60,12 +71,15 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
     warmUp: () => {
       for (const { attempt } of first) if (attempt.isPreloaded()) attempt.child.warmUp();
     },
-    run: async (job, listener) => {
+    run: async (job, { signal, ...callbacks }) => {
+      const listener = { ...callbacks, signal: AbortSignal.any([stopped.signal, ...(signal ? [signal] : [])]) };
+      // Each child listens, and Node.js warns above ten listeners.
+      setMaxListeners(0, listener.signal);
       const errors: (string | null)[] = [];
       await Promise.all(
         first.map(async (batch) => {
           errors.push(await runBatch(launch, batch, job, listener));
-          for (let next = queue.shift(); next && !listener.signal?.aborted; next = queue.shift()) {
+          for (let next = queue.shift(); next && !listener.signal.aborted; next = queue.shift()) {
             errors.push(await runBatch(launch, { units: next, attempt: startAttempt(launch, next) }, job, listener));
           }
         }),
@@ -73,8 +87,9 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
       return errors.find((error) => error !== null) ?? null;
     },
     stop: async () => {
-      for (const { attempt } of first) attempt.child.stop();
-      await Promise.all(first.map(({ attempt }) => attempt.child.ended));
+      stopped.abort();
+      for (const child of running) child.stop();
+      await Promise.all([...running].map(({ ended }) => ended));
     },
   };
 }

@@ -3,12 +3,14 @@ import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { ManifestTest, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
+import { knownFailure } from '../results/known-failure.ts';
 import { ignoredFiles } from './ignored-files.ts';
 import { launchChild } from './launch.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
 import { defaultLimits, codeHostLimits, suiteProcessLimits, type Limits } from './limits.ts';
 import type { Preparation } from './prepare.ts';
-import { startRound, type RunListener, type Round } from './round.ts';
+import { openPreviews, testsToPreview } from './preview.ts';
+import { startRound, type RunListener, type Round, type RoundRequest } from './round.ts';
 import { taskResult } from './task-result.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder, removeAbandoned } from './work-folder.ts';
@@ -32,10 +34,12 @@ export interface RunnerRequest {
   /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
   /**
-   * Selects tests to run in a second process, parallel to the task's other tests. Evaluated before each run. When a
-   * single task is graded, the default is its `exhaustive` suite.
+   * Selects tests to run in a second process, parallel to the task's other tests. When a single task is graded,
+   * the default is its `exhaustive` suite.
    */
   readonly runsSeparately?: (test: ManifestTest) => boolean;
+  /** Returns a task's previous results, whose failures are previewed. Evaluated before each run. */
+  readonly lastResults?: (task: Task) => readonly TestResult[];
   /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
 }
@@ -69,14 +73,14 @@ export function openRunner(request: RunnerRequest): Runner {
         ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, filter),
       })),
     );
-  const newRound = (): Round => {
-    const units = newUnits();
-    return startRound({
-      units,
-      children: runsSeparately ? units.length : (request.children ?? defaultChildCount(units.length)),
-      launch: (onLine) => launchChild({ file: toolkit.child, folder, limits, onLine }),
-    });
-  };
+  const launch: RoundRequest['launch'] = (onLine) => launchChild({ file: toolkit.child, folder, limits, onLine });
+  const layout = newUnits();
+  const children = runsSeparately ? layout.length : (request.children ?? defaultChildCount(layout.length));
+  const newRound = (): Round => startRound({ units: newUnits(), children, launch });
+  const previews = openPreviews(tasks, limits, launch, (task) =>
+    request.lastResults ? testsToPreview(request.lastResults(task), leadingTests(layout, children, task)) : [],
+  );
+  previews.next();
 
   // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
@@ -104,16 +108,13 @@ export function openRunner(request: RunnerRequest): Runner {
   let preparation: ReturnType<typeof compile> | undefined;
 
   const preload = async (): Promise<void> => {
-    // The split of tests between processes may have changed since the idle round was started.
-    if (idleRound && pendingTestsKey(idleRound.units) !== pendingTestsKey(newUnits())) {
-      void idleRound.stop();
-      idleRound = null;
-    }
     idleRound ??= newRound();
     const round = idleRound;
+    const preview = previews.next();
     if (host) return;
     const prepared = await (preparation ??= compile());
-    if ('job' in prepared && round === idleRound) await round.preload(prepared.job);
+    if ('job' in prepared && round === idleRound)
+      await Promise.all([round.preload(prepared.job), preview?.preload(prepared.job)]);
   };
 
   return {
@@ -141,25 +142,31 @@ export function openRunner(request: RunnerRequest): Runner {
       const round = idleRound ?? newRound();
       idleRound = null;
       skipUnloadable(round.units);
+      const preview = previews.take();
+      const previewEnded = preview?.run(job, listener.onPreview, problems);
+      const onTest: RunListener['onTest'] = (task, line) => {
+        listener.onTest?.(task, line);
+        if (knownFailure(task, line)) void preview?.stop();
+      };
+      const resultAt = (position: number): TaskResult | undefined => resultOf(round.units, null).tasks[position];
       try {
         return resultOf(
           round.units,
-          await round.run(
-            job,
-            withTaskEvents(listener, round.units, (position) => resultOf(round.units, null).tasks[position]),
-          ),
+          await round.run(job, withTaskEvents({ ...listener, onTest }, round.units, resultAt)),
         );
       } finally {
-        await round.stop();
+        await Promise.all([round.stop(), preview?.stop(), previewEnded]);
       }
     },
     preload,
     warmUp: async () => {
       await preload();
-      if (!host) idleRound?.warmUp();
+      if (host || !idleRound) return;
+      idleRound.warmUp();
+      previews.next()?.warmUp();
     },
     close: async () => {
-      await Promise.all([preparation, idleRound?.stop()]);
+      await Promise.all([preparation, idleRound?.stop(), previews.close()]);
       idleRound = null;
       rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
     },
@@ -205,9 +212,11 @@ function defaultSeparation(tasks: readonly Task[]): RunnerRequest['runsSeparatel
   return tasks.length === 1 && availableParallelism() > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
 }
 
-/** Serializes each unit's pending tests for comparison. */
-function pendingTestsKey(units: Round['units']): string {
-  return JSON.stringify(units.map(({ ledger }) => ledger.pending()));
+/** Returns the tests of a task with which the round's processes begin. */
+function leadingTests(units: Round['units'], children: number, task: Task): readonly string[] {
+  return units
+    .slice(0, children)
+    .flatMap((unit) => (unit.task === task ? (unit.ledger.pending()[0]?.tests[0] ?? []) : []));
 }
 
 /** Merges the ledgers of a task's test groups, taking each result from the group that ran the test. */

@@ -1,5 +1,4 @@
 import { hashSubmissions } from '../../progress/changed-files.ts';
-import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
@@ -8,12 +7,11 @@ import { taskViewLines } from '../../report/terminal/task-lines.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasks } from './resolve-tasks.ts';
-import { addDiagnoses } from './add-diagnoses.ts';
 import { resolveDocuments, type DocumentArguments } from './documents.ts';
 import { saveResult } from './save-result.ts';
 import { resolveIsolation } from './isolation.ts';
 import { suiteOptions, type RunArguments } from '../options.ts';
-import { runWithStatus } from './run-with-status.ts';
+import { runAndDiagnose } from './run-and-diagnose.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
@@ -39,15 +37,8 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const hashes = await hashSubmissions(tasks);
     const startedAt = performance.now();
-    const grade: Grade = async (selected, listener) => {
-      const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
-      const run = await runWithStatus(session, selected, options, {
-        ...listener,
-        ...(host && { host }),
-        ...(diagnosisWorker && { onTest: diagnosisWorker.listener() }),
-      });
-      return addDiagnoses(session, run, diagnosisWorker);
-    };
+    const grade: Grade = (selected, listener) =>
+      runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) });
     // A learner can edit the cache, so a course's grade never comes from it.
     const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
     const usesCache = args.cache !== false && !args.fresh && !isForCourse;

@@ -5,6 +5,8 @@ import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
 const WIDTH_MIN = 40;
+const ERASE_LINE = '\u001b[2K';
+const CURSOR_UP = '\u001b[A';
 
 /** A subscription to key presses in raw mode: nothing is echoed, and Ctrl-C arrives as a key. */
 export interface KeyListener {
@@ -24,8 +26,8 @@ export interface Terminal {
   readonly printRaw: (text: string) => void;
   /** Writes a line to stderr. */
   readonly note: (line: string) => void;
-  /** Replaces the status line on stderr, or erases it for null. Does nothing without a TTY. */
-  readonly status: (line: string | null) => void;
+  /** Replaces the status line on stderr and its lines `above`. Null and other output erase them. Needs a TTY. */
+  readonly status: (line: string | null, above?: readonly string[]) => void;
   /** Clears the screen. Does nothing without a TTY. */
   readonly clear: () => void;
   /** Subscribes to key presses. Returns null without a TTY. */
@@ -47,7 +49,19 @@ interface Output {
 
 export function createTerminal(argv: readonly string[], { stdout, stderr, env }: Output = process): Terminal {
   const interactive = stderr.isTTY && env['TERM'] !== 'dumb';
-  const erase = '\r\u001b[2K';
+  let linesAboveStatus = 0;
+  let hasStatus = false;
+  const status: Terminal['status'] = (line, above = []) => {
+    if (!interactive) return;
+    const lines = [...above, line ?? ''].map((text) => text.slice(0, columnsOf(stderr) - 1));
+    stderr.write(`\r${ERASE_LINE}${(CURSOR_UP + ERASE_LINE).repeat(linesAboveStatus)}${lines.join('\n')}`);
+    linesAboveStatus = above.length;
+    hasStatus = line !== null;
+  };
+  const write = (stream: OutputStream, text: string): void => {
+    if (hasStatus) status(null);
+    stream.write(text);
+  };
   // GitHub Actions would execute workflow commands in text that comes from the learner's code.
   const sanitize = env['GITHUB_ACTIONS'] ? escapeWorkflowCommands : (line: string): string => line;
   return {
@@ -56,16 +70,13 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
     },
     paint: createPaint(wantsColor(argv, env, stdout.isTTY === true)),
     canAsk: isatty(0) && stderr.isTTY === true,
-    print: (lines) => stdout.write(lines.map((line) => `${sanitize(line)}\n`).join('')),
-    printRaw: (text) => stdout.write(text),
-    note: (line) => stderr.write(`${sanitize(line)}\n`),
-    status: (line) => {
-      if (!interactive) return;
-      stderr.write(erase + (line ?? '').slice(0, columnsOf(stderr) - 1));
-    },
+    print: (lines) => write(stdout, lines.map((line) => `${sanitize(line)}\n`).join('')),
+    printRaw: (text) => write(stdout, text),
+    note: (line) => write(stderr, `${sanitize(line)}\n`),
+    status,
     clear: () => {
       // This sequence preserves the scrollback.
-      if (stdout.isTTY && env['TERM'] !== 'dumb') stdout.write('\u001b[2J\u001b[H');
+      if (stdout.isTTY && env['TERM'] !== 'dumb') write(stdout, '\u001b[2J\u001b[H');
     },
     listen: (onKey) => (isatty(0) && stdout.isTTY === true ? listenTo(process.stdin, onKey) : null),
   };

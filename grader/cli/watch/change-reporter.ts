@@ -1,4 +1,5 @@
 import type { TestLine } from '../../harness/suite/outcome.ts';
+import { knownFailure } from '../../results/known-failure.ts';
 import type { Task } from '../../results/model.ts';
 import {
   verdictChangeLines,
@@ -6,7 +7,7 @@ import {
   type KnownVerdicts,
   type GradingTrigger,
 } from '../../report/terminal/watch-lines.ts';
-import { createStatusWriter } from '../actions/run-with-status.ts';
+import { createRunStatus, type StatusListener } from '../terminal/run-status.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchContext } from './watch-context.ts';
 
@@ -26,22 +27,30 @@ export interface ChangeReporterOptions {
 export function createChangeReporter(
   { session, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
   { task, previousVerdicts, trigger, onChange }: ChangeReporterOptions,
-): (line: TestLine) => void {
+): StatusListener {
   const { root, terminal } = session;
-  const writeStatus = createStatusWriter(terminal, [task]);
-  let isFirst = true;
-  return (line) => {
-    const changes =
-      hasKeys && line.kind === 'end'
-        ? verdictChangeLines(previousVerdicts, line.test, line, reportOptions(root, terminal))
-        : [];
-    if (changes.length > 0) {
-      terminal.status(null);
-      if (isFirst) terminal.clear();
-      terminal.print(isFirst ? [triggerLine(task, trigger, null), '', ...changes] : changes);
-      isFirst = false;
-      onChange();
-    }
-    writeStatus(task, line);
+  const status = createRunStatus(terminal, [task]);
+  const reported = new Set<string>();
+  const printChange = (line: TestLine): void => {
+    const hasVerdict = line.kind === 'end' || (line.kind === 'ended' && knownFailure(task, line) !== undefined);
+    if (!hasKeys || !hasVerdict || reported.has(line.test)) return;
+    const changes = verdictChangeLines(previousVerdicts, line.test, line, reportOptions(root, terminal));
+    if (changes.length === 0) return;
+    const isFirst = reported.size === 0;
+    reported.add(line.test);
+    if (isFirst) terminal.clear();
+    terminal.print(isFirst ? [triggerLine(task, trigger, null), '', ...changes] : changes);
+    status.redraw();
+    onChange();
+  };
+  return {
+    onTest: (_, line) => {
+      printChange(line);
+      status.onTest(task, line);
+    },
+    onPreview: (_, line) => {
+      printChange(line);
+      status.onPreview(task, line);
+    },
   };
 }

@@ -18,7 +18,7 @@ import { showMap } from '../commands/map.ts';
 import { playFailure } from '../commands/play.ts';
 import { whyUnplayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
-import { createStatusWriter } from '../actions/run-with-status.ts';
+import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
@@ -95,7 +95,7 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
       options,
       toolkit,
       signal,
-      onTest: createStatusWriter(terminal, tasks),
+      onTest: createRunStatus(terminal, tasks).onTest,
       ...(limits && { limits }),
       ...(host && { host }),
     }),

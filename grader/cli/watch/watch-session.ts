@@ -55,7 +55,9 @@ export async function openWatchSession(
   const { options, poll, limits, host, watch } = watchOptions;
   const file = task.submission;
   const previousVerdicts = new Map<string, Verdict | 'not-written'>();
+  let lastResults: TaskResult['tests'] = [];
   const recordVerdicts = (result: TaskResult | undefined): void => {
+    if (result && !result.problem) lastResults = result.tests;
     for (const test of result?.tests ?? [])
       if (isConclusive(test)) previousVerdicts.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
   };
@@ -67,9 +69,7 @@ export async function openWatchSession(
     toolkit,
     ...(limits && { limits }),
     ...(host && { host }),
-    // Run previously failing tests first, in a separate process, since the learner is working on them. The slow
-    // exhaustive tests follow in that process, which cuts task 3's total time by a quarter.
-    runsSeparately: ({ name, suite }) => suite === 'exhaustive' || (previousVerdicts.get(name) ?? 'pass') !== 'pass',
+    ...(hasKeys && { lastResults: () => lastResults }),
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
   // A `saved` event is for the learner's file, and an `around` event for one of its dependencies.
@@ -116,23 +116,24 @@ export async function openWatchSession(
       const running = inbox.runUntil(isUrgent, (signal) =>
         runner.grade({
           signal,
+          onPreview: (one, line) => reporter.onPreview(one, line),
           onTest: (one, line) => {
-            onTest(line);
+            reporter.onTest(one, line);
             prepareDiagnosis?.(one, line);
           },
         }),
       );
       // Compute the diff while the child processes are already running.
       const trigger = triggerOf(kind, text);
-      const onTest = createChangeReporter(
+      const reporter = createChangeReporter(
         { session, hasKeys },
         { task, previousVerdicts, trigger, onChange: () => (isOutdated = true) },
       );
       const result = await running;
       clearTimeout(preloadTimer);
-      terminal.status(null);
-      if (result.interrupted) return;
+      if (result.interrupted) return terminal.status(null);
       last = await addDiagnoses(session, result, diagnosisWorker);
+      terminal.status(null);
       const [taskResult] = last.tasks;
       const layout = reportOptions(root, terminal);
       const footer = await reportFooter(session, last, hasKeys);

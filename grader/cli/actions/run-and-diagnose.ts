@@ -1,0 +1,40 @@
+import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import type { RunResult } from '../../results/model.ts';
+import { run, type RunRequest } from '../../runner/run.ts';
+import type { Session } from '../session.ts';
+import { interruptible } from '../terminal/interruptible.ts';
+import { createRunStatus } from '../terminal/run-status.ts';
+import { addDiagnoses } from './add-diagnoses.ts';
+
+/** Grades the learner's files. A terminal shows the progress and the first failure until the result is complete. */
+export async function runAndDiagnose(
+  session: Session,
+  request: Pick<RunRequest, 'tasks' | 'options' | 'host' | 'onAbnormalExit'>,
+): Promise<RunResult> {
+  const { root, toolkit, terminal } = session;
+  const { tasks, host } = request;
+  const lastRuns = terminal.canAsk ? await Promise.all(tasks.map(({ id }) => readLastRun(root, id))) : [];
+  const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
+  const prepareDiagnosis = diagnosisWorker?.listener();
+  const status = createRunStatus(terminal, tasks);
+  try {
+    const result = await interruptible((signal) =>
+      run({
+        ...request,
+        root,
+        toolkit,
+        signal,
+        lastResults: (task) => lastRuns[tasks.indexOf(task)]?.result.tests ?? [],
+        onPreview: status.onPreview,
+        onTest: (task, line) => {
+          status.onTest(task, line);
+          prepareDiagnosis?.(task, line);
+        },
+      }),
+    );
+    return await addDiagnoses(session, result, diagnosisWorker);
+  } finally {
+    terminal.status(null);
+  }
+}

@@ -1,0 +1,64 @@
+import type { TestLine } from '../../harness/suite/outcome.ts';
+import { firstFailureLines } from '../../report/terminal/first-failure-lines.ts';
+import { progressBar } from '../../report/terminal/progress-bar.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import { knownFailure } from '../../results/known-failure.ts';
+import type { Task } from '../../results/model.ts';
+import type { RunListener } from '../../runner/round.ts';
+import { escapeText } from '../../support/escape.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import type { Terminal } from './terminal.ts';
+
+const STATUS_INTERVAL_MS = 80;
+
+export type StatusListener = Required<Pick<RunListener, 'onTest' | 'onPreview'>>;
+
+interface StatusOptions {
+  /** Selects the tests that will run. Defaults to all. */
+  readonly wanted?: ((test: string) => boolean) | undefined;
+  readonly showsFailure?: boolean;
+}
+
+/** Shows a run's progress, below its first failure as soon as there is one. The caller erases the status afterwards. */
+export function createRunStatus(
+  terminal: Terminal,
+  tasks: readonly Task[],
+  { wanted = () => true, showsFailure = true }: StatusOptions = {},
+): StatusListener & { readonly redraw: () => void } {
+  const tests = tasks.flatMap(({ manifest }) => manifest.tests).filter(({ name }) => wanted(name)).length;
+  let firstFailure: readonly string[] = [];
+  let activity = '';
+  let writtenAt = 0;
+  let done = 0;
+  let failed = 0;
+  const redraw = (): void => {
+    writtenAt = Date.now();
+    terminal.status(`${progressBar(done, tests)}  ${escapeText(activity)}`, firstFailure);
+  };
+  const showFirstFailure = (task: Task, line: TestLine): void => {
+    const failure = showsFailure && firstFailure.length === 0 && knownFailure(task, line);
+    if (!failure) return;
+    firstFailure = firstFailureLines(task.id, line.test, failure, terminal.width);
+    redraw();
+  };
+  return {
+    redraw,
+    onPreview: showFirstFailure,
+    onTest: (task, line) => {
+      showFirstFailure(task, line);
+      if (line.kind === 'end') {
+        done += 1;
+        if (line.verdict !== 'pass' && !isNotWritten(line)) failed += 1;
+        return;
+      }
+      activity = `${shortId(task.id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${line.test}${testProgress(line)}`;
+      if (Date.now() - writtenAt >= STATUS_INTERVAL_MS) redraw();
+    },
+  };
+}
+
+/** An `alive` event is a running test's heartbeat. It has no total (`of`) during model checking. */
+function testProgress(line: TestLine): string {
+  if (line.kind !== 'alive') return '';
+  return line.of === undefined ? `  ${line.done} states` : `  ${line.done} of ${line.of}`;
+}
