@@ -53,7 +53,9 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
   let hasStatus = false;
   const status: Terminal['status'] = (line, above = []) => {
     if (!interactive) return;
-    const lines = [...above, line ?? ''].map((text) => text.slice(0, columnsOf(stderr) - 1));
+    const columns = columnsOf(stderr) - 1;
+    // A wrapped line would not be erased, so leave room for the echo of Ctrl-C.
+    const lines = [...above.map((text) => text.slice(0, columns)), (line ?? '').slice(0, columns - '^C'.length)];
     stderr.write(`\r${ERASE_LINE}${(CURSOR_UP + ERASE_LINE).repeat(linesAboveStatus)}${lines.join('\n')}`);
     linesAboveStatus = above.length;
     hasStatus = line !== null;
