@@ -116,7 +116,7 @@ async function collectPlainFiles(
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
-  else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text));
+  else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text, manifest.workspaces));
   const adaptPage = await createPageAdapter(
     root,
     { points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) },

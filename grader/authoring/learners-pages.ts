@@ -40,6 +40,7 @@ export function createStatementAdapter({ points, allPoints }: HandoutPoints): (t
 
 /** The fields of package.json that this module changes. */
 interface Manifest {
+  readonly workspaces: readonly string[];
   readonly bin?: unknown;
   readonly files?: unknown;
   readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
@@ -51,13 +52,15 @@ interface Manifest {
  * not handed out.
  */
 export function manifestForLearners(text: string): Manifest {
-  // A hand-out is not a package. Its `grade` comes from the workspace, which npx starts faster.
   const { bin: _bin, files: _files, ...manifest } = JSON.parse(text) as Manifest;
   const tools = Object.entries(manifest.devDependencies).filter(
     ([name]) => name === 'typescript' || name.startsWith('@types/'),
   );
   return {
     ...manifest,
+    // npx starts a workspace's command faster than the root's `bin`. The repository has no workspace, because npm
+    // can't install such a package globally from a git URL.
+    workspaces: ['grader'],
     scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
     devDependencies: Object.fromEntries(tools),
   };

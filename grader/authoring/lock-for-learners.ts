@@ -2,6 +2,7 @@ type Dependencies = Readonly<Record<string, string>>;
 
 /** The fields of a package-lock.json entry that this module reads. */
 interface LockedPackage {
+  readonly dev?: true | undefined;
   readonly dependencies?: Dependencies;
   readonly devDependencies?: Dependencies;
   readonly optionalDependencies?: Dependencies;
@@ -12,12 +13,13 @@ interface Lock {
   readonly packages: Readonly<Record<string, LockedPackage>>;
 }
 
-/** Replaces the root's `devDependencies` in an npm lock file and removes the packages that are no longer reachable. */
-export function pruneLockFile(devDependencies: Dependencies, text: string): string {
+/** Replaces the root's `devDependencies` and `workspaces` in an npm lock file, and removes unreachable packages. */
+export function pruneLockFile(devDependencies: Dependencies, text: string, workspaces?: readonly string[]): string {
   const lock = JSON.parse(text) as Lock;
   // The hand-out's package.json has no `bin`.
-  const root = { ...lock.packages[''], bin: undefined, devDependencies };
-  const all: Lock['packages'] = { ...lock.packages, '': root };
+  const root = { ...lock.packages[''], bin: undefined, devDependencies, ...(workspaces && { workspaces }) };
+  const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
+  for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);
   for (const path of needed) {
     const { dependencies, devDependencies: dev, optionalDependencies, peerDependencies } = all[path] ?? {};

@@ -57,7 +57,8 @@ export function titleLine(
   { width, paint }: ReportOptions,
 ): string {
   const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
-  const right = `${tests}, ${points}`;
+  const totals = `${tests}, ${points}`;
+  const right = isCached && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);
 }
