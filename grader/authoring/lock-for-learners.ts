@@ -2,7 +2,7 @@ type Dependencies = Readonly<Record<string, string>>;
 
 /** The fields of a package-lock.json entry that this module reads. */
 interface LockedPackage {
-  readonly dev?: true | undefined;
+  readonly [field: string]: unknown;
   readonly dependencies?: Dependencies;
   readonly devDependencies?: Dependencies;
   readonly optionalDependencies?: Dependencies;
@@ -16,8 +16,9 @@ interface Lock {
 /** Replaces the root's `devDependencies` and `workspaces` in an npm lock file, and removes unreachable packages. */
 export function pruneLockFile(devDependencies: Dependencies, text: string, workspaces?: readonly string[]): string {
   const lock = JSON.parse(text) as Lock;
-  // The hand-out's package.json has no `bin`.
-  const root = { ...lock.packages[''], bin: undefined, devDependencies, ...(workspaces && { workspaces }) };
+  const { name, version, license } = lock.packages[''] ?? {};
+  // The keys are in npm's order, so that an install doesn't change the file. A hand-out has no `bin`.
+  const root = { name, version, license, workspaces, ...lock.packages[''], bin: undefined, devDependencies };
   const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
   for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);
