@@ -2,6 +2,7 @@ type Dependencies = Readonly<Record<string, string>>;
 
 /** The fields of a package-lock.json entry that this module reads. */
 interface LockedPackage {
+  readonly [field: string]: unknown;
   readonly dependencies?: Dependencies;
   readonly devDependencies?: Dependencies;
   readonly optionalDependencies?: Dependencies;
@@ -12,11 +13,14 @@ interface Lock {
   readonly packages: Readonly<Record<string, LockedPackage>>;
 }
 
-/** Replaces the root's `devDependencies` in an npm lock file and removes the packages that are no longer reachable. */
-export function pruneLockFile(devDependencies: Dependencies, text: string): string {
+/** Replaces the root's `devDependencies` and `workspaces` in an npm lock file, and removes unreachable packages. */
+export function pruneLockFile(devDependencies: Dependencies, text: string, workspaces?: readonly string[]): string {
   const lock = JSON.parse(text) as Lock;
-  const root = { ...lock.packages[''], devDependencies };
-  const all: Lock['packages'] = { ...lock.packages, '': root };
+  const { name, version, license } = lock.packages[''] ?? {};
+  // The keys are in npm's order, so that an install doesn't change the file. A hand-out has no `bin`.
+  const root = { name, version, license, workspaces, ...lock.packages[''], bin: undefined, devDependencies };
+  const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
+  for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);
   for (const path of needed) {
     const { dependencies, devDependencies: dev, optionalDependencies, peerDependencies } = all[path] ?? {};

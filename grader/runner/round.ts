@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
@@ -26,11 +27,15 @@ export interface RunListener {
   /** Stops the run, which then returns partial results. */
   readonly signal?: AbortSignal;
   readonly onTest?: (task: Task, line: TestLine) => void;
+  /** Called with the early verdict of a test that failed last time. The test is also reported through `onTest`. */
+  readonly onPreview?: (task: Task, line: TestLine) => void;
   /**
    * Called when a task's last test reports its verdict. Tasks that end otherwise, such as by a crash, appear only in
    * the final result.
    */
   readonly onTask?: (task: Task, result: TaskResult) => void;
+  /** Called when a process crashes or exceeds a limit while it works on the task. */
+  readonly onAbnormalExit?: (task: Task) => void;
 }
 
 /** One grading pass over a set of units, with the child processes that run it. It can be run only once. */
@@ -42,12 +47,20 @@ export interface Round {
   readonly warmUp: () => void;
   /** Runs all pending tests. Returns an error message if a child could not start any; otherwise null. */
   readonly run: (job: Job, listener: RunListener) => Promise<string | null>;
-  /** Kills the initial children and waits for them to exit. */
+  /** Ends the run, kills all its children and waits for them to exit. */
   readonly stop: () => Promise<void>;
 }
 
 /** Spawns the children immediately, so that their slow startup overlaps with compilation. */
-export function startRound({ units, children, launch }: RoundRequest): Round {
+export function startRound({ units, children, launch: spawn }: RoundRequest): Round {
+  const stopped = new AbortController();
+  const running = new Set<SuiteProcess>();
+  const launch: typeof spawn = (onLine) => {
+    const child = spawn(onLine);
+    running.add(child);
+    void child.ended.then(() => running.delete(child));
+    return child;
+  };
   const queue = splitIntoBatches(units, children);
   const first = queue.splice(0, children).map((batch) => ({ units: batch, attempt: startAttempt(launch, batch) }));
   return {
@@ -58,12 +71,15 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
     warmUp: () => {
       for (const { attempt } of first) if (attempt.isPreloaded()) attempt.child.warmUp();
     },
-    run: async (job, listener) => {
+    run: async (job, { signal, ...callbacks }) => {
+      const listener = { ...callbacks, signal: AbortSignal.any([stopped.signal, ...(signal ? [signal] : [])]) };
+      // Each child listens, and Node.js warns above ten listeners.
+      setMaxListeners(0, listener.signal);
       const errors: (string | null)[] = [];
       await Promise.all(
         first.map(async (batch) => {
           errors.push(await runBatch(launch, batch, job, listener));
-          for (let next = queue.shift(); next && !listener.signal?.aborted; next = queue.shift()) {
+          for (let next = queue.shift(); next && !listener.signal.aborted; next = queue.shift()) {
             errors.push(await runBatch(launch, { units: next, attempt: startAttempt(launch, next) }, job, listener));
           }
         }),
@@ -71,8 +87,9 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
       return errors.find((error) => error !== null) ?? null;
     },
     stop: async () => {
-      for (const { attempt } of first) attempt.child.stop();
-      await Promise.all(first.map(({ attempt }) => attempt.child.ended));
+      stopped.abort();
+      for (const child of running) child.stop();
+      await Promise.all([...running].map(({ ended }) => ended));
     },
   };
 }
@@ -117,7 +134,7 @@ async function runBatch(
       // The abort may have arrived while the child was being replaced.
       if (signal?.aborted) stop();
       const exit = await attempt.child.ended;
-      recordExit(units, exit, attempt.lastUnit());
+      recordExit(units, exit, attempt.lastUnit(), listener);
       const after = countPending(units);
       if (after === 0 || signal?.aborted) return null;
       // No progress means that tests can't start, unless a preloaded child died while idle or a retry is due.
@@ -203,12 +220,15 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
   };
 }
 
-function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined): void {
+function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined, listener: RunListener): void {
   if (exit.kind === 'stopped') return;
   // `over` is the child's final message, if it sent one.
   const { over } = exit;
   if (over && !over.died) for (const { ledger } of units) ledger.finish(over);
-  else lastUnit?.ledger.recordAbnormalExit(exit);
+  else if (lastUnit) {
+    lastUnit.ledger.recordAbnormalExit(exit);
+    listener.onAbnormalExit?.(lastUnit.task);
+  }
 }
 
 /**

@@ -52,9 +52,13 @@ export function typeErrorLines(text: string, { width, paint }: ReportOptions): r
   return wrap(text, width - MARK_WIDTH).map((line, i) => `  ${i === 0 ? paint.warn('!') : ' '} ${paint.strong(line)}`);
 }
 
-export function titleLine({ id, title, tests, points, isComplete }: TaskView, { width, paint }: ReportOptions): string {
-  const left = `${id} ${title}`;
-  const right = `${tests}, ${points}`;
+export function titleLine(
+  { id, title, tests, points, isComplete, isCached }: TaskView,
+  { width, paint }: ReportOptions,
+): string {
+  const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
+  const totals = `${tests}, ${points}`;
+  const right = isCached && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);
 }
