@@ -12,8 +12,6 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { applyMutant } from '../authoring/mutant.ts';
-import { readMutants } from '../authoring/variants.ts';
 import { residentMb } from '../isolate/process-stats.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
@@ -34,22 +32,40 @@ async function solvedWorkbook(): Promise<string> {
   const root = mkdtempSync(join(realpathSync(tmpdir()), 'commands-bench-'));
   for (const name of ['grader', 'solutions', 'tasks', 'templates', 'package.json', 'tsconfig.json'])
     cpSync(join(repository, name), join(root, name), { recursive: true });
-  symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'));
+  symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'), 'junction');
   for (const { id, submission } of (await discover(root)).tasks) cpSync(referenceIn(repository, id) ?? '', submission);
   mkdirSync(join(root, 'bare'));
   writeFileSync(join(root, 'bare', 'empty.test.mjs'), "import { test } from 'vitest';\ntest('nothing', () => {});\n");
   return root;
 }
 
-/** Creates a solved workbook in which one task has a deliberate bug: the first mutant of its reference solution. */
-async function workbookWithMistake(id: string): Promise<string> {
-  const task = (await discover(repository)).tasks.find((one) => one.id === id);
-  const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
-  const mutated = mutant && (await applyMutant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant));
-  if (!task || !mutated || 'problem' in mutated) throw new Error(`No mutant applies to the reference of ${id}.`);
-  const root = await solvedWorkbook();
-  writeFileSync(join(root, 'tasks', id, task.manifest.file), mutated.code);
-  return root;
+/** Deliberate bugs, each an edit of a reference solution. */
+const BUGS = {
+  'a mistake': ['task-03-commitment', ' && termAt(candidate) === currentTerm', ''],
+  'an endless loop': [
+    'task-03-commitment',
+    'const candidate = quorumMatch(view);',
+    'const candidate = quorumMatch(view);\n  while (termAt(candidate) !== currentTerm);',
+  ],
+  'a growing array': [
+    'task-03-commitment',
+    'const candidate = quorumMatch(view);',
+    'const candidate = quorumMatch(view);\n  for (const seen = []; ; ) seen.push({ ...view });',
+  ],
+  'a retry storm': ['task-11-paxos-prepare', '100 + Math.floor(ctx.random() * 200)', '1'],
+} as const;
+
+/** Returns a command that grades a task of the solved workbook with one of `BUGS`. */
+async function gradeBug(root: string, name: keyof typeof BUGS): Promise<Command> {
+  const [id, find, replace] = BUGS[name];
+  const path = (await discover(root)).tasks.find((task) => task.id === id)?.submission ?? '';
+  const reference = readFileSync(path, 'utf8');
+  if (!reference.includes(find)) throw new Error(`The edit for ${name} does not apply to the reference of ${id}.`);
+  return {
+    ...gradeCommand(root, id, '--no-cache'),
+    exitCode: 1,
+    edit: { path, code: reference.replace(find, replace) },
+  };
 }
 
 interface Cost {
@@ -63,12 +79,17 @@ interface Command {
   readonly args: readonly string[];
   /** Expected exit code; defaults to 0. */
   readonly exitCode?: number;
+  /** A file to replace while the command runs. */
+  readonly edit?: { readonly path: string; readonly code: string };
+  /** Restricts the command to one core, using Linux's `taskset`. */
+  readonly hasOneCore?: boolean;
 }
 
-function measureCommand({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
+function measureCommand({ cwd, file, args, exitCode = 0, hasOneCore }: Command): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const beganAt = performance.now();
-    const child = spawn(process.execPath, [file, ...args], { cwd, stdio: 'ignore' });
+    const [program = '', ...rest] = [...(hasOneCore ? ['taskset', '-c', '0'] : []), process.execPath, file, ...args];
+    const child = spawn(program, rest, { cwd, stdio: 'ignore' });
     let mb = 0;
     const poll = setInterval(() => (mb = Math.max(mb, processTreeMb(child.pid ?? 0))), POLL_MS);
     child.once('error', reject);
@@ -96,9 +117,9 @@ function gradeCommand(cwd: string, ...args: readonly string[]): Command {
   return { cwd, file: join(cwd, 'grader/bin/grade.js'), args };
 }
 
-const mistaken = await workbookWithMistake('task-03-commitment');
 const solved = await solvedWorkbook();
 try {
+  const grade = (...args: readonly string[]): Command => gradeCommand(solved, ...args, '--no-cache');
   const commands: Readonly<Record<string, Command>> = {
     'vitest run, one empty test': {
       cwd: join(solved, 'bare'),
@@ -106,20 +127,29 @@ try {
       args: ['run', '--root', '.'],
     },
     grade: gradeCommand(solved),
-    'grade task-01': gradeCommand(solved, 'task-01'),
-    'grade task-03': gradeCommand(solved, 'task-03'),
-    'grade task-03, a mistake': { ...gradeCommand(mistaken, 'task-03'), exitCode: 1 },
-    'grade task-03 --isolated': gradeCommand(solved, 'task-03', '--isolated', '--unsafe'),
-    'grade task-10': gradeCommand(solved, 'task-10'),
-    'grade 1 2 ... 10': gradeCommand(solved, ...Array.from({ length: 10 }, (_, i) => String(i + 1))),
-    'grade all': gradeCommand(solved, 'all'),
+    'grade task-01': grade('task-01'),
+    'grade task-03': grade('task-03'),
+    'grade task-03, a mistake': await gradeBug(solved, 'a mistake'),
+    'grade task-03, endless loop': await gradeBug(solved, 'an endless loop'),
+    'grade task-11, retry storm': await gradeBug(solved, 'a retry storm'),
+    'one core, a mistake': { ...(await gradeBug(solved, 'a mistake')), hasOneCore: true },
+    'one core, a growing array': { ...(await gradeBug(solved, 'a growing array')), hasOneCore: true },
+    'one core, retry storm': { ...(await gradeBug(solved, 'a retry storm')), hasOneCore: true },
+    'grade task-03 --isolated': grade('task-03', '--isolated', '--unsafe'),
+    'grade task-10': grade('task-10'),
+    'grade all': grade('all'),
+    'grade all, cached': gradeCommand(solved, 'all'),
   };
   // The first start compiles the grader.
-  for (const root of [solved, mistaken]) await measureCommand(gradeCommand(root));
+  await measureCommand(gradeCommand(solved));
   let baselineMs = NaN;
   for (const [name, command] of Object.entries(commands)) {
     const costs: Cost[] = [];
+    const { edit } = command;
+    const original = edit ? readFileSync(edit.path, 'utf8') : '';
+    if (edit) writeFileSync(edit.path, edit.code);
     for (let round = 0; round < ROUNDS; round++) costs.push(await measureCommand(command));
+    if (edit) writeFileSync(edit.path, original);
     const ms = Math.min(...costs.map((cost) => cost.ms));
     if (Number.isNaN(baselineMs)) baselineMs = ms;
     console.log(
@@ -131,5 +161,5 @@ try {
     );
   }
 } finally {
-  for (const root of [solved, mistaken]) rmSync(root, { recursive: true, force: true });
+  rmSync(solved, { recursive: true, force: true });
 }
