@@ -122,7 +122,8 @@ async function collectPlainFiles(
     { points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) },
     solutions,
   );
-  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) await edit(page, adaptPage);
+  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
+    await edit(page, adaptPage);
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
     files.set(`tasks/${id}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
     await edit(
