@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { copyFile, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
+import { retryWhileLocked } from '../support/platform.ts';
 import { writeHandout, type HandoutOptions, type HandoutSummary } from './hand-out.ts';
 
 const PACKAGE_ENTRIES = ['package.json', 'index.js', 'README.md', 'LICENSE', 'template', '.git'];
@@ -33,7 +34,8 @@ export async function writeHandoutPackage(
   const result = await writeHandout(root, tasks, template, options);
   if ('problem' in result) return result;
   // npm leaves .gitignore out of packages; index.js restores the name.
-  await rename(join(template, '.gitignore'), join(template, '_gitignore'));
+  const ignoreFile = join(template, '.gitignore');
+  await retryWhileLocked(ignoreFile, () => rename(ignoreFile, join(template, '_gitignore')));
   for (const name of ['index.js', 'README.md'])
     await copyFile(join(root, 'templates/hand-out/create', name), join(folder, name));
   await copyFile(join(root, 'LICENSE'), join(folder, 'LICENSE'));

@@ -39,7 +39,8 @@ const read = (path: string): string => readFileSync(join(out, path), 'utf8');
 
 /** Returns the command line of a learner who has unpacked the handout and installed its packages. */
 function learner(): ReturnType<typeof gradeIn> {
-  if (!existsSync(join(out, 'node_modules'))) symlinkSync(join(repository, 'node_modules'), join(out, 'node_modules'));
+  if (!existsSync(join(out, 'node_modules')))
+    symlinkSync(join(repository, 'node_modules'), join(out, 'node_modules'), 'junction');
   return gradeIn({ ...book, root: out, write: (path, text) => writeFileSync(join(out, path), text) });
 }
 

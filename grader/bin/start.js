@@ -30,7 +30,7 @@ export async function start() {
   process.exitCode = await main({ root, bundle, argv });
 }
 
-/** Whoever grades untrusted code may be in a student's workbook, whose grader is untrusted too. */
+/** An instructor may be in a student's workbook, whose grader is untrusted too. */
 function canDelegate(argv) {
   return argv[0] !== 'init' && !argv.some((word) => word === 'class' || word.startsWith('--isolated'));
 }

@@ -23,7 +23,7 @@ const book = fixtureWorkbook([
   },
 ]);
 // `class merge` fingerprints the grader's sources.
-symlinkSync(join(import.meta.dirname, '..'), join(book.root, 'grader'));
+symlinkSync(join(import.meta.dirname, '..'), join(book.root, 'grader'), 'junction');
 const { start, finish } = gradeIn(book);
 
 const DISK_BYTES = 64 * 1024;

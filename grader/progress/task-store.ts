@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { retryWhileLocked } from '../support/platform.ts';
 import { replaceFile } from '../support/replace-file.ts';
 
 const VERSION = 1;
@@ -84,7 +85,7 @@ async function readOrBackUp<T>(
   const entries = parse(text);
   if (entries) return { entries, aside: null };
   const aside = unusedBackupPath(file);
-  await rename(file, aside);
+  await retryWhileLocked(file, () => rename(file, aside));
   return { entries: {}, aside };
 }
 

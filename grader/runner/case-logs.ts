@@ -33,7 +33,7 @@ export class CaseLogs {
   }
 
   /**
-   * Returns the logs that have failures. If another process ran some of the table tests, as in watch mode, their rows
+   * Returns the logs that have failures. If some of the table tests were not selected, as in a replay, their rows
    * are first collected from the compiled suite in `tableFile`.
    */
   async complete(tableFile: string): Promise<readonly CaseLog[]> {

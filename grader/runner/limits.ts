@@ -10,13 +10,13 @@ export interface Limits extends WatchdogLimits {
   /** Timeout for a hung child's report of where it hangs. */
   readonly hangReportMsMax: number;
   readonly heapMbMax: number;
-  /** Resident memory of the suite process, including buffers. Enforced only on systems that report it. */
+  /** Resident memory of the suite process, including buffers. */
   readonly residentMbMax: number;
   /** For stdout and stderr combined. */
   readonly outputBytesMax: number;
   /** In isolation: the submission's CPU time per test. It scales up for more than 50 seeds. */
   readonly testMsMax: number;
-  /** In isolation: resident memory of the code host. Enforced only on systems that report it. */
+  /** In isolation: resident memory of the code host. */
   readonly holderMbMax: number;
   /** After this many crashes or exceeded limits, a submission's remaining tests are skipped. */
   readonly stopsMax: number;

@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { adviceFor } from '../diagnosis/advice.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
@@ -16,7 +17,7 @@ import type { RunnerRequest } from './runner.ts';
 import { toolkitIn } from './toolkit.ts';
 
 const root = join(import.meta.dirname, '../..');
-const { findBundle } = (await import(join(root, 'grader/bin/bundle.js'))) as {
+const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {
   findBundle: (root: string) => Promise<string>;
 };
 const toolkit = toolkitIn(await findBundle(root));
@@ -121,7 +122,7 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
   expect(failure?.keyEvents?.map(({ number }) => number)).toContain(failure?.faultyEvent);
 });
 
-test('finds the same lines when the failing test runs in a process of its own, as in watch mode', async () => {
+test('finds the same lines when the failing test runs in a process of its own', async () => {
   const { result, failure } = await grade('task-03-commitment', halfIsEnough);
   const split = await grade('task-03-commitment', halfIsEnough, {
     runsSeparately: ({ name }) => name === result.counterexample,

@@ -1,3 +1,4 @@
+import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
 import type { RunListener } from '../../runner/round.ts';
@@ -70,7 +71,7 @@ function readInputs(request: CacheRequest): Inputs | null {
 
 function isRepeatable({ tests, diagnoses, standIns = [] }: TaskResult): boolean {
   return (
-    tests.every(({ verdict }) => REPEATABLE_VERDICTS.includes(verdict)) &&
+    tests.every(({ verdict, failure }) => REPEATABLE_VERDICTS.includes(verdict) || isEndlessLoop(failure)) &&
     // Without `diagnoses`, the diagnosis itself has failed.
     (diagnoses !== undefined || tests.every(({ failure }) => !failure)) &&
     // The compiler has time and memory limits too.

@@ -3,6 +3,7 @@ import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { wrap } from './wrap.ts';
 
+/** A longer summary is left to the final report. */
 const SUMMARY_LINES_MAX = 4;
 
 /** Formats a failure for display while other tests are still running. */
@@ -10,7 +11,6 @@ export function firstFailureLines(task: string, test: string, { summary }: Failu
   const details = wrap(escapeText(summary), width - 3);
   return [
     ...wrap(escapeText(`First failure in ${shortId(task)}: ${test}`), width - 3),
-    ...details.slice(0, SUMMARY_LINES_MAX),
-    ...(details.length > SUMMARY_LINES_MAX ? ['…'] : []),
+    ...(details.length > SUMMARY_LINES_MAX ? [] : details),
   ].map((line, i) => `${i === 0 ? '✗' : ' '} ${line}`);
 }

@@ -9,7 +9,7 @@ export interface CaseLog {
 }
 
 export interface LoggedRow {
-  /** The position of the row's test in its suite. Watch mode runs tests in another order. */
+  /** The position of the row's test in its suite. Unselected tests add their rows last. */
   readonly testIndex: number;
   readonly calls: readonly Call[];
   readonly hasPassed: boolean;
