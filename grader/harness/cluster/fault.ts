@@ -96,7 +96,8 @@ function classify(thrown: unknown): Fault {
   if (thrown instanceof NondeterminismError)
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
-  if (thrown instanceof OutputError) return { verdict: 'output-limit', summary: thrown.message };
+  if (thrown instanceof OutputError)
+    return { verdict: 'output-limit', summary: thrown.message, ...(thrown.isFromLoop && { finding: 'ENDLESS-LOOP' }) };
   if (thrown instanceof StepLimitError) return { verdict: 'timeout', summary: thrown.message, finding: 'ENDLESS-LOOP' };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };
   if (isFrozenBuiltinWrite(thrown)) return frozenBuiltinFault(thrown);

@@ -27,9 +27,13 @@ export class ExitError extends Error {
 
 /** Node code exceeded the output limit. */
 export class OutputError extends Error {
-  constructor() {
+  /** Whether it took many calls, as opposed to a few huge values. */
+  readonly isFromLoop: boolean;
+
+  constructor(calls = 1) {
     super('The code printed more than 1 MiB while it handled one event');
     this.name = 'OutputError';
+    this.isFromLoop = calls > MAX_OUTPUT_LINES;
   }
 }
 
@@ -74,8 +78,9 @@ const MAX_OUTPUT_CHARACTERS = 1024 * 1024;
 /** Nesting depth of node code. Also positive while its microtasks run. */
 let depth = 0;
 let output: string[] = [];
-/** Characters printed since the output was last taken. */
+/** Characters printed, and calls that printed, since the output was last taken. */
 let printed = 0;
+let printCalls = 0;
 let violation: Error | null = null;
 let unhandledRejection: { readonly error: unknown } | null = null;
 let nodeFiles: readonly string[] = [];
@@ -156,6 +161,7 @@ export function waitForMicrotasks(): Promise<void> {
 /** Returns and clears the captured output. */
 export function takeOutput(): readonly string[] {
   printed = 0;
+  printCalls = 0;
   if (output.length === 0) return noOutput;
   const lines = output;
   output = [];
@@ -294,8 +300,9 @@ function captureConsole(): void {
 /** Captures console output from node code. Throws if it exceeds the size limit. */
 export function print(args: readonly unknown[]): void {
   const lines = formatOutput(args);
+  printCalls++;
   printed += lines.reduce((sum, line) => sum + line.length + 1, 0);
-  if (printed > MAX_OUTPUT_CHARACTERS) throwViolation(new OutputError());
+  if (printed > MAX_OUTPUT_CHARACTERS) throwViolation(new OutputError(printCalls));
   output.push(...lines.slice(0, Math.max(0, MAX_OUTPUT_LINES - output.length)));
 }
 
