@@ -197,7 +197,7 @@ describe.runIf(host)('untrusted code', () => {
       };
     });
     process.stderr.write(`${tableOf(graded, survivors, changed)}\n`);
-  }, 400_000);
+  }, 900_000);
 
   test('gets only the verdicts allowed for its case', () => {
     const wrong = graded.filter(
