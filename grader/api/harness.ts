@@ -180,4 +180,4 @@ export type {
 export type { TendermintContext, TendermintPart, TendermintParts } from '../protocols/tendermint/parts.ts';
 export type { TendermintConfig, ValidatorState } from '../protocols/tendermint/state.ts';
 export type { Signed, Signer, SigningContext } from '../harness/node/signing.ts';
-export { countIteration as $countIteration } from '../harness/cluster/step-limits.ts';
+export { countCopy as $countCopy, countIteration as $countIteration } from '../harness/cluster/step-limits.ts';

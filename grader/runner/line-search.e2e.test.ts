@@ -164,6 +164,23 @@ test.each([
   expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
 });
 
+test('treats a loop that reaches the output limit first as endless', async () => {
+  const printing = stuckSearch.replace('const middle', "console.log('searching', low, high, view); $&");
+  const { result, failure } = await grade('task-03-commitment', printing, {
+    wanted: (name) => name.startsWith('finds the highest'),
+  });
+  expect(counterexampleOf(result)?.verdict).toBe('output-limit');
+  expect(failure?.output).toContainEqual(expect.stringContaining('searching 0 1024'));
+  expect(result.cause?.lines).toContain(11);
+});
+
+test('stops a loop that appends to the log, whose iterations get ever slower', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
+  const { failure } = await grade('task-02-log-matching', reference.replace('ctx.log.append(', 'while (index > 0) $&'));
+  expect(failure?.finding).toBe('ENDLESS-LOOP');
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/log \(\d+ items\) → \(\d+ items\)/);
+});
+
 test('allows a linear scan of a large input', async () => {
   const scan = readFileSync(join(root, 'solutions/task-03-commitment/accepted/followers-alone.ts'), 'utf8');
   const { result } = await grade('task-03-commitment', scan, {

@@ -7,6 +7,7 @@ import { StepLimitError, throwViolation } from './guard.ts';
 
 export const EFFECTS_PER_STEP_MAX = 5000;
 const LARGE_INPUT_FACTOR = 400;
+const ELEMENTS_PER_WORK = 4;
 
 let isEnabled = true;
 let iterations = 0;
@@ -39,6 +40,11 @@ export function countIteration(nth: number, cost: number, workMax: number): void
   // Let a short inner loop finish, so that the error points at the loop that doesn't.
   if (nth < longestLoop && work <= 2 * factor * workMax) return;
   throwViolation(new StepLimitError(iterations - 1, 'iterations'));
+}
+
+/** Internal. Charges for a new array, so that a loop that copies a growing one is stopped before it takes minutes. */
+export function countCopy(copy: unknown): void {
+  if (Array.isArray(copy)) work += Math.floor(copy.length / ELEMENTS_PER_WORK);
 }
 
 export function checkEffectCount(count: number): void {

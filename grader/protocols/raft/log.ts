@@ -1,3 +1,4 @@
+import { countCopy } from '../../harness/cluster/step-limits.ts';
 import type { Index, LogEntry, RaftState, Term } from './state.ts';
 
 /**
@@ -24,6 +25,7 @@ export const wholeLog: LogAccess = {
   entriesFrom: (state, index) => state.log.slice(Math.max(0, index - 1)),
   append: (state, ...entries) => {
     state.log = [...state.log, ...entries];
+    countCopy(state.log);
   },
   truncateFrom: (state, index) => {
     state.log = state.log.slice(0, Math.max(0, index - 1));

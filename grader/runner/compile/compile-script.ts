@@ -12,9 +12,10 @@ export interface CompiledScript {
 
 /** The variable through which a script receives the harness. */
 export const HARNESS_NAME = '$harness';
-/** The variable in which a compiled loop counts its iterations, and the export of `#harness` that limits them. */
+/** The variable in which a compiled loop counts its iterations, and the exports of `#harness` that limit them. */
 export const COUNTER_NAME = '$iteration';
 export const COUNT_ITERATION = '$countIteration';
+export const COUNT_COPY = '$countCopy';
 
 /** Generates the `#harness` module for scripts, which exports these names from that variable. */
 export function harnessShimSource(names: readonly string[]): string {

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { afterEach, expect, test } from 'vitest';
 import { takeGuardViolation } from '../../harness/cluster/guard.ts';
-import { countIteration, resetStepLimits } from '../../harness/cluster/step-limits.ts';
+import { countCopy, countIteration, resetStepLimits } from '../../harness/cluster/step-limits.ts';
 import { insertLoopCounters } from './insert-loop-counters.ts';
 
 afterEach(takeGuardViolation);
@@ -14,7 +14,9 @@ const asProgram = (body: string) => `(async () => { ${body} })();`;
 
 function evaluate(body: string): unknown {
   resetStepLimits();
-  return runInNewContext(instrument(asProgram(body)).code, { $harness: { $countIteration: countIteration } });
+  return runInNewContext(instrument(asProgram(body)).code, {
+    $harness: { $countCopy: countCopy, $countIteration: countIteration },
+  });
 }
 
 test.each([
@@ -25,6 +27,7 @@ test.each([
   'let s = `é😀\n`; for (const key in { a: 1 }) s += key; for await (const x of [1, 2]) s += x; return s;',
   'function* all() { for (let i = 0; ; ) yield i++; } const [, second] = all(); return second;',
   'switch (1) { case 0: for (;;); case 1: for (;;) return 7; }',
+  'for (const box of [{}]) if (box) box.a = [1]; else box.a = []; for (let a = []; !a[2]; ) a = [...a, 1]; return 1;',
   'let $iteration = 5; for (;;) return $iteration;',
   'let n = 0; while (n < 1900) n++; return n;',
   'let n = 0; while (Math.abs(n) < 99) n++; return n;',
@@ -35,6 +38,8 @@ test.each([
 test.each([
   'for (;;);',
   'let n = 0; while (Math.abs(n) < 101) n++;',
+  'let all = Array(1000); for (let i = 0; i < 20; i++) all = [...all, i];',
+  'let all = Array(1000); for (let i = 0; i < 20; i++) all = all.concat(i);',
   'do continue; while (true);',
   'const all = [0]; for (const one of all) all.push(one);',
   'for (;;) await 0;',

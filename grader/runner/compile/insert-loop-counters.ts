@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { decode, encode, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import { parse, type AnyNode, type Position, type SourceLocation } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
-import { COUNT_ITERATION, COUNTER_NAME, HARNESS_NAME, type CompiledScript } from './compile-script.ts';
+import { COUNT_COPY, COUNT_ITERATION, COUNTER_NAME, HARNESS_NAME, type CompiledScript } from './compile-script.ts';
 
 /** The cost of an iteration, relative to one of a loop that only does arithmetic and so has no `COSTLY_SYNTAX`. */
 const ORDINARY_COST = 20;
@@ -40,17 +40,21 @@ export function insertLoopCounters(module: CompiledScript, options: CounterOptio
   return { code: `${code}import * as ${HARNESS_NAME} from ${JSON.stringify(pathToFileURL(harnessFile).href)};\n`, map };
 }
 
-/** Returns the insertions for inner nodes before those for the nodes around them. */
+/** Of several insertions at one position, the last one returned comes first in the code. */
 function findInsertions(code: string, count: (nth: string, cost: number) => string): readonly Insertion[] {
   const insertions: Insertion[] = [];
   const locate = (node: AnyNode): SourceLocation => node.loc as SourceLocation;
-  const wrap = (node: AnyNode, prefix: string, origin: Position): void => {
+  const wrap = (node: AnyNode, prefix: string, origin: Position, suffix = ''): void => {
     const { start, end } = locate(node);
-    insertions.push({ at: start, text: `{ ${prefix}`, origin }, { at: end, text: ' }', origin });
+    // Inner nodes are visited first.
+    insertions.push({ at: start, text: `{ ${prefix}`, origin });
+    insertions.unshift({ at: end, text: `${suffix} }`, origin });
   };
   let lastCostlyStart = -1;
   const visit = (node: AnyNode, _: unknown, ancestors: readonly AnyNode[]): void => {
     if (COSTLY_SYNTAX.test(node.type)) lastCostlyStart = node.start;
+    const copy = copiedArrayOf(node, code);
+    if (copy !== undefined) wrap(node, '', locate(node).start, ` ${HARNESS_NAME}.${COUNT_COPY}(${copy});`);
     if (/^(For|ForIn|ForOf|While|DoWhile)Statement$/.test(node.type) && 'body' in node) {
       // A label must stay directly before its loop.
       const parent = ancestors.findLastIndex((one) => one !== node && one.type !== 'LabeledStatement');
@@ -72,6 +76,16 @@ function findInsertions(code: string, count: (nth: string, cost: number) => stri
     // Deeply nested code can overflow the parser's stack.
     return [];
   }
+}
+
+/** Returns the target of a statement such as `a.b = [...a.b, c]` or `a = a.concat(c)`. */
+function copiedArrayOf(node: AnyNode, code: string): string | undefined {
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'AssignmentExpression') return undefined;
+  const { left, right } = node.expression;
+  const target = code.slice(left.start, left.end);
+  const isCopy = right.type === 'ArrayExpression' || code.startsWith(`${target}.concat(`, right.start);
+  // The target is evaluated again, so it must have no side effects.
+  return isCopy && /^[\w$.]+$/.test(target) ? target : undefined;
 }
 
 /** Inserts the texts and shifts the source map's columns, so that stack traces and breakpoints stay exact. */

@@ -3,13 +3,7 @@ import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { SET_HOOKS, type Probe } from '../../harness/suite/lines/probes.ts';
-import {
-  COUNT_ITERATION,
-  COUNTER_NAME,
-  HARNESS_NAME,
-  type CompiledForm,
-  type CompiledScript,
-} from './compile-script.ts';
+import { COUNTER_NAME, HARNESS_NAME, type CompiledForm, type CompiledScript } from './compile-script.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -63,7 +57,7 @@ export function insertProbes({ code, map }: CompiledScript, form: CompiledForm):
 
 /** Recognizes the code that `insertLoopCounters` added. In a script, nested counters get numbered names. */
 function isLoopCounter({ start }: AnyNode, code: string): boolean {
-  return code.startsWith(COUNTER_NAME, start) || code.startsWith(`${HARNESS_NAME}.${COUNT_ITERATION}`, start);
+  return code.startsWith(COUNTER_NAME, start) || code.startsWith(`${HARNESS_NAME}.`, start);
 }
 
 type Details = Omit<Probe, 'line' | 'function' | 'text'>;

@@ -47,12 +47,16 @@ function formatList<T>(
   return texts.includes(undefined) ? undefined : open + texts.join(', ') + close;
 }
 
+/** A longer change, such as one of a long log, is summarized. */
+const CHANGE_LENGTH_MAX = 200;
+
 /** Describes each field that differs between two states of a node, such as `log [1] → [1 1]`. */
 export function describeChanges(before: StateCopy, after: StateCopy): ProbeHit['changes'] {
   if (before === after) return [];
   return changedKeys(before, after).map((field) => {
     const [from, to] = [before, after].map((state) => formatterOf(state).value?.(field, state[field]));
-    const hasOwnFormat = from !== undefined && to !== undefined && from !== to;
+    const hasOwnFormat =
+      from !== undefined && to !== undefined && from !== to && from.length + to.length <= CHANGE_LENGTH_MAX;
     return {
       field,
       text: hasOwnFormat ? `${field} ${from} → ${to}` : describeChange(field, before[field], after[field]),

@@ -29,8 +29,10 @@ export async function locateLoop(
   const { probes } = experiments;
   const { log: recorded } = await experiments.record(reproduce, range);
   // The recording ends in the middle of an iteration, so drop everything from that iteration's start.
-  const lineOf = (i: number): number | undefined => probes[recorded[i]?.probe ?? -1]?.line;
-  const starts = [...recorded.keys()].filter((i) => lineOf(i) === line && lineOf(i - 1) !== line);
+  const marker = recorded.find(
+    ({ probe }, i) => probes[probe]?.line === line && recorded.findLastIndex((hit) => hit.probe === probe) > i,
+  );
+  const starts = [...recorded.keys()].filter((i) => recorded[i]?.probe === marker?.probe);
   const log = starts.length > 1 ? recorded.slice(0, starts.at(-1)) : recorded;
   const evidence: LineEvidence = {
     failure,
