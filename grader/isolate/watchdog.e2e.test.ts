@@ -57,13 +57,13 @@ describe.each(platform.hasProcFs ? [true, false] : [false])('with /proc: %s, a p
     expect(usage.residentMb()).toBeLessThan(400);
     await expect.poll(usage.cpuTimeMs).toBeGreaterThan(usage.cpuTimeMs() + 100);
   });
+});
 
-  test.runIf(hasProcFs)('based on its run state: a busy process is runnable and a sleeping one is not', async () => {
-    const [busy, idle] = await Promise.all([
-      spawnProgram('for (;;);'),
-      spawnProgram('setTimeout(() => undefined, 1e8);'),
-    ]);
-    expect(busy.isRunnable()).toBe(true);
-    while (idle.isRunnable()) await sleep(20);
-  });
+test.runIf(platform.hasProcFs)('a busy process is runnable and a sleeping one is not', async () => {
+  const [busy, idle] = await Promise.all([
+    spawnProgram('for (;;);'),
+    spawnProgram('setTimeout(() => undefined, 1e8);'),
+  ]);
+  expect(busy.isRunnable()).toBe(true);
+  while (idle.isRunnable()) await sleep(20);
 });

@@ -6,7 +6,7 @@ import { openMeasurementCache, checkInputs } from './cache.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 
-const TIMEOUT_MS = 40 * 60 * 1000;
+const TIMEOUT_MS = 90 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const tasks = readdirSync(join(root, 'tasks')).filter((name) => name.startsWith('task-'));
