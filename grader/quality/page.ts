@@ -137,7 +137,7 @@ function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: Qua
 function speedSection({ tallies: { speed } }: QualityPageData): readonly string[] {
   return [
     '## Speed',
-    'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook:',
+    'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook. Only the last row uses cached results; its memory is that of the round that fills the cache.',
     ['```', ...(speed['commands']?.lines ?? ['Not measured.']), '```'].join('\n'),
     'The slowest linearizability benchmark took **50 CPU seconds** at 5a2602f2; the other eleven searches took at most 1.4. It is a stress case: 50 clients run 500 operations on one key with five values, a tenth have an unknown outcome, and a final read is invalid. Accepting a history takes one valid order (0.4 seconds without that read). Rejecting it means ruling out every order, and an operation with an unknown outcome may take effect at any later point. Task 10’s scenarios have at most five clients.',
   ];
