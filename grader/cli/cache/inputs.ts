@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync, type Stats } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import glob from 'fast-glob';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
@@ -35,8 +35,8 @@ export interface Snapshot {
   readonly files: readonly string[];
   /** A hash of the contents. */
   readonly key: string;
-  /** Also changes if a file is edited and then restored. */
-  readonly revision: string;
+  /** The change times of the files, which also reveal a file that was edited and then restored. */
+  readonly stamp: string;
 }
 
 /** Reads the inputs that all tasks share. Throws if one is unreadable. */
@@ -55,6 +55,11 @@ export function snapshotWorkbook(
   );
 }
 
+/** Whether no file of the snapshot has been written or removed since. It reads no contents. */
+export function isUnchanged({ files, stamp }: Snapshot): boolean {
+  return files.map((file) => stampOf(statSync(file, { throwIfNoEntry: false }))).join() === stamp;
+}
+
 /** Reads a task's own inputs: its manifest, the learner's files, and neighbouring files that may supply types. */
 export function snapshotTask(task: Task, workbook: Snapshot): Snapshot {
   const submissions = [task, ...(task.own ?? [])].map(({ submission }) => submission);
@@ -71,14 +76,17 @@ function filesIn(folder: string, patterns: readonly string[]): readonly string[]
 /** Synchronous, which is several times faster for hundreds of small files. */
 function snapshot(files: readonly string[], values: readonly unknown[]): Snapshot {
   const contents = createHash('sha256').update(JSON.stringify(values));
-  const changes = createHash('sha256');
+  const stamps: string[] = [];
   for (const file of files) {
     const stats = statSync(file, { throwIfNoEntry: false });
     // Reading a pipe or a device might never end.
     const bytes = stats?.isFile() ? readFileSync(file) : undefined;
     contents.update(JSON.stringify([file, stats !== undefined, bytes?.length])).update(bytes ?? '');
-    changes.update(JSON.stringify([stats?.ino, stats?.mtimeMs, stats?.ctimeMs]));
+    stamps.push(stampOf(stats));
   }
-  const key = contents.digest('hex');
-  return { files, key, revision: changes.update(key).digest('hex') };
+  return { files, key: contents.digest('hex'), stamp: stamps.join() };
+}
+
+function stampOf(stats: Stats | undefined): string {
+  return JSON.stringify([stats?.ino, stats?.size, stats?.mtimeMs, stats?.ctimeMs]);
 }

@@ -1,10 +1,11 @@
 import { isEndlessLoop } from '../../harness/cluster/fault.ts';
+import { isDeepStrictEqual } from 'node:util';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
 import type { RunListener } from '../../runner/round.ts';
 import type { Environment } from '../session.ts';
 import { readEntry, writeEntry } from './entries.ts';
-import { snapshotTask, snapshotWorkbook, type Snapshot } from './inputs.ts';
+import { isUnchanged, snapshotTask, snapshotWorkbook, type Snapshot } from './inputs.ts';
 
 /** Other verdicts may depend on the machine's load or memory. */
 const REPEATABLE_VERDICTS: readonly Verdict[] = ['pass', 'fail', 'learner-error'];
@@ -49,11 +50,9 @@ async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade
   const repeatable = run.tasks.filter((result) => isRepeatable(result) && !killed.has(result.task));
   if (repeatable.length === 0 || !(await isHermeticRun(request, run, before).catch(() => false))) return run;
   // If a file was saved during the run, it is unknown which version was graded.
-  const after = readInputs(request);
-  if (after?.workbook.revision !== before.workbook.revision) return run;
-  if ([...after.byTask].some(([id, { revision }]) => revision !== before.byTask.get(id)?.revision)) return run;
+  if (!areUnchanged(request.tasks, before)) return run;
   for (const result of repeatable) {
-    const key = after.byTask.get(result.task)?.key;
+    const key = before.byTask.get(result.task)?.key;
     if (key !== undefined) await writeEntry(request.root, key, result).catch(() => undefined);
   }
   return run;
@@ -66,6 +65,18 @@ function readInputs(request: CacheRequest): Inputs | null {
     return { workbook, byTask: new Map(request.tasks.map((task) => [task.id, snapshotTask(task, workbook)])) };
   } catch {
     return null;
+  }
+}
+
+/** The learner's files are read again, because a file system's clock may be too coarse for two quick saves. */
+function areUnchanged(tasks: readonly Task[], { workbook, byTask }: Inputs): boolean {
+  try {
+    return (
+      isUnchanged(workbook) &&
+      tasks.every((task) => isDeepStrictEqual(snapshotTask(task, workbook), byTask.get(task.id)))
+    );
+  } catch {
+    return false;
   }
 }
 
