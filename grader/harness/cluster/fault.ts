@@ -39,12 +39,12 @@ export interface Fault {
   readonly location?: SourceLocation;
 }
 
-/** Reproducing an endless loop is expensive, so it is done as rarely as possible. */
+/** Whether the code was stopped in an endless loop. Such a fault is expensive to reproduce. */
 export function isEndlessLoop(fault: Pick<Fault, 'finding'> | undefined): boolean {
   return fault?.finding === 'ENDLESS-LOOP';
 }
 
-/** What a step with this fault is charged, in ordinary steps, against the budget of a search that reruns it. */
+/** Returns the extra cost of a step with this fault, in ordinary steps, for the budget of a search. */
 export function extraCostOf(fault: Fault | undefined): number {
   return isEndlessLoop(fault) ? 2000 : 0;
 }

@@ -27,7 +27,7 @@ export class ExitError extends Error {
 
 /** Node code exceeded the output limit. */
 export class OutputError extends Error {
-  /** Whether it took many calls, as opposed to a few huge values. */
+  /** Whether the output came from many calls, as opposed to a few huge values. */
   readonly isFromLoop: boolean;
 
   constructor(calls = 1) {

@@ -233,7 +233,7 @@ export class LiveNode implements HostedNode {
     const rejection = takeUnhandledRejection();
     if (rejection) this.#fault ??= unhandledRejectionFault(rejection.error, this.#files);
     // An endless loop may have left a huge state, which is not worth copying.
-    if (this.#fault && isEndlessLoop(this.#fault)) return this.#abandon(before, this.#fault);
+    if (this.#fault && isEndlessLoop(this.#fault)) return this.#rollBackStep(before, this.#fault);
     try {
       // A persist during the step has already replaced the snapshot.
       const written = this.#snapshot === before ? undefined : this.#snapshot;
@@ -262,7 +262,7 @@ export class LiveNode implements HostedNode {
     };
   }
 
-  #abandon(before: StateCopy, fault: Fault): StepOutput {
+  #rollBackStep(before: StateCopy, fault: Fault): StepOutput {
     this.#effects = [];
     this.#snapshot = before;
     this.#state = thawedCopy(before);

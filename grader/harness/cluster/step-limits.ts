@@ -5,8 +5,9 @@ import { StepLimitError, throwViolation } from './guard.ts';
  * is counted, not timed, so an endless loop fails in the same way on every machine.
  */
 
-export const EFFECTS_PER_STEP_MAX = 5000;
+const EFFECTS_PER_STEP_MAX = 5000;
 const LARGE_INPUT_FACTOR = 400;
+/** Copying this many array elements costs as much as one iteration of an arithmetic loop. */
 const ELEMENTS_PER_WORK = 4;
 
 let isEnabled = true;
@@ -23,7 +24,7 @@ export function resetStepLimits(hasLargeInput = false): void {
   longestLoop = 0;
 }
 
-/** For nodes in real processes, whose logs grow far beyond those of any test. */
+/** Disables the limits for nodes in real processes, whose logs grow far beyond those of any test. */
 export function disableStepLimits(): void {
   isEnabled = false;
 }

@@ -1,4 +1,4 @@
-/** Maps `run` over the items, `batchSize` at a time, and returns the results in order, up to one that `isLast`. */
+/** Maps `run` over the items, `batchSize` at a time, and returns the results in order. Stops when `isLast` holds. */
 export async function mapInBatches<Item, Result>(
   items: readonly Item[],
   batchSize: number,

@@ -341,7 +341,7 @@ export class Session {
     }
   }
 
-  /** A function that fails a table row on its own is reported, whatever the search of a long run would find. */
+  /** Whether the failure is a long run and a table row has already identified the faulty function. */
   #isExplainedByTable({ events = 0 }: Failure): boolean {
     const earlier = this.binding.cases?.failedTests ?? [];
     return events > SHORT_RUN_EVENTS && earlier.some(({ failure }) => failure.rows && failure.cause?.isAlone);

@@ -40,7 +40,7 @@ export function insertLoopCounters(module: CompiledScript, options: CounterOptio
   return { code: `${code}import * as ${HARNESS_NAME} from ${JSON.stringify(pathToFileURL(harnessFile).href)};\n`, map };
 }
 
-/** Of several insertions at one position, the last one returned comes first in the code. */
+/** Returns the counters to insert. Insertions at the same position appear in the code in reverse order. */
 function findInsertions(code: string, count: (nth: string, cost: number) => string): readonly Insertion[] {
   const insertions: Insertion[] = [];
   const locate = (node: AnyNode): SourceLocation => node.loc as SourceLocation;
@@ -50,6 +50,7 @@ function findInsertions(code: string, count: (nth: string, cost: number) => stri
     insertions.push({ at: start, text: `{ ${prefix}`, origin });
     insertions.unshift({ at: end, text: `${suffix} }`, origin });
   };
+  // The offset of the last costly node visited. A loop contains that node unless it starts later.
   let lastCostlyStart = -1;
   const visit = (node: AnyNode, _: unknown, ancestors: readonly AnyNode[]): void => {
     if (COSTLY_SYNTAX.test(node.type)) lastCostlyStart = node.start;

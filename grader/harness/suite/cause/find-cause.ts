@@ -267,7 +267,7 @@ async function findFixingFunction(
   return attempt.failure === undefined ? { cause: { function: only } } : undefined;
 }
 
-/** In a long stall, the budget would be spent on calls that were made long after the cluster got stuck. */
+/** Whether the run is a liveness failure that is too long to rerun for each suspect call within the budget. */
 function isLongStall({ run }: RerunOutcome): boolean {
   return run?.broken?.isInvariant === false && run.handled * CALLS_MAX > WORK_MAX;
 }
