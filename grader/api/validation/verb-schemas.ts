@@ -201,6 +201,9 @@ const faultKind: Schema = keyOf<FaultKind>({
   'one-way': true,
   bridge: true,
   flapping: true,
+  reboot: true,
+  'power-cut': true,
+  'random-links': true,
   'slow-disk': true,
   'slow-machine': true,
   election: true,
@@ -228,9 +231,11 @@ const scenario: Schema = object<Scenario>({
   faults: optional(
     object<NonNullable<Scenario['faults']>>({ kinds: list(faultKind), episodes: required, forMs: required }),
   ),
-  workload: optional(object<Workload>({ everyMs: required, command: required })),
+  workload: optional(object<Workload>({ burst: optional(positive), everyMs: required, command: required })),
   settleWithinMs: optional(),
   mustAnswer: optional(),
+  stabilizes: optional(),
+  messageLimitFactor: optional(positive),
 });
 
 function simulationProblems(

@@ -28,7 +28,9 @@ export function generateRunConditions(scenario: Scenario, seed: number): RunCond
     network,
     faults: generateFaults(faults, serversOf({ servers }), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario)),
     requests: workload
-      ? generateRequests(clientsOf(scenario), workload.everyMs, forMs, randomFor(seed, 'workload'))
+      ? generateRequests(clientsOf(scenario), workload.everyMs, forMs, randomFor(seed, 'workload')).flatMap((request) =>
+          burstOf(request, workload.burst ?? 1, forMs),
+        )
       : [],
   };
 }
@@ -54,6 +56,16 @@ function generateRequests(
       requests.push({ atMs, client });
   }
   return requests.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** A client has one request in flight at a time, so the requests of its burst are about a round trip apart. */
+const CLIENT_BURST_GAP_MS = 15;
+
+function burstOf(first: TimedRequest, size: number, untilMs: Milliseconds): TimedRequest[] {
+  const gapMs = first.client === undefined ? 0 : CLIENT_BURST_GAP_MS;
+  return Array.from({ length: size }, (_, i) => ({ ...first, atMs: first.atMs + i * gapMs })).filter(
+    ({ atMs }) => atMs < untilMs,
+  );
 }
 
 function timesFrom(firstMs: Milliseconds, everyMs: Milliseconds, untilMs: Milliseconds): Milliseconds[] {

@@ -1,10 +1,11 @@
+import { fastDisk } from '../disk/disk.ts';
 import type { FaultAction } from '../faults/faults.ts';
 import { EventQueue } from '../kernel/queue.ts';
 import { randomFor } from '../kernel/random.ts';
-import { Network, type NetworkOptions } from '../network/network.ts';
+import { calmNetwork, Network, type NetworkOptions } from '../network/network.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Link, TraceEvent } from '../trace/events.ts';
-import { Fleet, openFleet, type FleetOptions } from './fleet.ts';
+import { fastMachine, Fleet, openFleet, type FleetOptions } from './fleet.ts';
 import { outsideMicrotasks } from './guard.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
@@ -160,6 +161,15 @@ export class Cluster implements FleetEnvironment {
   freeTimers(): void {
     this.#areTimersAutomatic = true;
     for (const { afterMs, due } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, due);
+  }
+
+  /** Switches to the default network, disks and state machines. Work in progress keeps its delay. */
+  stabilize(): void {
+    this.#network.options = calmNetwork;
+    for (const { disk, machine } of this.fleet.nodes.values()) {
+      disk.pace.setRange(fastDisk.writeMsMin, fastDisk.writeMsMax);
+      machine.setRange(fastMachine.workMsMin, fastMachine.workMsMax);
+    }
   }
 
   /** Withholds the messages sent on this link until `release` is called. */

@@ -45,6 +45,8 @@ export type ScriptStep =
  */
 export interface Workload {
   readonly everyMs: Milliseconds;
+  /** The number of requests that the leader gets at once. Clients issue theirs in quick succession. Defaults to 1. */
+  readonly burst?: number;
   /** Builds a request from its 1-based number in the run. */
   readonly command: (count: number) => unknown;
 }
@@ -84,6 +86,10 @@ export interface Scenario {
    * each client completes a few final operations.
    */
   readonly mustAnswer?: boolean;
+  /** Makes the network reliable, and disks and state machines fast, when phase 3 begins. */
+  readonly stabilizes?: boolean;
+  /** Multiplies the task's limit on messages, for an unusually large run. */
+  readonly messageLimitFactor?: number;
 }
 
 /** The protocol-specific information that a simulation needs to issue requests, target faults and check liveness. */

@@ -244,6 +244,7 @@ class Simulation {
     for (const node of this.#servers)
       for (const kind of ['slow-disk', 'slow-machine'] as const) this.#injectFault({ do: kind, node, byMs: 0 });
     const { protocol, scenario } = this.#options;
+    if (scenario.stabilizes) this.#cluster.stabilize();
     await new LivenessCheck({
       protocol,
       cluster: this.#cluster,

@@ -29,9 +29,15 @@ export interface TimedFault {
   readonly action: FaultAction;
 }
 
-/** `election` fires a server's election timer early, and `retry` fires a client's retry timer early. */
+/**
+ * `reboot` restarts a server while its messages are still in flight, and `power-cut` crashes all servers. `random-links`
+ * cuts arbitrary one-way links, including those of clients. `election` fires a server's election timer early, and
+ * `retry` a client's retry timer.
+ */
 export type FaultKind =
   | 'crash'
+  | 'reboot'
+  | 'power-cut'
   | 'client-crash'
   | 'pause'
   | 'split'
@@ -39,6 +45,7 @@ export type FaultKind =
   | 'one-way'
   | 'bridge'
   | 'flapping'
+  | 'random-links'
   | 'slow-disk'
   | 'slow-machine'
   | 'election'
@@ -72,6 +79,7 @@ export function generateFaults(
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
 
+// oxlint-disable-next-line complexity -- one case per kind of fault
 function generateEpisode(
   kind: FaultKind,
   { servers, clients }: { readonly servers: readonly string[]; readonly clients: readonly string[] },
@@ -88,6 +96,14 @@ function generateEpisode(
         { atMs: startMs, action: { do: 'crash', node, afterEffects: random.between(0, 12) } },
         { atMs: endMs, action: { do: 'restart', node: 'crashed' } },
       ];
+    case 'reboot':
+      return outage([node], startMs, Math.min(endMs, startMs + random.between(1, 10)));
+    case 'power-cut':
+      return outage(servers, startMs, random.between(startMs, endMs));
+    case 'random-links': {
+      const links = cutBetween([], [...servers, ...clients]).filter(() => random.chance(0.3));
+      return [{ atMs: startMs, action: { do: 'cut', links } }, heal];
+    }
     case 'client-crash':
       return [
         { atMs: startMs, action: { do: 'crash', node: random.pick(clients), afterEffects: random.between(0, 12) } },
@@ -119,6 +135,13 @@ function generateEpisode(
         { atMs: endMs, action: { do: kind, node: randomServer, byMs: 0 } },
       ];
   }
+}
+
+function outage(nodes: readonly FaultTarget[], startMs: number, endMs: number): TimedFault[] {
+  return [
+    ...nodes.map((node): TimedFault => ({ atMs: startMs, action: { do: 'crash', node } })),
+    { atMs: endMs, action: { do: 'restart', node: 'crashed' } },
+  ];
 }
 
 type Links = readonly (readonly [string, string])[];

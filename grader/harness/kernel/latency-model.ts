@@ -2,8 +2,8 @@ import type { Random } from './random.ts';
 
 /** Draws random durations from a range, in virtual milliseconds, plus an adjustable slowdown. */
 export class LatencyModel {
-  readonly #msMin: number;
-  readonly #msMax: number;
+  #msMin: number;
+  #msMax: number;
   readonly #random: Random;
   #slowdownMs = 0;
 
@@ -11,6 +11,11 @@ export class LatencyModel {
     this.#msMin = msMin;
     this.#msMax = msMax;
     this.#random = random;
+  }
+
+  setRange(msMin: number, msMax: number): void {
+    this.#msMin = msMin;
+    this.#msMax = msMax;
   }
 
   /** Adds `byMs` to every later duration. Pass 0 to restore normal speed. */

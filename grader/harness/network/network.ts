@@ -38,14 +38,14 @@ export type DeliveryDecision =
 
 /** Simulates the links between nodes. Delay, loss and duplication come from one seeded random stream. */
 export class Network<E extends Envelope> {
-  readonly #options: NetworkOptions;
+  options: NetworkOptions;
   readonly #random: Random;
   #cut = new Set<string>();
   #holding = new Set<string>();
   #held: E[] = [];
 
   constructor(options: NetworkOptions, random: Random) {
-    this.#options = options;
+    this.options = options;
     this.#random = random;
   }
 
@@ -76,7 +76,7 @@ export class Network<E extends Envelope> {
    * messages.
    */
   fateOf(envelope: E): DeliveryDecision {
-    const { delayMsMin, delayMsMax, loss, duplication, late, lateMsMax } = this.#options;
+    const { delayMsMin, delayMsMax, loss, duplication, late, lateMsMax } = this.options;
     const random = this.#random;
     const delayMs = random.between(delayMsMin, delayMsMax);
     const isLost = random.chance(loss);

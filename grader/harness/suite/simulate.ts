@@ -131,7 +131,7 @@ class ScenarioRunner {
     this.scenario = scenario;
     this.firstSeed = options.firstSeed;
     this.host = host;
-    this.#limits = { ...defaultRunLimits, messages: messagesMax };
+    this.#limits = { ...defaultRunLimits, messages: messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1) };
     this.#checkers = checkersNamed(checkers);
     this.#protocol = nodeFactoryOf(part).view;
   }
