@@ -221,8 +221,8 @@ export default defineConfig({
     {
       files: ['tasks/*/hidden/*.ts'],
       rules: noImport(
-        '^([^#]|#harness$|#mistake$)',
-        'A hidden suite imports #harness/suite and its contract, nothing else.',
+        '^([^#.]|[.][.]|#harness$|#mistake$)',
+        'A hidden suite imports #harness/suite, its contract and the files beside it, nothing else.',
       ),
     },
   ],

@@ -3,6 +3,7 @@ import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
 import { defineCompare } from '../protocols/comparison/compare.ts';
 import { defineExplore } from '../harness/suite/explore.ts';
 import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/wrapper-scenarios.ts';
+import { defineFuzz, defineProperty, defineSample, defineSwarm } from '../harness/suite/fuzz/fuzz.ts';
 import { definePlayed } from '../harness/suite/played.ts';
 import { defineResults } from '../harness/suite/results.ts';
 import { Session } from '../harness/suite/session.ts';
@@ -28,6 +29,17 @@ export type { Compared } from '../protocols/comparison/compare.ts';
 export type { Explored } from '../harness/suite/explore.ts';
 export type { Simulated } from '../harness/suite/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
+export { shuffled, type Random } from '../harness/kernel/random.ts';
+export { commonDimensions } from '../harness/suite/fuzz/dimensions.ts';
+export type { FuzzTarget } from '../harness/suite/fuzz/generated-case.ts';
+export { drawCluster, drawCounter, drawList, drawSubset, edgeValues } from '../harness/suite/fuzz/generators.ts';
+export {
+  simulationOf,
+  type Configuration,
+  type ConfigurationSpace,
+  type Dimension,
+} from '../harness/suite/fuzz/space.ts';
+export { raftSpace } from '../protocols/raft/space.ts';
 export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
 export {
   allHoldEntry1,
@@ -115,9 +127,14 @@ export function bindSuite(binding: SuiteBinding) {
     /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
   };
-  return withDeprecatedVerbs(
-    binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs,
-  );
+  const bound = binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs;
+  return withDeprecatedVerbs({
+    ...bound,
+    property: defineProperty(bound.table),
+    swarm: defineSwarm(bound.simulate),
+    sample: defineSample(session),
+    fuzz: defineFuzz(session),
+  });
 }
 
 /** Unbound exports, for type checking. The runner substitutes bound ones; outside the grader, `test` throws. */
@@ -135,6 +152,10 @@ export const {
   loneAttack,
   expectViolation,
   expectTolerance,
+  property,
+  swarm,
+  sample,
+  fuzz,
   firstSeed,
   // oxlint-disable-next-line typescript/no-deprecated
   assault,

@@ -7,6 +7,7 @@ import type { HostedCode, Script } from '../isolate/protocol.ts';
 import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { importCompiled, loadersOf } from './compile/import-compiled.ts';
+import { asFuzzWorker } from './fuzz-worker.ts';
 import { suiteFile, type Isolation, type Job, type JobUnit } from './job.ts';
 import { earlyCheckSettings } from './partly-written.ts';
 import { writeLine } from './write-line.ts';
@@ -110,7 +111,8 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
     ...(logs && { cases: logs.forSuite(suiteName) }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
-  return binding;
+  const { search } = job.options;
+  return search ? asFuzzWorker(binding, search, unitIndex, unit.submission) : binding;
 }
 
 async function reportFaultyLines(job: Job, unit: JobUnit, binding: SuiteBinding, logs: CaseLogs): Promise<void> {

@@ -9,7 +9,7 @@ import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import type { ChildCodeHost } from '../isolate/child-code-host.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { importCompiled } from './compile/import-compiled.ts';
-import { insertProbes } from './compile/insert-probes.ts';
+import { insertProbes, withInlineSourceMap } from './compile/insert-probes.ts';
 
 /** Compiled files above this length, source map included, are not searched. The longest reference has a tenth of it. */
 const COMPILED_LENGTH_MAX = 512 * 1024;
@@ -30,7 +30,7 @@ export async function searchLines({ binding, logs, url, openSandbox, onFindings 
   if (text.length > COMPILED_LENGTH_MAX) return;
   const { code, probes, source } = openSandbox
     ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
-    : insertProbes({ code: text, map: inlineSourceMapOf(text) }, 'module');
+    : insertProbes(withInlineSourceMap(text), 'module');
   const sandbox = openSandbox?.(code);
   const load: SuiteBinding['submission'] = () => {
     const instrumented = new URL(`${url}.probed.mjs`);
@@ -52,8 +52,4 @@ export async function searchLines({ binding, logs, url, openSandbox, onFindings 
     setStepObserver(undefined);
     sandbox?.close();
   }
-}
-
-function inlineSourceMapOf(module: string): string {
-  return Buffer.from(module.slice(module.lastIndexOf(',') + 1), 'base64').toString();
 }

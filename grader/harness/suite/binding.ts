@@ -45,6 +45,8 @@ export interface SuiteBinding {
   readonly cases?: CaseLog;
   /** The limit on messages in one simulated run. */
   readonly messagesMax?: number | undefined;
+  /** The seeds that this process checks in a search by `grade fuzz`. */
+  readonly fuzzSeeds?: () => Iterable<number>;
   readonly options: SuiteOptions;
 }
 
@@ -95,4 +97,13 @@ export interface SuiteOptions {
   readonly onlyScripts?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];
+  readonly search?: FuzzSearch;
+}
+
+/** A search for a failing case, through `seeds` seeds or until it is stopped. */
+export interface FuzzSearch {
+  /** The number of processes that share the seeds. */
+  readonly workers: number;
+  /** The seeds of earlier failures, which are checked first. */
+  readonly savedSeeds: readonly number[];
 }

@@ -33,6 +33,8 @@ export class MonitoredCodeHost implements CodeHost {
   during = '';
   /** The first `OUTPUT_LINES` lines printed in the current test. */
   printed: readonly string[] = [];
+  /** The number of calls so far, for budgets. */
+  calls = 0;
   readonly #host: CodeHost;
   readonly #onCallReturned: () => void;
   /** Oldest first, which is the order in which the host executes them. */
@@ -101,6 +103,7 @@ export class MonitoredCodeHost implements CodeHost {
 
   #beginCall(instance: Instance, about: PendingCall['about'], during = this.during): PendingCall {
     const pending = { instance, during, about };
+    this.calls++;
     this.#pending.push(pending);
     return pending;
   }

@@ -260,10 +260,19 @@ export interface EarlyCheck {
   };
 }
 
+/** A line or statement of the submission that has not run. */
+export interface UnreachedCode {
+  readonly id: number;
+  readonly line: number;
+}
+
 /** One message from a test to the runner. `told` carries a run's transcript. */
 export type TestLine =
   | { readonly kind: 'early'; readonly test: string; readonly check: EarlyCheck }
   | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
+  /** A search by `grade fuzz` is about to check this seed. */
+  | { readonly kind: 'case'; readonly test: string; readonly seed: number }
+  | { readonly kind: 'coverage'; readonly test: string; readonly unreached: readonly UnreachedCode[] }
   | { readonly kind: 'start'; readonly test: string }
   /**
    * A heartbeat, which resets the watchdog. `done` counts runs, rows or explored states; `of` is the total, if known.

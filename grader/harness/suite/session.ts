@@ -6,7 +6,7 @@ import { encode } from '../kernel/codec.ts';
 import { digestOf } from '../trace/trace.ts';
 import { buildScenes } from '../transcript/scenes.ts';
 import { formatTranscript } from '../transcript/transcript.ts';
-import { learnerFilesOf, type SuiteBinding } from './binding.ts';
+import { learnerFilesOf, type SuiteBinding, type SuiteOptions } from './binding.ts';
 import { findCause } from './cause/find-cause.ts';
 import type { Reproducer } from './cause/trials.ts';
 import type { CodeHost, Instance } from './code-host.ts';
@@ -84,7 +84,7 @@ const emptyStats = (): TestStats => ({
 export class Session {
   binding: SuiteBinding;
   #host: MonitoredCodeHost;
-  readonly #reference: CodeHost | undefined;
+  readonly #reference: MonitoredCodeHost | undefined;
   #trialHost: CodeHost | undefined;
   #reproduce: Reproducer | undefined;
   #otherRuns: readonly Reproducer[] = [];
@@ -96,6 +96,8 @@ export class Session {
   #stats = emptyStats();
   /** True during a warm-up or a trial, when nothing is emitted. */
   #isRerun = false;
+  /** The seed of the generated case that is running. */
+  #caseSeed: number | undefined;
 
   constructor(binding: SuiteBinding, { holder, reference, onTrial }: SessionHosts) {
     this.binding = binding;
@@ -133,7 +135,8 @@ export class Session {
 
   /** Returns the reference's host, or undefined if there is none or the test is built from the submission's results. */
   async holdingReference(): Promise<CodeHost | undefined> {
-    if (this.#stats.usesSubmissionResults) return undefined;
+    // A generated case is compared with the reference as a whole, and its seed can't be replaced.
+    if (this.#stats.usesSubmissionResults || this.#caseSeed !== undefined) return undefined;
     await this.#reference?.load(0);
     return this.#reference;
   }
@@ -145,6 +148,41 @@ export class Session {
   canRepeat(reproduce: Reproducer, otherRuns: readonly Reproducer[] = []): void {
     this.#reproduce = reproduce;
     this.#otherRuns = otherRuns;
+  }
+
+  /** Runs a generated case, whose simulations use only its own seed. */
+  async runCase(seed: number, body: () => Promise<unknown>, overrides: Partial<SuiteOptions> = {}): Promise<void> {
+    const { binding } = this;
+    this.binding = { ...binding, options: { ...binding.options, firstSeed: seed, seeds: 1, ...overrides } };
+    this.#caseSeed = seed;
+    try {
+      await body();
+    } finally {
+      this.binding = binding;
+      this.#caseSeed = undefined;
+    }
+  }
+
+  /** Silently runs a generated case and returns its unshrunk failure, if any. */
+  async attemptCase(
+    seed: number,
+    body: () => Promise<unknown>,
+    code: 'submission' | 'reference',
+  ): Promise<TestFailure | undefined> {
+    const host = code === 'reference' ? this.#reference : this.#host;
+    if (!host) return undefined;
+    const saved = [this.#host, this.#isRerun] as const;
+    [this.#host, this.#isRerun] = [host, true];
+    try {
+      await this.runCase(seed, body, { untilFailure: true });
+      return undefined;
+    } catch (thrown) {
+      if (thrown instanceof TestFailure && !(thrown instanceof HostTerminated)) return thrown;
+      throw thrown;
+    } finally {
+      [this.#host, this.#isRerun] = saved;
+      this.#reproduce = undefined;
+    }
   }
 
   /** Saves a table row for the search for the faulty lines. */
@@ -202,9 +240,9 @@ export class Session {
     this.binding.emit({ kind: 'told', test: this.#test, run });
   }
 
-  /** The number of completed runs in the current test. */
+  /** The number of completed runs in the current test. In a generated case it is the seed, so that the case replays alone. */
   get runs(): number {
-    return this.#stats.runs;
+    return this.#caseSeed ?? this.#stats.runs;
   }
 
   /** Adds a completed run's event count and coverage counters to the test's statistics. */

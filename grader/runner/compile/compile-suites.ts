@@ -2,9 +2,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import type { Plugin } from 'esbuild';
+import type { BuildOptions, Plugin } from 'esbuild';
+import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { archivePlugin } from '../../workbook/archive.ts';
+import { FUZZ_FILE } from '../../workbook/fuzz-targets.ts';
 import { exportedNames } from './exported-names.ts';
 import { suiteStem } from '../job.ts';
 import type { Toolkit } from '../toolkit.ts';
@@ -26,7 +28,12 @@ export async function compileSuites(
   const jobs = tasks.flatMap((task, submissionIndex) =>
     suitesOf(task).map(async (suite) => {
       const file = join(task.folder, 'hidden', `${suite}.test.ts`);
-      const text = await (compiled.get(file) ?? addToCache(compiled, file, compileSuite(root, file)));
+      const text = await (compiled.get(file) ??
+        addToCache(
+          compiled,
+          file,
+          compileSuite(root, suite === FUZZ_TEST.suite ? fuzzSuiteOf(task) : { entryPoints: [file] }),
+        ));
       const stem = suiteStem(submissionIndex, suite);
       const path = join(folder, stem);
       await Promise.all([
@@ -50,10 +57,21 @@ function addToCache<T>(cache: Map<string, T>, key: string, value: T): T {
   return value;
 }
 
+type SuiteEntry = Pick<BuildOptions, 'entryPoints' | 'stdin'>;
+
+function fuzzSuiteOf({ folder }: Task): SuiteEntry {
+  const contents = [
+    "import { fuzz, test } from '#harness/suite';",
+    `import { targets } from ${JSON.stringify(join(folder, FUZZ_FILE))};`,
+    `test(${JSON.stringify(FUZZ_TEST.name)}, () => fuzz(targets));`,
+  ].join('\n');
+  return { stdin: { contents, resolveDir: folder } };
+}
+
 /** Bundles a suite, leaving a placeholder for `#harness/suite` so that all submissions can share the output. */
-async function compileSuite(root: string, file: string): Promise<string> {
+async function compileSuite(root: string, entry: SuiteEntry): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [file],
+    ...entry,
     bundle: true,
     format: 'esm',
     platform: 'node',

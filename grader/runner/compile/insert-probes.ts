@@ -19,7 +19,11 @@ export interface InstrumentedCode {
  * Routes the values and statements in a compiled submission's functions through a hook, preserving line numbers. It
  * parses the JavaScript, because loading the TypeScript compiler would take longer than the whole search.
  */
-export function insertProbes({ code, map }: CompiledScript, form: CompiledForm): InstrumentedCode {
+export function insertProbes(
+  { code, map }: CompiledScript,
+  form: CompiledForm,
+  initialHook = '(id, value) => value',
+): InstrumentedCode {
   const { source, positionOf } = readSourceMap(map);
   const output = new MagicString(code);
   const probes: Probe[] = [];
@@ -46,13 +50,18 @@ export function insertProbes({ code, map }: CompiledScript, form: CompiledForm):
     visit(node, ancestors),
   );
   const setter = '(hook) => { $probe = hook; }';
-  output.prepend('let $probe = (id, value) => value; ');
+  output.prepend(`let $probe = ${initialHook}; `);
   output.append(
     form === 'module'
       ? `\nexport const ${SET_HOOKS} = ${setter};\n`
       : `\n$exports = { ...$exports, ${SET_HOOKS}: ${setter} };\n`,
   );
   return { code: output.toString(), probes, source };
+}
+
+/** Pairs a compiled module with the source map at its end. */
+export function withInlineSourceMap(code: string): CompiledScript {
+  return { code, map: Buffer.from(code.slice(code.lastIndexOf(',') + 1), 'base64').toString() };
 }
 
 /** Recognizes the code that `insertLoopCounters` added. In a script, nested counters get numbered names. */

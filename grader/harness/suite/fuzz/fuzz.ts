@@ -1,0 +1,60 @@
+import { randomFor, type Random } from '../../kernel/random.ts';
+import type { Rule } from '../../trace/checker.ts';
+import type { Row } from '../row.ts';
+import type { Session } from '../session.ts';
+import type { Simulated } from '../simulate.ts';
+import type { Table } from '../table.ts';
+import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
+import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
+
+/** A generator of table rows that test one rule. */
+export interface Property<State extends object = object> {
+  readonly rule: Rule;
+  readonly row: (random: Random) => Row<State>;
+  readonly weight?: number;
+}
+
+/** Rows are much cheaper than cluster runs. */
+const ROW_WEIGHT = 10;
+
+/** Creates `property`, which makes a fuzz target from a generator of rows. */
+export function defineProperty(table: <State extends object>(table: Table<State>) => Promise<void>) {
+  return <State extends object>({ rule, row, weight = ROW_WEIGHT }: Property<State>): FuzzTarget => ({
+    weight,
+    check: (random) => table({ rule, rows: [row(random)], once: true }),
+  });
+}
+
+/** Creates `swarm`, which makes a fuzz target that simulates configurations of a space. */
+export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
+  return (space: ConfigurationSpace): FuzzTarget => ({
+    weight: 1,
+    check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
+  });
+}
+
+/** Creates `sample`, which checks a property's first `count` cases. Like a table's rows, they don't vary with `--seed`. */
+export function defineSample(session: Session) {
+  return async (target: FuzzTarget, count: number): Promise<void> => {
+    if (session.binding.options.onlyScripts) return;
+    for (let seed = 1; seed <= count; seed++) {
+      const generated = new GeneratedCase(session, target, seed);
+      const failed = await generated.findFailure();
+      if (failed) await generated.report(failed);
+    }
+  };
+}
+
+/** Creates `fuzz`, the test behind `grade fuzz`. It checks the case of each seed of the search, or else of the first seed. */
+export function defineFuzz(session: Session) {
+  return async (targets: readonly FuzzTarget[]): Promise<void> => {
+    const { fuzzSeeds, options } = session.binding;
+    const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
+    for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
+      const generated = new GeneratedCase(session, randomFor(seed, 'fuzz target').pick(weighted), seed);
+      const failed = await generated.findFailure();
+      if (failed) await generated.report(failed);
+      if (options.tell === 'whole') await generated.rerun();
+    }
+  };
+}

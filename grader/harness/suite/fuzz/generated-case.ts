@@ -1,0 +1,89 @@
+import { isEndlessLoop } from '../../cluster/fault.ts';
+import { randomFor, type Random } from '../../kernel/random.ts';
+import type { Session, TestFailure } from '../session.ts';
+import { recordChoices, replayChoices, type Choices } from './choices.ts';
+import { shrinkChoices } from './shrink-choices.ts';
+
+/** A source of generated test cases. */
+export interface FuzzTarget {
+  /** Draws one case from `random` and checks it with `table`, `simulate` or another test function. */
+  readonly check: (random: Random) => Promise<unknown>;
+  /** A whole number: how often the target is drawn, relative to a cluster run. Cheap targets should weigh more. */
+  readonly weight: number;
+}
+
+/** The budget for shrinking a case, in calls of the submission and in attempts per unit of the target's weight. */
+const SHRINK_CALLS_MAX = 30_000;
+const SHRINK_ATTEMPTS_PER_WEIGHT = 60;
+
+/** The case that one seed draws from a target. */
+export class GeneratedCase {
+  readonly #session: Session;
+  readonly #target: FuzzTarget;
+  readonly #seed: number;
+  #choices: Choices = [];
+
+  constructor(session: Session, target: FuzzTarget, seed: number) {
+    this.#session = session;
+    this.#target = target;
+    this.#seed = seed;
+  }
+
+  /** Runs the case silently. Returns its failure, unless the reference fails it too. */
+  async findFailure(): Promise<TestFailure | undefined> {
+    const random = recordChoices(randomFor(this.#seed, 'generated case'));
+    this.#choices = random.choices;
+    const failed = await this.#attempt(random, 'submission');
+    const shared = failed && (await this.#attempt(replayChoices(this.#choices), 'reference'));
+    if (!shared) return failed;
+    const { during = '', summary, got } = shared.failure;
+    this.#session.disregard({ during, seed: this.#seed, summary: got === undefined ? summary : `${summary} (${got})` });
+    return undefined;
+  }
+
+  /** Shrinks the case and throws its failure, with the details that reports need. */
+  async report(failed: TestFailure): Promise<never> {
+    const { untilFailure, tell } = this.#session.binding.options;
+    if (untilFailure) throw failed;
+    if (tell !== 'whole' && isShrinkable(failed)) await this.#shrink(failed);
+    await this.rerun();
+    // Code that keeps data outside its state may pass the second time.
+    throw failed;
+  }
+
+  /** Reruns the case as an ordinary part of the test. */
+  rerun(): Promise<void> {
+    return this.#session.runCase(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
+  }
+
+  async #shrink(original: TestFailure): Promise<void> {
+    const host = await this.#session.holding([0]);
+    const callsMax = host.calls + SHRINK_CALLS_MAX;
+    let attemptsLeft = SHRINK_ATTEMPTS_PER_WEIGHT * this.#target.weight;
+    this.#choices = await shrinkChoices(this.#choices, {
+      isSpent: () => attemptsLeft <= 0 || host.calls > callsMax,
+      attempt: async (choices) => {
+        const random = replayChoices(choices);
+        const failed = await this.#attempt(random, 'submission');
+        attemptsLeft = isEndlessLoop(failed?.failure) ? 0 : attemptsLeft - 1;
+        if (!failed || !isSameKind(failed, original)) return undefined;
+        return (await this.#attempt(replayChoices(choices), 'reference')) ? undefined : random.choices;
+      },
+    });
+  }
+
+  #attempt(random: Random, code: 'submission' | 'reference'): Promise<TestFailure | undefined> {
+    return this.#session.attemptCase(this.#seed, () => this.#target.check(random), code);
+  }
+}
+
+/** Stubs and hidden state don't depend on the case, and attempts that exceed a limit are too slow. */
+function isShrinkable({ failure: { finding = '' } }: TestFailure): boolean {
+  return !['NOT-WRITTEN', 'G-HIDDEN-STATE', 'ENDLESS-LOOP', 'MESSAGE-STORM', 'LIVELOCK'].includes(finding);
+}
+
+function isSameKind(a: TestFailure, b: TestFailure): boolean {
+  return (
+    a.verdict === b.verdict && a.failure.finding === b.failure.finding && a.failure.rule?.id === b.failure.rule?.id
+  );
+}

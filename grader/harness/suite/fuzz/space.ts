@@ -1,0 +1,107 @@
+import type { Scenario, Workload } from '../../cluster/scenario.ts';
+import type { FaultKind } from '../../faults/faults.ts';
+import { randomFor, type Random } from '../../kernel/random.ts';
+import type { Milliseconds } from '../../node/node.ts';
+import type { Simulated } from '../simulate.ts';
+import { drawSubset } from './generators.ts';
+
+/** The fields of a scenario, flattened so that each can be overridden separately. */
+export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload'>, Omit<Workload, 'command'> {
+  /** Absent if the cluster takes no requests. */
+  readonly command?: Workload['command'] | undefined;
+  readonly checkers: readonly string[];
+  readonly faults: readonly FaultKind[];
+  readonly forMs: Milliseconds;
+  readonly faultEveryMs: Milliseconds;
+  /** Skips the liveness check, because progress is not owed. */
+  readonly safetyOnly?: boolean;
+}
+
+/** One option of a dimension. A function also sees the settings of earlier dimensions, and can draw details. */
+export type Level = Partial<Settings> | ((settings: Settings, random: Random) => Partial<Settings>);
+
+/** Levels by the names that reports show. The first is the default, and the target of shrinking. */
+export type Dimension = Readonly<Record<string, Level>>;
+
+/** The clusters in which a solution must work. Each run draws a size, a subset of faults and one level per dimension. */
+export interface ConfigurationSpace {
+  /** Ascending. Repeat a size to make it more likely. */
+  readonly servers: readonly number[];
+  readonly faults: readonly FaultKind[];
+  readonly base: Partial<Omit<Settings, 'servers' | 'faults'>>;
+  readonly dimensions: Readonly<Record<string, Dimension>>;
+}
+
+/** A point in a space. The run's seed determines the schedule within it. */
+export interface Configuration {
+  readonly servers: number;
+  readonly faults?: readonly FaultKind[];
+  /** The names of the levels that replace their dimensions' defaults. */
+  readonly levels?: readonly string[];
+  /** Seeds the details that levels draw. */
+  readonly variant?: number;
+}
+
+const defaults = { checkers: [], forMs: 1200, faultEveryMs: 300, everyMs: 80 } as const;
+/** The size of run for which a task's message limit is chosen. */
+const ordinaryRun = { servers: 4, forMs: 1200, everyMs: 80 } as const;
+
+export function drawConfiguration(space: ConfigurationSpace, random: Random): Configuration {
+  return {
+    servers: random.pick(space.servers),
+    levels: Object.values(space.dimensions).flatMap((dimension) => {
+      const others = Object.keys(dimension).slice(1);
+      const defaultShare = Math.max(2, others.length >> 1);
+      return others[random.between(-defaultShare, others.length - 1)] ?? [];
+    }),
+    faults: drawSubset(random, space.faults),
+    variant: random.between(0, 255),
+  };
+}
+
+/** Builds the simulation of a configuration, for one seed. */
+export function simulationOf(space: ConfigurationSpace, configuration: Configuration): Simulated {
+  const settings = settingsOf(space, configuration);
+  const { checkers, faults, forMs, faultEveryMs, safetyOnly, settleWithinMs, mustAnswer = false, ...rest } = settings;
+  const { command, everyMs, burst = 1, ...cluster } = rest;
+  const scenario: Scenario = {
+    name: describeConfiguration({ ...configuration, servers: settings.servers, faults }),
+    messageLimitFactor: relativeSize(settings),
+    ...cluster,
+    faults: { kinds: faults, forMs, episodes: faults.length === 0 ? 0 : Math.ceil(forMs / faultEveryMs) },
+    ...(command && { workload: { command, everyMs, burst } }),
+    ...(settleWithinMs !== undefined && !safetyOnly && { settleWithinMs, mustAnswer }),
+  };
+  return { scenario, checkers, seeds: 1 };
+}
+
+function settingsOf(
+  { base, dimensions }: ConfigurationSpace,
+  { servers, faults = [], levels = [], variant = 0 }: Configuration,
+): Settings {
+  let settings: Settings = { ...defaults, ...base, servers, faults };
+  const unused = new Set(levels);
+  for (const [key, dimension] of Object.entries(dimensions)) {
+    const name = levels.find((one) => one in dimension) ?? Object.keys(dimension)[0] ?? '';
+    const level = dimension[name];
+    unused.delete(name);
+    settings = { ...settings, ...(typeof level === 'function' ? level(settings, randomFor(variant, key)) : level) };
+  }
+  if (unused.size > 0) throw new Error(`Unknown level, or a second level of one dimension: ${[...unused].join(', ')}.`);
+  return settings;
+}
+
+/** Estimates how many times an ordinary run's messages these settings need. */
+function relativeSize({ servers, forMs, everyMs, burst = 1 }: Settings): number {
+  const ratios = [
+    (servers / ordinaryRun.servers) ** 2,
+    forMs / ordinaryRun.forMs,
+    (ordinaryRun.everyMs * burst) / everyMs,
+  ];
+  return Math.ceil(ratios.reduce((product, ratio) => product * Math.max(1, ratio), 1));
+}
+
+function describeConfiguration({ servers, faults = [], levels = [] }: Configuration): string {
+  const cluster = [servers === 1 ? 'a single server' : `${servers} servers`, ...levels].join(', ');
+  return `${cluster}; ${faults.length === 0 ? 'no injected faults' : `faults: ${[...new Set(faults)].join(', ')}`}`;
+}
