@@ -229,7 +229,12 @@ const scenario: Schema = object<Scenario>({
   manualTimers: optional(),
   script: optional(list(scriptStep)),
   faults: optional(
-    object<NonNullable<Scenario['faults']>>({ kinds: list(faultKind), episodes: required, forMs: required }),
+    object<NonNullable<Scenario['faults']>>({
+      kinds: list(faultKind),
+      episodes: required,
+      independent: optional(),
+      forMs: required,
+    }),
   ),
   workload: optional(object<Workload>({ burst: optional(positive), everyMs: required, command: required })),
   settleWithinMs: optional(),

@@ -1,4 +1,4 @@
-import { shuffled, type Random } from '../kernel/random.ts';
+import { randomFor, shuffled, type Random } from '../kernel/random.ts';
 
 /** A node id, or one of `leader`, `crashed` and `paused`, which are resolved when the fault is injected. */
 export type FaultTarget = string;
@@ -56,6 +56,8 @@ export interface FaultProfile {
   readonly kinds: readonly FaultKind[];
   /** The number of episodes, each a fault followed by its recovery. */
   readonly episodes: number;
+  /** Draws each episode independently, so that removing a kind changes only the episodes of that kind. */
+  readonly independent?: boolean;
 }
 
 /** Generates random faults between `fromMs` and `toMs`, in time order. All are healed by `toMs`. */
@@ -73,10 +75,19 @@ export function generateFaults(
     // Episodes may overlap: each starts in its own interval and may last into the next.
     const startMs = fromMs + episode * lengthMs + random.between(0, lengthMs >> 1);
     const endMs = Math.min(toMs, startMs + random.between(lengthMs >> 2, lengthMs + (lengthMs >> 1)));
-    faults.push(...generateEpisode(random.pick(profile.kinds), { servers, clients }, startMs, endMs, random));
+    const own = profile.independent ? randomFor(random.next(), 'episode') : random;
+    const kind = profile.independent ? pickByRendezvous(profile.kinds, own.next()) : random.pick(profile.kinds);
+    faults.push(...generateEpisode(kind, { servers, clients }, startMs, endMs, own));
   }
   faults.push({ atMs: toMs, action: { do: 'heal' } });
   return faults.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Picks the kind with the highest hash. A repeated kind gets a hash for each occurrence. */
+function pickByRendezvous(kinds: readonly FaultKind[], seed: number): FaultKind {
+  const streams = new Map(kinds.map((kind) => [kind, randomFor(seed, kind)]));
+  const hashes = kinds.map((kind) => streams.get(kind)?.next() ?? 0);
+  return kinds[hashes.indexOf(Math.max(...hashes))] as FaultKind;
 }
 
 // oxlint-disable-next-line complexity -- one case per kind of fault

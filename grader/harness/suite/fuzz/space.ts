@@ -68,7 +68,12 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
     name: describeConfiguration({ ...configuration, servers: settings.servers, faults }),
     messageLimitFactor: relativeSize(settings),
     ...cluster,
-    faults: { kinds: faults, forMs, episodes: faults.length === 0 ? 0 : Math.ceil(forMs / faultEveryMs) },
+    faults: {
+      kinds: faults,
+      forMs,
+      independent: true,
+      episodes: faults.length === 0 ? 0 : Math.ceil(forMs / faultEveryMs),
+    },
     ...(command && { workload: { command, everyMs, burst } }),
     ...(settleWithinMs !== undefined && !safetyOnly && { settleWithinMs, mustAnswer }),
   };
