@@ -2,6 +2,7 @@ import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 import type { Task } from '../results/model.ts';
 import { designsIn, designText } from '../workbook/designs-in.ts';
+import { FUZZ_FILE } from '../workbook/fuzz-targets.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
 import { loadPuzzles } from './puzzles.ts';
@@ -16,11 +17,13 @@ import { loadStarter } from './starter-of.ts';
 export async function buildArchive(
   root: string,
   tasks: readonly Task[],
-  solutions: boolean,
+  { solutions, publicOnly }: { readonly solutions: boolean; readonly publicOnly: boolean },
 ): Promise<Omit<WorkbookArchive, 'open'>> {
   const suites = tasks.flatMap(({ id, manifest }) =>
     manifest.tests.map(({ suite }) => `tasks/${id}/hidden/${suite}.test.ts`),
   );
+  // Fuzz targets would reveal what the withheld suites check.
+  const targets = publicOnly ? [] : tasks.flatMap(({ id }) => globWorkbook(root, `tasks/${id}/${FUZZ_FILE}`));
   const mistakes = ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
     globWorkbook(root, pattern),
   );
@@ -32,7 +35,7 @@ export async function buildArchive(
   const designs = solutions ? tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? [])]) : [];
   return {
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
-    code: await minifyFiles(root, [...new Set([...references, ...suites, ...mistakes])]),
+    code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),
     puzzles: await loadPuzzles(
       root,

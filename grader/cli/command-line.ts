@@ -12,6 +12,7 @@ import { addCompletion, COMPLETE_FLAG, completionsOf } from './commands/completi
 import { addConcepts } from './commands/concepts.ts';
 import { addDebug } from './commands/debug.ts';
 import { addDev } from './commands/dev/dev.ts';
+import { addFuzz } from './commands/fuzz.ts';
 import { addGrade } from './commands/grade.ts';
 import { addHandout } from './commands/handout.ts';
 import { addHint } from './commands/hint.ts';
@@ -36,6 +37,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   interview: addInterview,
   concepts: addConcepts,
   compare: addCompare,
+  fuzz: addFuzz,
   play: addPlay,
   replay: addReplay,
   debug: addDebug,

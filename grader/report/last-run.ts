@@ -1,8 +1,10 @@
-import { readFile, stat } from 'node:fs/promises';
+import { readFile, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { lastRunFile } from '../progress/changed-files.ts';
+import { hasFuzzTest } from '../results/fuzz-test.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { toSaveFailure, type SaveFailure } from '../progress/task-store.ts';
-import type { Results, TaskResult, TestResult } from '../results/model.ts';
+import type { Results, Task, TaskResult, TestResult } from '../results/model.ts';
 import { isPlayableRun } from '../progress/played-run.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
 
@@ -16,8 +18,30 @@ export interface LastRun {
 }
 
 /** Returns null if the task was never graded or the saved file is unreadable or invalid. */
-export async function readLastRun(root: string, task: string): Promise<LastRun | null> {
-  const file = lastRunFile(root, task);
+export function readLastRun(root: string, task: string): Promise<LastRun | null> {
+  return read(lastRunFile(root, task), task);
+}
+
+/** Like `readLastRun`, but for a task with the fuzz test it returns the last failure of `grade fuzz`. */
+export function readLastRunOf(root: string, { id, manifest }: Task): Promise<LastRun | null> {
+  return hasFuzzTest(manifest) ? read(fuzzFailureFile(root, id), id) : readLastRun(root, id);
+}
+
+/** Saves a failure of `grade fuzz`. The seed is added because a generated row doesn't record it. */
+export function saveFuzzFailure(root: string, result: TaskResult, seed: number): Promise<SaveFailure | null> {
+  const tests = result.tests.map((test) => (test.failure ? { ...test, failure: { ...test.failure, seed } } : test));
+  return save(fuzzFailureFile(root, result.task), { ...result, tests });
+}
+
+export function removeFuzzFailure(root: string, task: string): Promise<void> {
+  return rm(fuzzFailureFile(root, task)).catch(() => undefined);
+}
+
+function fuzzFailureFile(root: string, task: string): string {
+  return join(root, '.grade', 'fuzz', `${task}.json`);
+}
+
+async function read(file: string, task: string): Promise<LastRun | null> {
   try {
     const [text, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
     const value = JSON.parse(text) as { version?: unknown; result?: unknown } | null;

@@ -6,6 +6,7 @@ const learnerCommands = [
   'interview',
   'concepts',
   'compare',
+  'fuzz',
   'play',
   'replay',
   'debug',

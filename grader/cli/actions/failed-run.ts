@@ -1,5 +1,5 @@
 import { isNotWritten } from '../../results/is-not-written.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../report/last-run.ts';
 import type { Task, TestResult } from '../../results/model.ts';
 import type { PlayOptions } from '../../play/compile-play.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -15,7 +15,7 @@ import { rerunTests } from './rerun-tests.ts';
  */
 export async function reproduceFailedRun(session: Session, task: Task): Promise<PlayOptions | ExitCode> {
   const taskName = shortId(task.id);
-  const lastResults = (await readLastRun(session.root, task.id))?.result.tests ?? [];
+  const lastResults = (await readLastRunOf(session.root, task))?.result.tests ?? [];
   const runs = lastResults.filter(
     (test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test),
   );

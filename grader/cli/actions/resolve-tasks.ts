@@ -1,7 +1,9 @@
+import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { selectTasks } from '../../workbook/select.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRun, readLastRunOf } from '../../report/last-run.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { shortId } from '../../workbook/task-id.ts';
 import type { Session } from '../session.ts';
 
 /** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
@@ -28,6 +30,27 @@ export async function resolveTask(session: Session, selector: string | undefined
     selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
   if (!task || more.length > 0) throw new UsageError(`Name one task, such as \`${example}\`.`);
   return task;
+}
+
+/** Like `resolveTask`, for a command that examines the failure of a grading or, with `--fuzz`, of a generated case. */
+export async function resolveFailedTask(
+  session: Session,
+  args: { readonly task?: string | undefined; readonly fuzz?: boolean | undefined; readonly seed?: number | undefined },
+  example: string,
+): Promise<Task> {
+  const task = await resolveTask(session, args.task, example);
+  if (!args.fuzz) return task;
+  const [fuzzed, id] = [withFuzzing(session, task), shortId(task.id)];
+  if (args.seed === undefined && !(await readLastRunOf(session.root, fuzzed)))
+    throw new UsageError(`${id} has no failure from fuzzing. To search for one: npx grade fuzz ${id}`);
+  return fuzzed;
+}
+
+/** Adds the fuzz test to a task, or throws if the task has no targets. */
+export function withFuzzing({ root }: Session, task: Task): Task {
+  if (hasFuzzTargets(root, task.id)) return withFuzzTest(task);
+  const id = shortId(task.id);
+  throw new UsageError(`This workbook has no fuzz targets for ${id}. To try more schedules: npx grade ${id} --fresh`);
 }
 
 /**

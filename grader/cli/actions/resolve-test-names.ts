@@ -1,12 +1,14 @@
 import { nearest } from '../../harness/kernel/nearest.ts';
+import { FUZZ_TEST, hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 
 /**
  * Resolves `--test`, an exact name or a unique substring, to one test name. Without it, returns all tests except the
- * unit tests.
+ * unit tests. The fuzz test always runs alone.
  */
 export function resolveTestNames({ manifest }: Task, query: string | undefined): readonly string[] {
+  if (hasFuzzTest(manifest)) return [FUZZ_TEST.name];
   const names = manifest.tests.map(({ name }) => name);
   if (query === undefined) return manifest.tests.filter(({ suite }) => suite !== 'unit').map(({ name }) => name);
   if (names.includes(query)) return [query];

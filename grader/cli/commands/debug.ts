@@ -1,8 +1,9 @@
 import { startGuardian } from '../../maelstrom/cluster/guardian.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
+import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import { debugRun, type DebugRequest } from '../../runner/debug.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../report/last-run.ts';
 import type { ManifestTest, Task, TestResult } from '../../results/model.ts';
 import { withReplayTask } from '../../play/with-replay-task.ts';
 import { DEBUG_PORT, attachDebuggerLines } from '../../report/terminal/debug-lines.ts';
@@ -11,10 +12,10 @@ import { testLines } from '../../report/terminal/replay-lines.ts';
 import type { Limits } from '../../runner/limits.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTask } from '../actions/resolve-tasks.ts';
+import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
-import { runOptions, suiteOptions, requireInteger } from '../options.ts';
+import { fuzzOption, runOptions, suiteOptions, requireInteger } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -36,6 +37,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
           describe: 'Task number, name or folder (default: the last task graded)',
         })
         .option('seed', { ...runOptions.seed, describe: 'Seed to run (default: the seed of the last failure)' })
+        .option('fuzz', { ...fuzzOption, conflicts: ['test', 'schedule'] })
         .option('test', {
           type: 'string',
           requiresArg: true,
@@ -60,7 +62,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const port = requireInteger('--port', args.port, 0, PORT_MAX);
-      const task = await resolveTask(session, args.task, 'grade debug task-03');
+      const task = await resolveFailedTask(session, args, 'grade debug task-03');
       if (args.schedule !== undefined)
         return finish(await debugSavedRun(session, task, { ...args, schedule: args.schedule }, port));
       const target = await resolveTarget(session, task, args);
@@ -89,9 +91,9 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
   const { seed, test } = args;
   const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
-  const last = (await readLastRun(session.root, task.id))?.result;
+  const last = (await readLastRunOf(session.root, task))?.result;
   const lastResults = last?.tests ?? [];
-  if (test !== undefined)
+  if (test !== undefined || hasFuzzTest(task.manifest))
     return targetNamed(task, name, seed ?? lastResults.find((one) => one.name === name)?.failure?.seed);
   if (seed !== undefined) return findFirstFailing(session, task, seed);
   const failed = (last && counterexampleOf(last)) ?? lastResults.find(isNotWritten);

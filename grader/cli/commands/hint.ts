@@ -1,14 +1,16 @@
 import { adviceFor, type Advice } from '../../diagnosis/advice.ts';
 import { advanceHintLevel } from '../../progress/hint-level.ts';
-import { readLastRun, type LastRun } from '../../report/last-run.ts';
+import { readLastRunOf, type LastRun } from '../../report/last-run.ts';
+import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
 import { hintsForCounterexample, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { resolveTask } from '../actions/resolve-tasks.ts';
+import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
+import { fuzzOption } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
@@ -23,19 +25,20 @@ export const addHint: AddCommand = (yargs, session, finish) =>
           describe: 'Task number, name or folder (default: the last task graded)',
         })
         .option('all', { type: 'boolean', default: false, describe: 'Show all hint levels at once' })
+        .option('fuzz', fuzzOption)
         .example([
           ['$0 hint task-03', 'Show a question first; repeat for the rule, then the fix'],
           ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
-      await showHint(session, await resolveTask(session, args.task, 'npx grade hint task-03'), args.all);
+      await showHint(session, await resolveFailedTask(session, args, 'npx grade hint task-03'), args.all);
       finish(exitCodes.passed);
     },
   );
 
 /** Prints the next hint for the task's last grading, or every hint if `all` is set. */
 export async function showHint(session: Session, task: Task, all: boolean, inWatchMode = false): Promise<void> {
-  const last = await readLastRun(session.root, task.id);
+  const last = await readLastRunOf(session.root, task);
   if (last) await showHintForRun(session, task, last, all, inWatchMode);
   else
     session.terminal.print([
@@ -53,7 +56,7 @@ async function showHintForRun(
   const { result } = last;
   const options = reportOptions(root, terminal);
   const advice = adviceFor(result);
-  if (await hasChanged(root, task, await readProgress(root))) {
+  if (!hasFuzzTest(result) && (await hasChanged(root, task, await readProgress(root)))) {
     terminal.note(
       `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );

@@ -8,10 +8,11 @@ import { writeFileWithParents } from '../../support/replace-file.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTask } from '../actions/resolve-tasks.ts';
+import { resolveFailedTask, resolveTask } from '../actions/resolve-tasks.ts';
 import { reproduceFailedRun } from '../actions/failed-run.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
+import { fuzzOption } from '../options.ts';
 import { pickUnsolvedPuzzle, listPuzzles, requirePuzzle } from './puzzle.ts';
 import { refuseUnplayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -32,6 +33,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           conflicts: 'puzzle',
           describe: 'Open the last failing run, just before the failure',
         })
+        .option('fuzz', { ...fuzzOption, conflicts: ['puzzle', 'servers', 'byzantine'] })
         .option('servers', {
           type: 'number',
           requiresArg: true,
@@ -58,7 +60,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
         ]),
     async (args) => {
-      const task = args.task === undefined ? undefined : await resolveTask(session, args.task, EXAMPLE);
+      const task = args.task === undefined ? undefined : await resolveFailedTask(session, args, EXAMPLE);
       if (task) refuseUnplayable(task);
       if (args.list) {
         await listPuzzles(session, task);
@@ -67,7 +69,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
       if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, task));
       if (!task)
         throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
-      if (args.failure === true) return finish(await playFailure(session, task));
+      if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
       // The cluster setup from `--servers` and `--byzantine`.
       const stage = resolveStage(task, args);
       return finish(await play(session, task, { ...(stage && { stage }) }));

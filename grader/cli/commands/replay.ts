@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { withReliableCauses } from '../../diagnosis/cause.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../report/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { RunResult, Task, TaskResult } from '../../results/model.ts';
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
@@ -18,10 +18,10 @@ import { replayLines, type ReplayOptions } from '../../report/terminal/replay-li
 import { renderReplay } from '../../report/html/replay-page.ts';
 import { hasStubs, readSource } from '../../runner/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTask } from '../actions/resolve-tasks.ts';
+import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { runOptions, suiteOptions, type RunArguments } from '../options.ts';
+import { fuzzOption, runOptions, suiteOptions, type RunArguments } from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -48,6 +48,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           unsafe: runOptions.unsafe,
           json: runOptions.json,
         })
+        .option('fuzz', { ...fuzzOption, conflicts: ['test', 'schedule'] })
         .option('test', {
           type: 'string',
           requiresArg: true,
@@ -90,7 +91,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           ],
         ]),
     async (args) => {
-      const task = await resolveTask(session, args.task, 'grade replay task-03');
+      const task = await resolveFailedTask(session, args, 'grade replay task-03');
       finish(
         args.schedule === undefined
           ? exitCodeOf(await replay(session, task, args))
@@ -171,7 +172,7 @@ async function replayPuzzle(
 async function replay(session: Session, task: Task, args: ReplayArguments): Promise<RunResult> {
   const run = args.reference ? withReferenceSolution(session, task) : task;
   const tests = resolveTestNames(task, args.test);
-  const last = (await readLastRun(session.root, task.id))?.result;
+  const last = (await readLastRunOf(session.root, task))?.result;
   // Undefined if the task was never graded or no failure had a seed.
   const seed =
     args.seed ??

@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import glob from 'fast-glob';
 import { hashSubmissions } from '../../progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { differingLines } from '../../support/differing-lines.ts';
@@ -167,12 +167,11 @@ export async function openWatchSession(
  * Returns the other editable files that the result depends on, including the learner's solutions to earlier tasks
  * (`own`). In the learners' edition the suites are packed into an archive and have no file to watch.
  */
-function dependencyFiles({ folder, manifest, own = [] }: Task): readonly string[] {
-  const suites = new Set(manifest.tests.map(({ suite }) => join(folder, 'hidden', `${suite}.test.ts`)));
+function dependencyFiles({ folder, own = [] }: Task): readonly string[] {
   return [
     join(folder, 'task.json'),
     join(folder, 'contract.ts'),
-    ...[...suites].filter((file) => existsSync(file)),
+    ...glob.sync('hidden/*.ts', { cwd: folder }).map((file) => join(folder, file)),
     ...own.map(({ submission }) => submission),
   ];
 }

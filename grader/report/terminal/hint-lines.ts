@@ -1,5 +1,6 @@
 import type { Advice } from '../../diagnosis/advice.ts';
 import { HINT_LEVELS } from '../../progress/hint-level.ts';
+import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -24,7 +25,9 @@ export function hintLevelLines(
   isWatchMode: boolean,
 ): readonly string[] {
   const name = shortId(result.task);
-  const fix = isWatchMode ? 'Fix it, then save.' : `Fix it, then grade again: npx grade ${name}`;
+  const isFuzz = hasFuzzTest(result);
+  const again = isFuzz ? `try again: npx grade fuzz ${name}` : `grade again: npx grade ${name}`;
+  const fix = isWatchMode ? 'Fix it, then save.' : `Fix it, then ${again}`;
   if (step > HINT_LEVELS) {
     const head = formatHeading(result, 'the last hint again, and the fix in short', options);
     return [head, ...paragraphs([hints[2], ...more, fix], options)];
@@ -32,7 +35,7 @@ export function hintLevelLines(
   const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${stepNames[step - 1] ?? ''}`, options);
   const next =
     step < HINT_LEVELS
-      ? `The next hint: ${isWatchMode ? 'key h' : `npx grade hint ${name}`}`
+      ? `The next hint: ${isWatchMode ? 'key h' : `npx grade hint ${name}${isFuzz ? ' --fuzz' : ''}`}`
       : `That was the last hint. ${fix}`;
   return [head, ...paragraphs([hints[step - 1] ?? '', next], options)];
 }

@@ -11,19 +11,29 @@ import { wrapAfter } from './wrap.ts';
  * failed, shows only the totals and the next function to write. In watch mode, keys replace the commands.
  */
 export function screenLines(task: TaskView, options: ReportOptions, hasKeys = false): readonly string[] {
-  const { counterexample, results, diagnoses, typeSlips } = task;
+  const { counterexample, results } = task;
   if (hasNoFailure(task)) return taskViewLines({ ...task, results: [] }, options);
   const shown = counterexample && results[counterexample.testIndex];
   if (!shown) return taskViewLines(task, options);
-  const { width, paint } = options;
   return [
     titleLine(task, options),
+    ...explanationLines(task, options),
+    ...(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
+  ];
+}
+
+/** Formats the first type error, the counterexample and the likely mistake. */
+export function explanationLines(
+  { counterexample, diagnoses, typeSlips }: TaskView,
+  options: ReportOptions,
+): readonly string[] {
+  const { width, paint } = options;
+  return [
     ...typeSlips.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
-    ...counterexampleLines(counterexample, options),
+    ...(counterexample ? counterexampleLines(counterexample, options) : []),
     ...diagnoses
       .slice(0, 1)
       .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
-    ...(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
   ];
 }
 

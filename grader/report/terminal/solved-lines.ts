@@ -25,15 +25,15 @@ export interface ProgressAfterSolving {
  * task. With `hasKeys`, shows watch-mode keys instead of commands.
  */
 export function solvedLines(
-  { designs, solution, questions, interview }: SolvedView,
+  { designs, solution, questions, interview, fuzz }: SolvedView,
   { standings, next, goal }: ProgressAfterSolving,
   hasKeys: boolean,
   options: ReportOptions,
 ): readonly string[] {
   const { paint, width } = options;
   const availableWidth = readingWidth(width) - 4;
-  const section = (title: string, key: string, command: string, lines: readonly string[]): readonly string[] => {
-    const action = hasKeys ? `key ${key}` : command;
+  const section = (title: string, key: string | null, command: string, lines: readonly string[]): readonly string[] => {
+    const action = hasKeys && key !== null ? `key ${key}` : command;
     const gap = Math.max(2, availableWidth + 2 - widthOf(title) - widthOf(action));
     return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
@@ -41,6 +41,7 @@ export function solvedLines(
   const done = standings.filter(({ isDone }) => isDone).length;
   return [
     `  ${paint.good(`✓ Solved. ${done} of ${plural(standings.length, 'task')} done.`)}`,
+    ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
     ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0
       ? []

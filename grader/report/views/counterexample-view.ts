@@ -1,5 +1,6 @@
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
+import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
@@ -65,14 +66,20 @@ function headlineOf(test: FailedTestResult): string {
   return isWrongRow(test) ? citation : `${citation}: ${violation === undefined ? summary : `${violation}.`}`;
 }
 
-function settingOf({ name, failure: { during, rows, servers, seed, events, keyEvents } }: FailedTestResult): string {
+function settingOf({
+  name,
+  suite,
+  failure: { during, rows, servers, seed, events, keyEvents },
+}: FailedTestResult): string {
   if (rows) return `Example: ${during ?? name}`;
   const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
+  const length = events === undefined ? [] : [`${shown === events ? '' : `${shown} of `}${plural(events, 'event')}`];
+  if (suite === FUZZ_TEST.suite) return [`Case: ${during ?? name}`, ...length.map((text) => `(${text})`)].join(' ');
   const details = [
     ...(during === undefined || seed !== undefined ? [] : [during]),
     ...(servers === undefined ? [] : [plural(servers, 'server')]),
     ...(seed === undefined ? [] : [`seed ${seed}`]),
-    ...(events === undefined ? [] : [`${shown === events ? '' : `${shown} of `}${plural(events, 'event')}`]),
+    ...length,
   ];
   return `Test: ${name}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }

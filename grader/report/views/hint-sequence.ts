@@ -3,6 +3,7 @@ import type { Mistake } from '../../diagnosis/mistake.ts';
 import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
+import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { Cause, TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { describeDifference } from './difference.ts';
@@ -69,7 +70,7 @@ export function hintsForCounterexample(
   );
   return {
     id: `cause ${cause?.function ?? test.name}`,
-    hints: [questionFor(test, cause), ruleFor(test, task), pointerFor(test.failure, cause, task)],
+    hints: [questionFor(test, cause), ruleFor(test, task), pointerFor(test, cause, task)],
     more: separate,
     above: [`No catalogued mistake matches the failure in “${test.name}”.`],
     below: separate,
@@ -117,7 +118,11 @@ function ruleFor({ name, source, verdict, failure }: FailedTestResult, task: str
   ].join(' ');
 }
 
-function pointerFor({ frame, location }: Failure, cause: Cause | undefined, task: string): string {
+function pointerFor(
+  { suite, failure: { frame, location } }: CounterexampleAdvice['test'],
+  cause: Cause | undefined,
+  task: string,
+): string {
   const [mark] = frame?.marks ?? [];
   const observed = mark?.notes.length ? ` Observed there: ${mark.notes.join(', ')}.` : '';
   const fallback = location ? `line ${location.line}` : cause && withLine(cause.function, cause.line);
@@ -129,7 +134,7 @@ function pointerFor({ frame, location }: Failure, cause: Cause | undefined, task
     cause?.did === undefined || cause.should === undefined
       ? ''
       : `Your code: ${cause.did}. The reference, which is only one correct solution: ${cause.should}. `;
-  return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}`;
+  return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}${suite === FUZZ_TEST.suite ? ' --fuzz' : ''}`;
 }
 
 function isRunaway({ finding }: Failure): boolean {

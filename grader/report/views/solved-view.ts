@@ -1,6 +1,7 @@
 import { inlineText } from '../../support/inline-text.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import type { Question } from '../../study/questions.ts';
+import { hasFuzzTargets } from '../../workbook/fuzz-targets.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { NextView } from './next-view.ts';
 
@@ -17,6 +18,8 @@ export interface SolvedView {
   /** Sample interview questions, as Markdown. `interview` is the command that starts the drill. */
   readonly questions: readonly string[];
   readonly interview: string;
+  /** The command that fuzzes the task, if it has targets. */
+  readonly fuzz?: string;
 }
 
 export function solvedView(root: string, task: string, questions: readonly Question[]): SolvedView {
@@ -29,6 +32,7 @@ export function solvedView(root: string, task: string, questions: readonly Quest
       .slice(0, QUESTIONS_SHOWN)
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
+    ...(hasFuzzTargets(root, task) && { fuzz: `npx grade fuzz ${shortId(task)}` }),
   };
 }
 
@@ -36,10 +40,11 @@ export function solvedView(root: string, task: string, questions: readonly Quest
  * Converts the follow-up material to commands for the HTML report. The next task is omitted, because the report's task
  * overview shows it.
  */
-export function solvedNextView({ designs, solution, questions, interview }: SolvedView): NextView {
+export function solvedNextView({ designs, solution, questions, interview, fuzz }: SolvedView): NextView {
   return {
     sentence: 'Solved. Before you go on:',
     commands: [
+      ...(fuzz === undefined ? [] : [{ command: fuzz, does: 'Search for bugs that the tests missed.' }]),
       ...(designs === '' ? [] : [{ command: solution, does: `Other correct solutions: ${designs}.` }]),
       ...(questions.length === 0
         ? []

@@ -1,0 +1,43 @@
+import { availableParallelism } from 'node:os';
+import { fuzzTask } from '../actions/fuzz-task.ts';
+import { resolveTask, withFuzzing } from '../actions/resolve-tasks.ts';
+import { requireInteger, runOptions, suiteOptions } from '../options.ts';
+import type { AddCommand } from '../session.ts';
+
+const SECONDS_DEFAULT = 60;
+const SECONDS_MAX = 86_400;
+const JOBS_MAX = 256;
+
+export const addFuzz: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'fuzz [task]',
+    'Search for bugs with generated clusters and inputs; changes no points',
+    (command) =>
+      command
+        .positional('task', { type: 'string', describe: 'Task number, name or folder (default: the last task graded)' })
+        .options({
+          time: {
+            type: 'number',
+            requiresArg: true,
+            describe: `Seconds to search (default: ${SECONDS_DEFAULT}, or no limit with --seeds)`,
+          },
+          seed: { ...runOptions.seed, describe: 'First seed (default: random, after the seeds that failed earlier)' },
+          seeds: { ...runOptions.seeds, describe: 'Stop after this many cases' },
+          jobs: { type: 'number', requiresArg: true, describe: 'Number of processes (default: one per core)' },
+        })
+        .example([
+          ['$0 fuzz task-08', 'Search for a minute'],
+          ['$0 fuzz task-08 --seed 1 --seeds 5000', 'Check the same 5,000 cases every time'],
+        ]),
+    async ({ task: selector, time, seed, seeds, jobs }) => {
+      const hasTimeLimit = time !== undefined || seeds === undefined;
+      const settings = {
+        ...suiteOptions({ seed, seeds, fresh: seed === undefined }),
+        seconds: hasTimeLimit ? requireInteger('--time', time ?? SECONDS_DEFAULT, 1, SECONDS_MAX) : null,
+        workers: jobs === undefined ? availableParallelism() : requireInteger('--jobs', jobs, 1, JOBS_MAX),
+        retriesFailures: seed === undefined,
+      };
+      const task = withFuzzing(session, await resolveTask(session, selector, 'grade fuzz task-03'));
+      finish(await fuzzTask(session, task, settings));
+    },
+  );

@@ -1,0 +1,83 @@
+import type { TestLine, UnreachedCode } from '../harness/suite/outcome.ts';
+import { FUZZ_TEST, type FuzzProgress } from '../results/fuzz-test.ts';
+import type { RunResult, Task } from '../results/model.ts';
+import { run, type RunRequest } from './run.ts';
+
+export interface FuzzRequest extends Pick<RunRequest, 'root' | 'toolkit' | 'limits' | 'signal'> {
+  /** A task that has the fuzz test. */
+  readonly task: Task;
+  readonly workers: number;
+  readonly firstSeed: number;
+  /** The number of new cases. If null, the search has no such limit. */
+  readonly seeds: number | null;
+  /** The seeds of earlier failures, which are checked first. */
+  readonly savedSeeds: readonly number[];
+  /** Once this is true, the search ends when every worker has passed one more new case, so a hang is still reported. */
+  readonly isTimeUp?: () => boolean;
+  readonly onProgress?: (progress: FuzzProgress) => void;
+}
+
+export interface FuzzOutcome extends FuzzProgress {
+  /** The result of the worker that failed, or else of the first one. A failure in it is not shrunk. */
+  readonly result: RunResult;
+  readonly failingSeed: number | undefined;
+  /** The submission's lines with code that no passing case ran, in ascending order. */
+  readonly unreachedLines: readonly number[];
+}
+
+interface Worker {
+  /** The seed that is being checked. */
+  seed?: number;
+  passed: number;
+  isDone?: boolean;
+  unreached?: readonly UnreachedCode[];
+}
+
+/** Checks generated cases in parallel processes, until one fails. */
+export async function searchForFailure(request: FuzzRequest): Promise<FuzzOutcome> {
+  const { task, workers: count, firstSeed, seeds, savedSeeds, signal, isTimeUp, onProgress, ...environment } = request;
+  const tasks = Array.from({ length: count }, () => ({ ...task }));
+  const workers = tasks.map((): Worker => ({ passed: 0 }));
+  const progress = (): FuzzProgress => ({
+    cases: workers.reduce((sum, { passed }) => sum + Math.max(0, passed - savedSeeds.length), 0),
+    savedCases: Math.min(savedSeeds.length, Math.max(...workers.map(({ passed }) => passed))),
+  });
+  const stop = new AbortController();
+  const { interrupted: _, ...all } = await run({
+    ...environment,
+    tasks,
+    children: count,
+    options: { firstSeed, seeds, untilFailure: true, search: { workers: count, savedSeeds } },
+    wanted: (name) => name === FUZZ_TEST.name,
+    signal: AbortSignal.any([stop.signal, ...(signal ? [signal] : [])]),
+    onAbnormalExit: () => stop.abort(),
+    onTest: (one, line) => {
+      const worker = workers[tasks.indexOf(one)] as Worker;
+      record(worker, line);
+      if (line.kind !== 'case' && line.kind !== 'end') return;
+      onProgress?.(progress());
+      worker.isDone = line.kind === 'end' || (worker.passed > savedSeeds.length && isTimeUp?.() === true);
+      if ((line.kind === 'end' && line.verdict !== 'pass') || workers.every(({ isDone }) => isDone)) stop.abort();
+    },
+  });
+  const failed = all.tasks.findIndex(({ tests }) => tests.some(({ failure }) => failure));
+  return {
+    ...progress(),
+    result: { ...all, tasks: all.tasks.filter((_task, i) => i === Math.max(0, failed)) },
+    failingSeed: workers[failed]?.seed,
+    unreachedLines: unreachedByAll(workers),
+  };
+}
+
+function record(worker: Worker, line: TestLine): void {
+  const endsCase = line.kind === 'case' || (line.kind === 'end' && line.verdict === 'pass');
+  if (endsCase && worker.seed !== undefined) worker.passed++;
+  if (line.kind === 'case') worker.seed = line.seed;
+  if (line.kind === 'coverage') worker.unreached = line.unreached;
+}
+
+function unreachedByAll(workers: readonly Worker[]): readonly number[] {
+  const [first = [], ...others] = workers.flatMap(({ unreached }) => (unreached ? [unreached] : []));
+  const common = first.filter(({ id }) => others.every((unreached) => unreached.some((code) => code.id === id)));
+  return [...new Set(common.map(({ line }) => line))].sort((a, b) => a - b);
+}
