@@ -77,6 +77,8 @@ export interface StepInput {
   readonly settle?: Settlement;
   /** Replace the state with a copy first, so that references held outside the state go stale. */
   readonly exchange?: boolean;
+  /** Raises the limit on loop iterations. */
+  readonly hasLargeInput?: boolean;
 }
 
 export type Settlement =

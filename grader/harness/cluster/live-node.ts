@@ -146,7 +146,7 @@ export class LiveNode implements HostedNode {
   /** Passes the event to the code and returns the previous state. */
   #begin(input: StepInput): StateCopy {
     beginStep();
-    resetStepLimits();
+    resetStepLimits(input.hasLargeInput);
     setActiveTrialCalls(this.#calls);
     this.now = input.now;
     this.disk = input.disk;

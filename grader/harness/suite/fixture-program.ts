@@ -1,6 +1,5 @@
 import { valueAt } from '../cluster/condition.ts';
 import { faultOf } from '../cluster/fault.ts';
-import { resetStepLimits } from '../cluster/step-limits.ts';
 import { frozenCopy, thawedCopy } from '../kernel/plain.ts';
 import type { Context, NodeId, NodeProgram } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
@@ -44,7 +43,6 @@ export function fixtureProgram<State extends object>(
       if (event.kind !== 'client') return undefined;
       const { sets, ...call } = event.message as Call;
       Object.assign(state, thawedCopy(sets));
-      resetStepLimits(call.hasLargeInput);
       return perform(call, state, contextOf(state, context), module, parts);
     },
   };

@@ -81,13 +81,19 @@ export class NodeFixture {
 
   async perform(message: Call): Promise<FixtureOutcome> {
     const request = ++this.#requests;
-    const now = message.atMs ?? 0;
-    let last = await this.#node.step({ event: { kind: 'client', message }, now, disk: this.#disk, request });
+    const { atMs: now = 0, hasLargeInput = false } = message;
+    let last = await this.#node.step({
+      event: { kind: 'client', message },
+      now,
+      hasLargeInput,
+      disk: this.#disk,
+      request,
+    });
     const effects: EmittedEffect[] = [];
     const output: string[] = [...last.output];
     const queue: Effect[] = [...this.#deferredTimers.splice(0), ...last.effects];
     const deliver = async (due: FollowUpEvent): Promise<void> => {
-      last = await this.#node.step({ now, ...due });
+      last = await this.#node.step({ now, hasLargeInput, ...due });
       output.push(...last.output);
       queue.push(...last.effects);
     };
