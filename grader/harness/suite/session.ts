@@ -357,7 +357,7 @@ export class Session {
     const { untilFailure, withoutCauses } = this.binding.options;
     if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
       return { verdict, failure };
-    if (isEndlessLoop(failure) || this.#isExplainedByTable(failure)) return { verdict, failure };
+    if (this.#isTooCostlyToSearch(failure)) return { verdict, failure };
     // Emit the verdict first: mixed with the reference, the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
     try {
@@ -377,6 +377,12 @@ export class Session {
       if (error instanceof HostTerminated) this.#trialHost = undefined;
       return { verdict, failure };
     }
+  }
+
+  #isTooCostlyToSearch(failure: Failure): boolean {
+    // Without a counterexample, every trial would repeat the whole exploration.
+    const needsExploration = failure.states !== undefined && !this.#reproduce;
+    return needsExploration || isEndlessLoop(failure) || this.#isExplainedByTable(failure);
   }
 
   /** Whether the failure is a long run and a table row has already identified the faulty function. */

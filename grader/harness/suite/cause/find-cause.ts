@@ -14,6 +14,9 @@ import {
 } from './trials.ts';
 import type { TrialCall, ExtraHandlerCall } from './trial-code-host.ts';
 
+/** A whole test also repeats the suite's own work, which the budget doesn't count, so fewer of its calls are tried. */
+const WHOLE_TEST_CALLS_MAX = 4;
+
 interface CauseSearchOptions {
   /** Groups of functions that must be replaced with the reference solution's as a whole. */
   readonly together?: readonly FunctionGroup[] | undefined;
@@ -291,7 +294,9 @@ async function findLastFixingCall(
   if (attempt.failure === undefined) return undefined;
   if (attempt.run?.ceiling || isLongStall(attempt)) return undefined;
   const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
-  for (const call of suspicious.slice(0, CALLS_MAX)) {
+  // Only a rerun of a whole test has no steps.
+  const callsMax = attempt.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;
+  for (const call of suspicious.slice(0, callsMax)) {
     const { attempt: patched } = await trials.run({ call, ...(own && { own }) });
     // The trial may pass only because the reference can't read the submission's private data and so does less than
     // usual.
