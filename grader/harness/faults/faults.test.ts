@@ -5,6 +5,9 @@ import { cutBetween, generateFaults, type FaultKind, type TimedFault } from './f
 
 const kinds: readonly FaultKind[] = [
   'crash',
+  'reboot',
+  'power-cut',
+  'random-links',
   'pause',
   'split',
   'isolate',
@@ -98,9 +101,9 @@ describe('generateFaults', () => {
   });
 
   test('targets only existing servers and the links between them', () => {
-    const known = new Set([...names(3), 'leader', 'crashed', 'paused']);
+    const known = new Set([...names(7), 'leader', 'crashed', 'paused']);
     for (let seed = 1; seed <= 50; seed++) {
-      for (const { action } of generate(seed, kinds, 3)) {
+      for (const { action } of generate(seed, kinds, 7)) {
         if ('node' in action) expect(known).toContain(action.node);
         if (action.do !== 'cut') continue;
         expect(action.links.every(([from, to]) => from !== to && known.has(from) && known.has(to))).toBe(true);
@@ -182,4 +185,12 @@ describe('cutBetween', () => {
         .sort(),
     ).toEqual(linksBetween('S2', 'S3').map(String).sort());
   });
+});
+
+test('removing a kind from independent episodes leaves the other episodes unchanged', () => {
+  const withKinds = (...chosen: FaultKind[]) =>
+    generateFaults({ kinds: chosen, episodes: 30, independent: true }, names(3), 0, 9000, randomFor(1, 'faults'));
+  const others = withKinds('split', 'crash', 'pause').filter(({ action }) => !['cut', 'heal'].includes(action.do));
+  expect(others.length).toBeGreaterThan(20);
+  expect(withKinds('crash', 'pause')).toEqual(expect.arrayContaining(others));
 });
