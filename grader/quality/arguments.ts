@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { shortId } from '../workbook/task-id.ts';
 import type { Sample } from './diagnoses.ts';
 
-const MEASUREMENTS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'scripts', 'speed'];
+const MEASUREMENTS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'scripts', 'speed'];
 /**
  * The steps that can be selected. `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. Neither runs
  * by default.

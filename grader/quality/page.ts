@@ -1,6 +1,7 @@
 import { shortId } from '../workbook/task-id.ts';
 import { BUSY, SEEDS } from './designs.ts';
 import type { Accuracy } from './accuracy.ts';
+import { FUZZ_SECONDS } from './fuzz.ts';
 import type { Provenance } from './provenance.ts';
 import type { ScriptProgress } from './scripts.ts';
 import { benchmarks } from './speed.ts';
@@ -110,7 +111,7 @@ function diagnosisSection({ tasks, tallies: { hints, causes } }: QualityPageData
   ];
 }
 
-function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: QualityPageData): readonly string[] {
+function falseFailureSection({ tasks, tallies: { designs, idle, fuzz }, scripts }: QualityPageData): readonly string[] {
   const row = (name: string, byTask: Tallies['designs']): Row => {
     const all = select(tasks, byTask);
     const sums = (['designs', 'tests', 'runs'] as const).map((key) => sumOf(all, (one) => one[key]));
@@ -124,10 +125,14 @@ function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: Qua
       : ` For ${unverified === sweeps.length ? 'all' : unverified} of them the record does not identify the scripts, so a script added during or after the sweep had fewer seeds, or none.`;
   return [
     '## False failures',
-    `The correct designs of a task share ${formatNumber(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.concurrency} gradings at once, an idle one runs one per processor.`,
-    table(['Machine', 'Designs', 'Tests', 'Runs', 'False failures'], [row('Busy', designs), row('Idle', idle)]),
+    `The correct designs of a task share ${formatNumber(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.concurrency} gradings at once, an idle one runs one per processor. Fuzzing gives each design ${FUZZ_SECONDS} seconds on all cores, and counts each generated case as a run.`,
+    table(
+      ['Machine', 'Designs', 'Tests', 'Runs', 'False failures'],
+      [row('Busy', designs), row('Idle', idle), row('Fuzzing', fuzz)],
+    ),
     list(tasks, designs, ({ failed }) => failed.map((text) => `${text} (busy)`)),
     list(tasks, idle, ({ failed }) => failed.map((text) => `${text} (idle)`)),
+    list(tasks, fuzz, ({ failed }) => failed.map((text) => `${text} (fuzzing)`)),
     sweeps.length === 0
       ? ''
       : `The scripted cluster scenarios of ${sweeps.length} tasks passed at least ${formatNumber(Math.min(...sweeps.map(({ seeds }) => seeds)))} seeds with the reference; the other designs shared as many.${caveat} A sweep restarts when the task’s suites or designs change.`,
@@ -168,6 +173,7 @@ function provenanceSection({ tasks, tallies, scripts }: QualityPageData): readon
         row('Faulty function', 'causes', tallies.causes),
         row('Busy machine', 'designs', tallies.designs),
         row('Idle machine', 'idle', tallies.idle),
+        row('Fuzzing', 'fuzz', tallies.fuzz),
         row('Scripted scenarios', 'scripts', scripts),
         ...benchmarks.map(({ name, description }) => row(description, `speed ${name}`, tallies.speed, [name])),
       ],

@@ -7,6 +7,7 @@ import { openMeasurementCache, type MeasurementCache } from './cache.ts';
 import { measureCauses } from './causes.ts';
 import { BUSY, IDLE, measureDesigns } from './designs.ts';
 import { listDiagnoses } from './diagnoses.ts';
+import { measureFuzzing } from './fuzz.ts';
 import { measureHints } from './hints.ts';
 import { classifyMutations, findStaleExemptions } from './exemptions.ts';
 import { renderQualityPage } from './page.ts';
@@ -20,7 +21,7 @@ import { recordTallies, type MutationStats, type Tallies, type TaskStats } from 
  * Measures the quality of suites and hints, runs the benchmarks and writes grader/docs/PROOF.md. Measurements that are
  * not selected keep their stored figures.
  *
- *   npm run proof [-- suites semantic-mutations hints causes designs idle scripts speed] [task-03 ...] [kernel ...]
+ *   npm run proof [-- suites semantic-mutations hints causes designs idle fuzz scripts speed] [task-03 ...] [kernel ...]
  *   npm run proof -- diagnoses task-03 [--seed 7] [--limit 100]
  *   npm run proof -- page
  */
@@ -76,6 +77,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   const causes = await measureEachTask('causes', measureCauses);
   const designs = await measureEachTask('designs', measureDesigns(BUSY));
   const idle = await measureEachTask('idle', measureDesigns(IDLE));
+  const fuzz = await measureEachTask('fuzz', measureFuzzing);
   for (const task of tasks)
     if (isSelected('scripts', task.id)) await soakTestScripts(root, task, provenance, (text) => console.error(text));
   const speed: Record<string, readonly string[]> = {};
@@ -95,6 +97,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
     causes: causes[i],
     designs: designs[i],
     idle: idle[i],
+    fuzz: fuzz[i],
   }));
   for (const taskStats of stats) if (chosen.includes(taskStats.id)) printSurvivors(root, taskStats);
   writePage(recordTallies(root, provenance, stats, speed));

@@ -46,7 +46,7 @@ test('keeps the results of other tasks when one task is measured again', () => {
   expect(page).toContain('- task-02: adjusted kill rate of 75 %, below the target of 95 %');
   expect(page).toContain('(without task-03) | `semantic-mutations` | aaa, bbb | not recorded, 2 cores |');
   expect(page).toContain(
-    '| Busy | 6 | 80 | 1,200 | 1 |\n| Idle | 3 | 40 | 600 | 0 |\n\n- task-02: sorted fails with seed 7 (busy)',
+    '| Busy | 6 | 80 | 1,200 | 1 |\n| Idle | 3 | 40 | 600 | 0 |\n| Fuzzing | 0 | 0 | 0 | 0 |\n\n- task-02: sorted fails with seed 7 (busy)',
   );
   expect(page).toContain('Idle machine (without task-01, task-03)');
 });

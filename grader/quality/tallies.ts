@@ -36,6 +36,8 @@ interface StoredStats {
   readonly designs: DesignStats;
   /** Correct solutions graded without overload. */
   readonly idle: DesignStats;
+  /** Correct solutions under `grade fuzz`. */
+  readonly fuzz: DesignStats;
 }
 
 export type Tallies = {
@@ -83,6 +85,7 @@ export function recordTallies(
     causes: merge('causes', ({ causes }) => causes),
     designs: merge('designs', ({ designs }) => designs),
     idle: merge('idle', ({ idle }) => idle),
+    fuzz: merge('fuzz', ({ fuzz }) => fuzz),
     speed: {
       ...before.speed,
       ...Object.fromEntries(Object.entries(speed).map(([name, lines]) => [name, { lines, ...provenance }])),
