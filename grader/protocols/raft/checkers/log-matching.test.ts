@@ -53,6 +53,14 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 
+  test('allows a single server to reuse a term that it lost in a crash', () => {
+    const trace = new TraceBuilder({ S1: {} })
+      .step('S1', { log: [entry(1, 'x')] })
+      .crashAndRestart('S1')
+      .step('S1', { log: [entry(1, 'y')] });
+    expect(trace.violation(logMatching)).toBeUndefined();
+  });
+
   test('ignores the order of an entry’s fields', () => {
     const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] })
