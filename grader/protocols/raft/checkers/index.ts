@@ -15,6 +15,7 @@ import { matchSoundness } from './match-soundness.ts';
 import { leaderNoOp } from './leader-no-op.ts';
 import { oneVote } from './one-vote.ts';
 import { replicationProgress } from './replication-progress.ts';
+import { randomTimeouts } from './random-timeouts.ts';
 import { readIndex } from './read-index.ts';
 import { replicaConsistency } from './replicas.ts';
 import { applyResultChecker } from './result.ts';
@@ -23,6 +24,7 @@ import { roles } from './roles.ts';
 import { linearizability } from '../../../harness/checkers/linearizability/fold.ts';
 import { snapshotCoverage } from './snapshot.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
+import { termDurability } from './term-durability.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 
@@ -36,6 +38,8 @@ const invariants = {
   'MATCH-MONO': matchMonotonic,
   PROGRESS: replicationProgress,
   DUR: durability,
+  'TERM-DUR': termDurability,
+  'RANDOM-TIMEOUT': randomTimeouts,
   'COMMIT-MONO': commitMonotonic,
   SNAPSHOT: snapshotCoverage,
   'CUT-MONO': compactionMonotonic,
