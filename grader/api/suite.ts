@@ -49,6 +49,24 @@ export {
   put,
   stepsWithin,
 } from '../protocols/raft/script.ts';
+export {
+  checkedSteps,
+  findMissingWrite,
+  findWrongField,
+  type CheckedStep,
+  type StepOutcome,
+} from '../protocols/raft/checked-steps.ts';
+export {
+  drawEntries,
+  drawEntryCount,
+  drawFollowerLog,
+  drawIndex,
+  drawLaterTerm,
+  drawLeaderships,
+  drawLogCommand,
+  type Leadership,
+} from '../protocols/raft/generators.ts';
+export { raftCoreSpace } from '../protocols/raft/core-space.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, orderOf } from '../protocols/paxos/ballots.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';

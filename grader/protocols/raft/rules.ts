@@ -46,6 +46,11 @@ export const raftRules = {
   },
 
   // Task 2: replication at the follower, in the order of Fig. 2's receiver steps.
+  receiver: {
+    id: 'AE-RECEIVER',
+    name: 'How a server handles AppendEntries',
+    source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 1 to 5)',
+  },
   currentLeader: {
     id: 'AE-1',
     name: 'A server follows only the leader of the current term',
@@ -105,6 +110,11 @@ export const raftRules = {
   },
 
   // Task 5: elections.
+  elections: {
+    id: 'ELECTIONS',
+    name: 'How a server votes and stands for election',
+    source: 'Raft §5.2, §5.4.1, Fig. 2 (RequestVote RPC; rules for candidates)',
+  },
   upToDate: {
     id: 'UP-TO-DATE',
     name: 'Only a candidate whose log is at least as up-to-date gets the vote',
