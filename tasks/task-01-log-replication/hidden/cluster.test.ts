@@ -8,8 +8,10 @@ import {
   overtakenByTerm,
   put,
   raftRules,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -18,6 +20,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { AppendEntries } from '#tasks/task-01-log-replication';
+import { leaderCalls, space } from './fuzz.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(3000);
 
@@ -393,4 +396,6 @@ test('replicates through loss, duplication, delay and pauses', async () => {
     checkers: ['ROLES', 'MATCH-MONO', ...checkers],
     seeds: 10,
   });
+  await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
+  await sample(leaderCalls, 20);
 });

@@ -8,6 +8,7 @@ import type {
   RaftState,
   Term,
 } from '#tasks/task-01-log-replication';
+import { findMessageProblem, isSameEntry, messagesOf } from './messages.ts';
 
 // A solution may track its in-flight requests. So every row starts with `becomeLeader`, and replies only to requests
 // that any correct leader must have sent by then.
@@ -93,14 +94,6 @@ function firstProblem(judges: readonly Judge[], outcomes: Outcomes): string | un
   return undefined;
 }
 
-/** Returns the AppendEntries messages that a call sent or returned. */
-function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
-  const made = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
-  return [...made, result].filter(
-    (value): value is AppendEntries => (value as AppendEntries | undefined)?.type === 'AppendEntries',
-  );
-}
-
 const wellFormed: Judge = (outcomes) => {
   for (const outcome of outcomes) {
     for (const message of messagesOf(outcome)) {
@@ -110,37 +103,6 @@ const wellFormed: Judge = (outcomes) => {
   }
   return undefined;
 };
-
-function findMessageProblem(message: AppendEntries, { log, currentTerm, commitIndex }: RaftState): string | undefined {
-  const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-  if (term !== currentTerm) return `it sent a message with term ${term}; expected currentTerm, ${currentTerm}`;
-  if (leaderId !== 'S1') return `it sent leaderId ${leaderId}; expected its own id, S1`;
-  if (!Array.isArray(entries)) return 'it sent a message whose entries field is not an array';
-  const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
-  if (expected === undefined)
-    return mismatch('prev-index-outside-log', `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`, {
-      prevLogIndex,
-    });
-  if (prevLogTerm !== expected)
-    return mismatch(
-      'wrong-prev-term',
-      `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
-    );
-  const wrong = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
-  if (wrong >= 0)
-    return mismatch(
-      'wrong-entries',
-      `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
-    );
-  if (leaderCommit > commitIndex)
-    return `it sent leaderCommit ${leaderCommit}; expected at most its commitIndex, ${commitIndex}`;
-  return undefined;
-}
-
-function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
-  const text = (entry: LogEntry | undefined): string => JSON.stringify(Object.entries(entry?.command ?? {}).sort());
-  return a?.term === b?.term && text(a) === text(b);
-}
 
 /** S1's final matchIndex for a peer. A missing value counts as 0. */
 const finalMatchIndex = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(-1)?.state.matchIndex?.[peer] ?? 0;

@@ -1,0 +1,45 @@
+import { canonicalText, mismatch, type CallOutcome } from '#harness/suite';
+import type { AppendEntries, LogEntry, RaftState } from '#tasks/task-01-log-replication';
+
+/** Returns the AppendEntries messages that a call sent or returned. */
+export function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
+  const made = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
+  return [...made, result].filter(
+    (value): value is AppendEntries => (value as AppendEntries | undefined)?.type === 'AppendEntries',
+  );
+}
+
+export function findMessageProblem(
+  message: AppendEntries,
+  { log, currentTerm, commitIndex }: RaftState,
+  self = 'S1',
+): string | undefined {
+  const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  if (term !== currentTerm) return `it sent a message with term ${term}; expected currentTerm, ${currentTerm}`;
+  if (leaderId !== self) return `it sent leaderId ${leaderId}; expected its own id, ${self}`;
+  if (!Array.isArray(entries)) return 'it sent a message whose entries field is not an array';
+  const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
+  if (expected === undefined)
+    return mismatch('prev-index-outside-log', `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`, {
+      prevLogIndex,
+    });
+  if (prevLogTerm !== expected)
+    return mismatch(
+      'wrong-prev-term',
+      `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
+    );
+  const wrong = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
+  if (wrong >= 0)
+    return mismatch(
+      'wrong-entries',
+      `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
+    );
+  if (leaderCommit > commitIndex)
+    return `it sent leaderCommit ${leaderCommit}; expected at most its commitIndex, ${commitIndex}`;
+  return undefined;
+}
+
+export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+  const text = (entry: LogEntry | undefined): string => canonicalText(entry?.command);
+  return a?.term === b?.term && text(a) === text(b);
+}
