@@ -7,8 +7,10 @@ import {
   note,
   put,
   raftRules,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -17,6 +19,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { AppendEntries } from '#tasks/task-02-log-matching';
+import { receiverCalls, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -452,4 +455,8 @@ test('keeps the logs matching through crashes and partitions', async () => {
     checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'],
     seeds: 10,
   });
+  await simulate(
+    simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
+  );
+  await sample(receiverCalls, 80);
 });

@@ -1,29 +1,9 @@
 import { figure7, logOf, mismatch, raftRules, table, tagged, test, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
+import { appendFromLog } from './messages.ts';
 
 type Log = readonly LogEntry[];
 type Judge = NonNullable<Row['judge']>;
-
-interface AppendOptions {
-  readonly term: Term;
-  readonly prevLogIndex: Index;
-  /** The number of entries after prevLogIndex. Defaults to 0, a heartbeat. */
-  readonly count?: number;
-  readonly leaderCommit?: Index;
-}
-
-/** Builds the AppendEntries that S1 would send with this log. */
-function appendFromLog(log: Log, { term, prevLogIndex, count = 0, leaderCommit = 0 }: AppendOptions): AppendEntries {
-  return {
-    type: 'AppendEntries',
-    term,
-    leaderId: 'S1',
-    prevLogIndex,
-    prevLogTerm: log[prevLogIndex - 1]?.term ?? 0,
-    entries: log.slice(prevLogIndex, prevLogIndex + count),
-    leaderCommit,
-  };
-}
 
 interface Example {
   readonly name: string;

@@ -1,0 +1,163 @@
+import {
+  checkedSteps,
+  drawCluster,
+  drawEntryCount,
+  drawIndex,
+  drawLeaderships,
+  drawList,
+  findMissingWrite,
+  findWrongField,
+  property,
+  raftCoreSpace,
+  raftRules,
+  swarm,
+  type CheckedStep,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Leadership,
+  type Random,
+  type Row,
+  type StepOutcome,
+} from '#harness/suite';
+import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
+import { appendFromLog } from './messages.ts';
+
+/** Judges one call by the receiver's steps in Raft Fig. 2. */
+function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | undefined {
+  const { before, state, result } = outcome;
+  const { currentTerm, votedFor, role, log, commitIndex, leaderId } = before;
+  const { term, prevLogIndex, prevLogTerm } = message;
+  const checkReply = (expected: object, reason: string): string | undefined =>
+    findWrongField(result, expected, reason, 'the reply’s ');
+  if (term < currentTerm) {
+    const reason = `a message of term ${term} is refused in term ${currentTerm}, and changes nothing`;
+    return (
+      checkReply({ term: currentTerm, success: false }, reason) ??
+      findWrongField(state, { currentTerm, votedFor, role, log, commitIndex, leaderId }, reason)
+    );
+  }
+  const ownTerm = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
+  const success = ownTerm === prevLogTerm;
+  return (
+    findWrongField(state, { currentTerm: term, role: 'follower' }, `the sender leads term ${term}`) ??
+    findWrongField(
+      state,
+      { votedFor: term > currentTerm ? null : votedFor },
+      'a vote lasts exactly as long as its term',
+    ) ??
+    checkReply({ term }, 'a reply carries currentTerm') ??
+    checkReply({ success }, `this log has ${ownTerm === undefined ? 'no entry' : `term ${ownTerm}`} at prevLogIndex`) ??
+    (success ? checkAccepted(message, outcome) : checkRefused(message, outcome)) ??
+    findMissingWrite(outcome, success ? ['currentTerm', 'log'] : ['currentTerm'])
+  );
+}
+
+function checkAccepted(
+  { prevLogIndex, entries, leaderCommit }: AppendEntries,
+  { before, state }: StepOutcome,
+): string | undefined {
+  const firstNew = entries.findIndex(({ term }, i) => before.log[prevLogIndex + i]?.term !== term);
+  const [log, reason] =
+    firstNew < 0
+      ? [before.log, 'the message has no new or conflicting entry']
+      : [
+          [...before.log.slice(0, prevLogIndex), ...entries],
+          `from index ${prevLogIndex + firstNew + 1} on, the log must hold just the message’s entries`,
+        ];
+  const verified = prevLogIndex + entries.length;
+  return (
+    findWrongField(state, { log }, reason) ??
+    findWrongField(
+      state,
+      { commitIndex: Math.max(before.commitIndex, Math.min(leaderCommit, verified)) },
+      `it was ${before.commitIndex}, leaderCommit is ${leaderCommit}, and the message verifies the log up to index ${verified}`,
+    )
+  );
+}
+
+/** The entry that failed the consistency check is wrong, so it may be deleted with all that follow it. */
+function checkRefused({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): string | undefined {
+  const log = before.log.slice(0, Math.max(prevLogIndex - 1, state.log?.length ?? 0));
+  return findWrongField(state, { log, commitIndex: before.commitIndex }, 'the message failed the consistency check');
+}
+
+/** Favours messages that start near the point where the leader's log and the follower's diverge. */
+function drawMessage(random: Random, leader: Leadership, followerLog: Leadership['log']): AppendEntries {
+  const { term, leaderId, log, commitIndex } = leader;
+  const agreed = log.findLastIndex((entry, i) => entry.term === followerLog[i]?.term) + 1;
+  const prevLogIndex = drawIndex(
+    random,
+    0,
+    random.pick([agreed, agreed, Math.min(agreed + 1, log.length), log.length]),
+  );
+  const count = random.chance(0.4) ? log.length : drawEntryCount(random);
+  const leaderCommit = drawIndex(random, 0, commitIndex);
+  return { ...appendFromLog(log, { term, prevLogIndex, count, leaderCommit }), leaderId };
+}
+
+/** Draws mostly new messages from successive leaders, and some late or repeated ones. */
+function drawMessages(random: Random, leaders: readonly Leadership[], initialLog: Leadership['log']): AppendEntries[] {
+  const messages: AppendEntries[] = [];
+  let likelyLog = initialLog;
+  for (const [i, leader] of leaders.entries()) {
+    drawList(random, 6, () => {
+      const sender = random.chance(0.15) ? random.pick(leaders.slice(0, i + 1)) : leader;
+      const isRepeated = messages.length > 0 && random.chance(0.2);
+      const message = isRepeated ? random.pick(messages) : drawMessage(random, sender, likelyLog);
+      const { term, prevLogIndex, prevLogTerm, entries } = message;
+      if (term === leader.term && entries.length > 0 && (likelyLog[prevLogIndex - 1]?.term ?? 0) === prevLogTerm)
+        likelyLog = leader.log.slice(0, prevLogIndex + entries.length);
+      messages.push(message);
+    });
+  }
+  return messages.length > 0 ? messages : [drawMessage(random, random.pick(leaders), initialLog)];
+}
+
+/** Draws a server that has followed `leader`, or a leader that took over from it in an unused term. */
+function drawState(
+  random: Random,
+  self: string,
+  leader: Leadership,
+  leaders: readonly Leadership[],
+): Pick<RaftState, 'currentTerm' | 'log'> & Partial<RaftState> {
+  const leads = leaders.every(({ term }) => term !== leader.term + 1) && random.chance(0.2);
+  const log = leader.log.slice(0, drawIndex(random, leads ? leader.commitIndex : 0, leader.log.length));
+  const commitIndex = drawIndex(random, 0, Math.min(log.length, leader.commitIndex));
+  return leads
+    ? { currentTerm: leader.term + 1, role: 'leader', votedFor: self, leaderId: self, log, commitIndex }
+    : { currentTerm: leader.term, votedFor: random.pick([null, leader.leaderId, self]), log, commitIndex };
+}
+
+function receiverRow(random: Random): Row {
+  const { servers, self, peers } = drawCluster(random, 2);
+  const leaders = drawLeaderships(random, peers);
+  const state = drawState(random, self, random.pick(leaders.slice(0, 2)), leaders);
+  let term = state.currentTerm;
+  let sets: Partial<RaftState> | undefined;
+  const steps = drawMessages(random, leaders, state.log).map((message, i): CheckedStep => {
+    // An election may come before the message.
+    if (random.chance(message.term > term ? 0.4 : 0.03)) {
+      term = random.pick([Math.max(term + 1, message.term), term + 1]);
+      const votedFor = random.pick([self, random.pick(peers)]);
+      sets = { currentTerm: term, votedFor, role: votedFor === self ? 'candidate' : 'follower', leaderId: null };
+    }
+    const call = { call: 'onAppendEntries', with: message, atMs: 20 * i, ...(sets && { sets }) };
+    // The node remembers the leader after the call.
+    sets = message.term >= term ? { leaderId: message.leaderId, heardAtMs: call.atMs } : undefined;
+    term = Math.max(term, message.term);
+    return { calls: [call], check: (outcome) => checkReceiver(message, outcome) };
+  });
+  return {
+    name: `${self} receives AppendEntries in a cluster of ${servers.length}`,
+    self,
+    servers,
+    ...checkedSteps(state, steps),
+    because: 'Every AppendEntries goes through the same steps, whatever messages came before it.',
+  };
+}
+
+export const receiverCalls: FuzzTarget = property({ rule: raftRules.receiver, row: receiverRow, weight: 30 });
+
+export const space: ConfigurationSpace = raftCoreSpace(['DUR', 'TERM-DUR', 'MATCH-SOUND', 'REPLIES']);
+
+export const targets: readonly FuzzTarget[] = [receiverCalls, swarm(space)];
