@@ -1,4 +1,5 @@
-import { logOf, raftRules, simulate, test, type Scenario, type ScriptStep } from '#harness/suite';
+import { logOf, raftRules, sample, simulate, test, type Scenario, type ScriptStep } from '#harness/suite';
+import { commits } from './fuzz.ts';
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
@@ -157,8 +158,8 @@ test("commits nothing that the leader's own crash could undo", () =>
     seeds: 5,
   }));
 
-test('keeps every committed entry through crashes and partitions', () =>
-  simulate({
+test('keeps every committed entry through crashes and partitions', async () => {
+  await simulate({
     scenario: {
       name: 'five servers, lossy network, crashes and partitions',
       servers: 5,
@@ -169,4 +170,6 @@ test('keeps every committed entry through crashes and partitions', () =>
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO', 'ES'],
     seeds: 20,
-  }));
+  });
+  await sample(commits, 400);
+});

@@ -1,5 +1,6 @@
-import { lookup, raftRules, table, tagged, test, type Row } from '#harness/suite';
+import { lookup, raftRules, sample, table, tagged, test, type Row } from '#harness/suite';
 import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
+import { quorums } from './fuzz.ts';
 
 const rule = raftRules.commitment;
 
@@ -93,8 +94,8 @@ test('finds the highest index that a majority holds', () =>
     ],
   }));
 
-test('needs more than half, in clusters of any size', () =>
-  table({
+test('needs more than half, in clusters of any size', async () => {
+  await table({
     rule,
     rows: [
       majorityRow([3], 3, 'A single server is its own majority.'),
@@ -113,7 +114,9 @@ test('needs more than half, in clusters of any size', () =>
         'Ten of ten are a majority.',
       ),
     ],
-  }));
+  });
+  await sample(quorums, 100);
+});
 
 test('compares indices as numbers', () =>
   table({

@@ -1,0 +1,86 @@
+import {
+  drawCluster,
+  drawCounter,
+  drawEntryCount,
+  drawIndex,
+  drawLaterTerm,
+  drawList,
+  lookup,
+  property,
+  raftCoreSpace,
+  raftRules,
+  shuffled,
+  swarm,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
+
+/** A correct solution may visit every index once per server, so indices stay far below 2^31. */
+const LARGE_INDEX = 70_000;
+const SERVERS_MAX = 35;
+
+function drawView(random: Random, lastIndex: Index, durableMin: Index = 0): QuorumView {
+  const { servers, self, peers } = drawCluster(random, 1, random.pick([12, 12, SERVERS_MAX]));
+  const low = random.pick([0, 0, Math.max(0, lastIndex - 4)]);
+  return {
+    self,
+    voters: random.chance(0.3) ? shuffled(servers, random) : random.pick([servers, [self, ...peers]]),
+    matchIndex: Object.fromEntries(peers.map((peer) => [peer, drawIndex(random, low, lastIndex)])),
+    lastDurableSelf: drawIndex(random, Math.max(low, durableMin), lastIndex),
+  };
+}
+
+/** Returns the highest index that a majority hold, with an explanation. */
+function majorityOf({ matchIndex, lastDurableSelf }: QuorumView): { readonly index: Index; readonly because: string } {
+  const held = [lastDurableSelf, ...Object.values(matchIndex)];
+  const copies = (index: Index): number => held.filter((last) => last >= index).length;
+  const needed = Math.floor(held.length / 2) + 1;
+  const index = Math.max(...held.filter((last) => copies(last) >= needed));
+  const enough = index === 0 ? '' : ` Entry ${index} is on ${copies(index)} of the disks.`;
+  return {
+    index,
+    because: `A majority of ${held.length} is ${needed}.${enough} Entry ${index + 1} is on ${copies(index + 1)} of the disks.`,
+  };
+}
+
+function quorumRow(random: Random): Row {
+  const lastIndex = random.chance(0.003) ? LARGE_INDEX : random.pick([3, 0, 1, 6, 11, 30, 101, 257, 1001]);
+  const view = drawView(random, lastIndex);
+  const { index, because } = majorityOf(view);
+  return {
+    name: `${view.self} leads a cluster of ${view.voters.length}`,
+    calls: [{ call: 'quorumMatch', with: view, ...(lastIndex > 300 && { hasLargeInput: true }) }],
+    returns: index,
+    because,
+  };
+}
+
+function commitRow(random: Random): Row {
+  let currentTerm = drawCounter(random);
+  const drawTerm = (): Term[] => {
+    currentTerm = drawLaterTerm(random, currentTerm);
+    return Array<Term>(drawEntryCount(random, 1500)).fill(currentTerm);
+  };
+  const inherited = drawList(random, 3, drawTerm).flat();
+  const terms = [0, ...inherited, ...drawTerm()];
+  // The inherited entries were written together with the leader's vote, at the latest.
+  const quorumView = drawView(random, terms.length - 1, inherited.length);
+  const { index, because } = majorityOf(quorumView);
+  const commitIndex = drawIndex(random, 0, Math.max(inherited.length, random.pick([0, index])));
+  const view: CommitView = { ...quorumView, commitIndex, currentTerm, termAt: lookup(terms) };
+  const isCurrent = terms[index] === currentTerm;
+  const termRule = `Entry ${index} is of ${isCurrent ? 'the current term, so it is committed' : 'an earlier term, so its copies don’t commit it'}.`;
+  return {
+    name: `${view.self} leads a cluster of ${view.voters.length} in term ${currentTerm}`,
+    calls: [{ call: 'nextCommitIndex', with: view, ...(terms.length > 100 && { hasLargeInput: true }) }],
+    returns: isCurrent ? index : commitIndex,
+    because: `${because} ${index > commitIndex ? termRule : `So commitIndex stays ${commitIndex}.`}`,
+  };
+}
+
+export const quorums: FuzzTarget = property({ rule: raftRules.commitment, row: quorumRow, weight: 100 });
+export const commits: FuzzTarget = property({ rule: raftRules.commitment, row: commitRow, weight: 200 });
+
+export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(raftCoreSpace([]))];
