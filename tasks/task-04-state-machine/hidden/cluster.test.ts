@@ -3,6 +3,7 @@ import {
   connect,
   note,
   raftRules,
+  sample,
   simulate,
   stepsWithin,
   test,
@@ -11,13 +12,12 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
+import { cas, get, set } from './commands.ts';
+import { backlogOf, committedLogs, machineCalls, manyKeys } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
 const ask = (node: string, command: Command): ScriptStep => ({ do: 'ask', node, message: { command } });
-const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
-const get = (key: string): Command => ({ op: 'get', key });
-const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
 const unknownCommand = { op: 'increment', key: '9', value: 1 } as unknown as Command;
 
 /** Waits until lastApplied equals `index` on all of `nodes`. */
@@ -101,8 +101,8 @@ const history: readonly Command[] = [
 
 const stateWithHistory: Partial<RaftState> = { currentTerm: 1, log: toEntries(1, history) };
 
-test('rebuilds the same machine after a crash', () =>
-  simulate({
+test('rebuilds the same machine after a crash', async () => {
+  await simulate({
     scenario: {
       name: 'servers crash one after the other, and apply their logs again from the first entry',
       servers: 3,
@@ -131,7 +131,9 @@ test('rebuilds the same machine after a crash', () =>
     },
     checkers,
     seeds: 5,
-  }));
+  });
+  await simulate(backlogOf(1100));
+});
 
 /** Commands commit in quick succession while `makeSlow` delays each server's state machine or disk. */
 const slowScenario = (name: string, makeSlow: (node: string) => ScriptStep): Scenario => ({
@@ -242,8 +244,8 @@ function edgeCaseCommand(count: number): object {
   return { command: kinds[(count * 3) % kinds.length] };
 }
 
-test('keeps the replicas alike through crashes and partitions', () =>
-  simulate({
+test('keeps the replicas alike through crashes and partitions', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages lost, doubled and late; crashes, partitions, slow machines',
       servers: 5,
@@ -259,4 +261,8 @@ test('keeps the replicas alike through crashes and partitions', () =>
     },
     checkers: [...checkers, 'COMMIT-MONO'],
     seeds: 20,
-  }));
+  });
+  await sample(machineCalls, 40);
+  await sample(committedLogs, 15);
+  await sample(manyKeys, 1);
+});

@@ -11,51 +11,25 @@ import {
   type Row,
 } from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
+import {
+  apply,
+  cas,
+  describeMismatch,
+  done,
+  found,
+  get,
+  matchesExpected,
+  noop,
+  refused,
+  remove,
+  set,
+  unknownCommand,
+  type Step,
+} from './commands.ts';
 
 type Judge = NonNullable<Row['judge']>;
 
-// Commands and expected results.
-
-const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
-const get = (key: string): Command => ({ op: 'get', key });
-const remove = (key: string): Command => ({ op: 'delete', key });
-const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
-const noop: Command = { op: 'noop' };
-/** An unknown operation with all the fields of a put and a cas. */
-const unknownCommand = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
-
-/** Matches a result with `ok: false` and any error message. */
-const refused = Symbol('refused');
-const found = (value: Plain): ApplyResult => ({ ok: true, value });
-const done = found(null);
-type ExpectedResult = ApplyResult | typeof refused;
-
-function matchesExpected(got: unknown, wanted: ExpectedResult): boolean {
-  const { ok, value, error } = (got ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
-  if (wanted === refused) return ok === false && typeof error === 'string';
-  return ok === true && wanted.ok && canonicalText(value) === canonicalText(wanted.value);
-}
-
-const formatExpected = (wanted: ExpectedResult): string =>
-  wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted);
-
-function formatCommand({ op, ...rest }: Command): string {
-  return [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
-}
-
-function describeMismatch(index: Index, command: Command, got: unknown, wanted: ExpectedResult): string {
-  return `result of entry ${index}, ${formatCommand(command)}: ${canonicalText(got)}; expected ${formatExpected(wanted)}`;
-}
-
-type Step = readonly [command: Command, wanted: ExpectedResult];
-
 // Rows that call applyCommand directly.
-
-const apply = (index: Index, command: Command): Call => ({
-  call: 'applyCommand',
-  on: 'machine',
-  with: { index, command },
-});
 
 interface Example {
   readonly name: string;

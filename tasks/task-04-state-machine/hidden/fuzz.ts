@@ -1,0 +1,217 @@
+import {
+  canonicalText,
+  checkedSteps,
+  connect,
+  drawCluster,
+  drawCounter,
+  drawIndex,
+  drawList,
+  findWrongField,
+  property,
+  raftCoreSpace,
+  raftRules,
+  simulate,
+  stepsWithin,
+  swarm,
+  type CheckedStep,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+  type Simulated,
+} from '#harness/suite';
+import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
+import { apply, describeMismatch, get, matchesExpected, set, type Step } from './commands.ts';
+import { ModelStore } from './model-store.ts';
+
+function checkResult(index: Index, [command, wanted]: Step, result: unknown): string | undefined {
+  return matchesExpected(result, wanted) ? undefined : describeMismatch(index, command, result, wanted);
+}
+
+/** Applies a command, and then changes its result as a caller may. */
+function commandStep(index: Index, step: Step): CheckedStep {
+  return {
+    calls: [{ ...apply(index, step[0]), spoiled: true }],
+    check: ({ result }) => checkResult(index, step, result),
+  };
+}
+
+function outOfOrderStep(random: Random, due: Index, command: Command): CheckedStep {
+  const index = random.pick([due + 1, due - 1, random.between(0, due - 1), due + drawCounter(random, 1)]);
+  return {
+    calls: [{ ...apply(index, command), refused: true }],
+    check: ({ result }) =>
+      result === 'refused' ? undefined : `it accepted entry ${index}; expected an Error, because entry ${due} is due`,
+  };
+}
+
+/** `contentsAt` has the expected contents at each call of `digest`, by the call's position. */
+function digestStep(contentsAt: ReadonlyMap<number, string>): CheckedStep {
+  return {
+    calls: [{ call: 'digest', on: 'machine', hasLargeInput: true }],
+    check: ({ result, history }) => {
+      if (typeof result !== 'string') return `it returned ${canonicalText(result)}; expected a string`;
+      const contents = contentsAt.get(history.length - 1);
+      const wrong = [...contentsAt].find(
+        ([at, other]) => at < history.length && (other === contents) !== (history[at]?.result === result),
+      );
+      if (!wrong) return undefined;
+      return wrong[1] === contents
+        ? `the contents are the same as at call ${wrong[0] + 1}, but the digest is different`
+        : `the contents have changed since call ${wrong[0] + 1}, but the digest is the same`;
+    },
+  };
+}
+
+/** Starts by filling the machine with `keyCount` keys. */
+function machineRow(random: Random, keyCount: number): Row {
+  const model = new ModelStore(random);
+  const steps: CheckedStep[] = [];
+  const contentsAt = new Map<number, string>();
+  let due = 1;
+  const addCommands = (commands: readonly Command[]): void => {
+    steps.push(...commands.map((command) => commandStep(due++, model.execute(command))));
+  };
+  const addDigest = (): void => {
+    contentsAt.set(steps.length, canonicalText(model.contents));
+    steps.push(digestStep(contentsAt));
+  };
+  addCommands(Array.from({ length: keyCount }, (_, i) => set(`k${i}`, i)));
+  drawList(random, 24, () => {
+    if (random.chance(0.7)) addDigest();
+    if (random.chance(0.1)) steps.push(outOfOrderStep(random, due, model.drawCommand()));
+    else addCommands(keyCount < 20 && random.chance(0.1) ? model.drawRebuild() : [model.drawCommand()]);
+  });
+  addDigest();
+  if (random.chance(0.8)) addCommands([...model.contents.keys()].slice(0, 5).map(get));
+  return {
+    name: 'commands and digests; the caller changes each result that it gets',
+    ...checkedSteps({}, steps),
+    because:
+      'Results and digests depend only on the keys and values that the commands so far have left in the machine.',
+  };
+}
+
+/** Commits the entries of `batch`, which end at `sets.commitIndex`. */
+function commitStep(
+  batch: readonly Step[],
+  sets: Pick<RaftState, 'log' | 'commitIndex' | 'currentTerm' | 'role'>,
+): CheckedStep {
+  const { log, commitIndex } = sets;
+  const indices = batch.map((_, i) => commitIndex - batch.length + 1 + i);
+  return {
+    calls: [{ call: 'applyCommitted', sets }],
+    check: ({ state, effects }) => {
+      const applied = effects.filter((effect) => effect.kind === 'apply');
+      const reason = `each entry up to commitIndex ${commitIndex} is applied once, in order`;
+      return (
+        findWrongField({ indices: applied.map(({ index }) => index) }, { indices }, reason, 'the list of reported ') ??
+        findWrongField(state, { lastApplied: commitIndex }, reason) ??
+        findWrongField(state, { log, commitIndex }, 'applyCommitted only reads the log and commitIndex') ??
+        applied
+          .map(
+            ({ index, entry, result }, i) =>
+              findWrongField(entry, { ...log[index - 1] }, 'the log says so', `in the report of entry ${index}, `) ??
+              checkResult(index, batch[i] as Step, result),
+          )
+          .find(Boolean)
+      );
+    },
+  };
+}
+
+/** Each round replaces the uncommitted entries, as a new leader may, and commits some of the new ones. */
+function logRow(random: Random): Row {
+  const { servers, self } = drawCluster(random, 2);
+  const model = new ModelStore(random);
+  const committed: LogEntry[] = [];
+  let term = drawCounter(random);
+  const drawRound = (): CheckedStep[] => {
+    term += 2;
+    const batch = drawList(random, 8, () => model.execute(model.drawCommand()));
+    committed.push(...batch.map(([command]) => ({ term, command })));
+    const log = [...committed, ...drawList(random, 2, () => ({ term, command: model.drawCommand() }))];
+    const sets = { log, currentTerm: term + random.between(0, 1), role: random.pick(['follower', 'leader'] as const) };
+    const later = batch.splice(batch.length - drawIndex(random, 0, batch.length));
+    const first = commitStep(batch, { ...sets, commitIndex: committed.length - later.length });
+    return later.length === 0 ? [first] : [first, commitStep(later, { ...sets, commitIndex: committed.length })];
+  };
+  const rounds = [drawRound(), ...drawList(random, 3, drawRound)].flat();
+  const keys = random.chance(0.8) ? [...model.contents.keys()] : [];
+  const reads = [...keys, ...keys].map((key, i) => commandStep(committed.length + 1 + i, model.execute(get(key))));
+  return {
+    name: `${self} applies its log; a caller of applyCommand changes each result that it gets`,
+    self,
+    servers,
+    ...checkedSteps({}, [...rounds, ...reads]),
+    because: `Each committed entry is applied once, and only commands change the machine. The committed commands are ${canonicalText(committed.map(({ command }) => command))}.`,
+  };
+}
+
+/** One call must apply the whole backlog, because no further call follows. */
+export function backlogOf(length: number): Simulated {
+  const { until } = stepsWithin(60_000);
+  const log = Array.from({ length }, (_, i) => ({ term: 1, command: set('k', i) }));
+  const message = {
+    type: 'AppendEntries',
+    term: 1,
+    leaderId: 'S1',
+    prevLogIndex: length,
+    prevLogTerm: 1,
+    entries: [],
+    leaderCommit: length,
+  };
+  return {
+    scenario: {
+      name: `S2 restarts, learns that entries 1 to ${length} are committed, and then hears from nobody`,
+      servers: 2,
+      manualTimers: ['election'],
+      start: { S1: { currentTerm: 1, log }, S2: { currentTerm: 1, log } },
+      script: [
+        connect(['S2']),
+        { do: 'inject', from: 'S1', to: 'S2', message },
+        until(
+          [{ node: 'S2', field: 'lastApplied', is: length }],
+          'S2 did not apply all committed entries',
+          raftRules.applying,
+        ),
+      ],
+    },
+    checkers: ['APPLY-ORDER'],
+    seeds: 1,
+  };
+}
+
+const core: ConfigurationSpace = raftCoreSpace(['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'ANSWER']);
+
+export const space: ConfigurationSpace = {
+  ...core,
+  faults: [...core.faults, 'slow-machine'],
+  dimensions: {
+    ...core.dimensions,
+    machines: {
+      'fast machines': {},
+      'erratic machines': { machine: { workMsMin: 0, workMsMax: 40 }, stabilizes: true },
+      'very slow machines': { machine: { workMsMin: 100, workMsMax: 600 }, stabilizes: true },
+    },
+    commands: {
+      'mixed operations': (_, random) => {
+        const model = new ModelStore(random);
+        const commands = Array.from({ length: 30 }, () => model.execute(model.drawCommand())[0]);
+        return { command: (count) => ({ command: commands[(count - 1) % commands.length] }) };
+      },
+    },
+  },
+};
+
+const rule = raftRules.operations;
+export const machineCalls: FuzzTarget = property({ rule, row: (random) => machineRow(random, 0), weight: 40 });
+export const manyKeys: FuzzTarget = property({
+  rule,
+  row: (random) => machineRow(random, random.between(0, 300)),
+  weight: 2,
+});
+export const committedLogs: FuzzTarget = property({ rule: raftRules.applying, row: logRow, weight: 20 });
+const backlogs: FuzzTarget = { weight: 1, check: (random) => simulate(backlogOf(random.between(1, 1500))) };
+
+export const targets: readonly FuzzTarget[] = [machineCalls, manyKeys, committedLogs, backlogs, swarm(space)];
