@@ -5,8 +5,10 @@ import {
   overtakenByTerm,
   put,
   raftRules,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -15,6 +17,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
+import { checkTimers, electionCalls, space } from './fuzz.ts';
 
 const { until } = stepsWithin(1500);
 
@@ -455,8 +458,8 @@ const requestInTerm2: RequestVote = {
   lastLogTerm: 1,
 };
 
-test('puts its own election off when it has given its vote', () =>
-  simulateAll({
+test('puts its own election off when it has given its vote', async () => {
+  await simulateAll({
     scenarios: [
       votesAndWaits('S1 is down; S2 votes for S3, and hears no more of it', 1, timeout('S3')),
       votesAndWaits('S1 is down; S2 votes for S3 in the term that it is in already', 2, {
@@ -468,7 +471,9 @@ test('puts its own election off when it has given its vote', () =>
     ],
     checkers: ['ES', 'ONE-VOTE'],
     seeds: 8,
-  }));
+  });
+  await checkTimers();
+});
 
 test('recovers from crashes and flapping partitions with nothing lost', async () => {
   await simulate({
@@ -492,4 +497,8 @@ test('recovers from crashes and flapping partitions with nothing lost', async ()
     checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
     seeds: 15,
   });
+  await simulate(
+    simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
+  );
+  await sample(electionCalls, 40);
 });

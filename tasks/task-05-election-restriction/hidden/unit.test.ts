@@ -4,6 +4,7 @@ import {
   mismatch,
   raftRules,
   results,
+  sample,
   table,
   tagged,
   test,
@@ -12,25 +13,29 @@ import {
 } from '#harness/suite';
 import type {
   LogEnd,
-  LogEntry,
   NodeId,
   RaftState,
   RequestVote,
   RequestVoteReply,
   Term,
 } from '#tasks/task-05-election-restriction';
+import {
+  asksForPreVotes,
+  campaign,
+  compareRow,
+  deliverPreVoteReply,
+  deliverRequest,
+  endOf,
+  expectedVote,
+  formatLogEnd,
+  leadOf,
+  requirePreVotes,
+  voteRequest,
+  type Log,
+} from './votes.ts';
+import { logComparisons } from './fuzz.ts';
 
-type Log = readonly LogEntry[];
 type Call = Row['calls'][number];
-
-const endOf = (log: Log): LogEnd => ({ lastLogTerm: log.at(-1)?.term ?? 0, lastLogIndex: log.length });
-
-/** Builds the RequestVote of a candidate with this log. */
-function voteRequest(candidateId: NodeId, term: Term, log: Log): RequestVote {
-  return { type: 'RequestVote', term, candidateId, ...endOf(log) };
-}
-
-const deliverRequest = (message: RequestVote): Call => ({ call: 'onRequestVote', with: message });
 
 /** Delivers the reply of `from` to the vote request that S1 sent in `requestTerm`. */
 function deliverReply(from: NodeId, requestTerm: Term, reply: RequestVoteReply, log: Log = []): Call {
@@ -48,21 +53,10 @@ function candidacyOf({ state, calls }: Row): Term | undefined {
   return answer?.request.term;
 }
 
-const campaign: Call = { call: 'startElection', mayWait: true };
-
 /** Grants the row's server a bare majority of pre-votes for `term`. */
 function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
   const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
   return voters.map((from) => deliverPreVoteReply(from, voteRequest(self, term, state?.log ?? [])));
-}
-
-/** Delivers a pre-vote reply, granted by default. */
-function deliverPreVoteReply(
-  from: NodeId,
-  request: RequestVote,
-  reply: RequestVoteReply = { term: request.term - 1, voteGranted: true },
-): Call {
-  return { call: 'onVoteReply', with: { from, request: { ...request, preVote: true }, reply }, mayWait: true };
 }
 
 function afterCandidacy(baseRow: Row, hasPreVote: boolean): Row {
@@ -78,21 +72,6 @@ function afterCandidacy(baseRow: Row, hasPreVote: boolean): Row {
     calls: calls.map((call) => ({ ...call, mayWait: true })),
   };
 }
-
-const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
-  effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
-
-/**
- * Fails the row unless pre-votes were requested. Otherwise the reference's `startElection`, which has no PreVote, would
- * appear to fix the failure when diagnosis swaps it in.
- */
-const requirePreVotes = (baseRow: Row): Row => ({
-  ...baseRow,
-  judge: (outcomes) =>
-    outcomes.some(asksForPreVotes)
-      ? baseRow.judge?.(outcomes)
-      : 'it requested no pre-votes, although it does in other elections',
-});
 
 interface CandidacyTable {
   readonly rule: Parameters<typeof table>[0]['rule'];
@@ -128,48 +107,13 @@ const ends: readonly LogEnd[] = [
   { lastLogTerm: 10, lastLogIndex: 10 },
 ];
 
-function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {
-  if (candidate.lastLogTerm !== voter.lastLogTerm) {
-    const isLater = candidate.lastLogTerm > voter.lastLogTerm;
-    return [
-      isLater,
-      `The last terms differ, so they decide, whatever the lengths: ${candidate.lastLogTerm} is ${isLater ? 'later' : 'earlier'} than ${voter.lastLogTerm}.`,
-    ];
-  }
-  if (candidate.lastLogIndex === voter.lastLogIndex)
-    return [true, 'Both logs have the same last index and term, so the candidate’s log is at least as up-to-date.'];
-  const isLonger = candidate.lastLogIndex > voter.lastLogIndex;
-  return [
-    isLonger,
-    `The last terms are equal, so the longer log is more up-to-date: here the ${isLonger ? 'candidate' : 'voter'}’s.`,
-  ];
-}
-
-const formatLogEnd = ({ lastLogTerm, lastLogIndex }: LogEnd): string => `index ${lastLogIndex}, term ${lastLogTerm}`;
-
-/** A row's state is passed as the first argument, so here it holds the end of the candidate's log. */
-/** How far the candidate's log is ahead of the voter's. `Evidence.wrongVotes` reads these inputs. */
-function leadOf(candidate: LogEnd, voter: LogEnd): Record<string, number> {
-  return { byTerm: candidate.lastLogTerm - voter.lastLogTerm, byLength: candidate.lastLogIndex - voter.lastLogIndex };
-}
-
-function compareRow(candidate: LogEnd, voter: LogEnd): Row {
-  const [returns, because] = expectedVote(candidate, voter);
-  return {
-    name: `${formatLogEnd(candidate)} asks ${formatLogEnd(voter)}`,
-    inputs: leadOf(candidate, voter),
-    state: candidate as Partial<RaftState>,
-    calls: [{ call: 'isUpToDate', with: voter }],
-    returns,
-    because,
-  };
-}
-
-test('compares the last terms first, and then the lengths', () =>
-  table({
+test('compares the last terms first, and then the lengths', async () => {
+  await table({
     rule: raftRules.upToDate,
     rows: ends.flatMap((candidate) => ends.map((voter) => compareRow(candidate, voter))),
-  }));
+  });
+  await sample(logComparisons, 80);
+});
 
 // Voting with the logs of Figures 7 and 8.
 

@@ -1,0 +1,206 @@
+import {
+  drawCounter,
+  drawEntries,
+  drawIndex,
+  drawLaterTerm,
+  drawList,
+  findMissingWrite,
+  findWrongField,
+  shuffled,
+  type Call,
+  type CheckedStep,
+  type Random,
+  type StepOutcome,
+} from '#harness/suite';
+import type {
+  LogEnd,
+  NodeId,
+  RaftState,
+  RequestVote,
+  RequestVoteReply,
+  Term,
+} from '#tasks/task-05-election-restriction';
+import { campaign, deliverPreVoteReply, deliverRequest, endOf, expectedVote, voteRequest } from './votes.ts';
+
+type ModelState = Pick<RaftState, 'currentTerm' | 'votedFor' | 'role' | 'leaderId' | 'log' | 'commitIndex'>;
+
+interface Election {
+  readonly request: RequestVote;
+  readonly replies: Map<NodeId, RequestVoteReply>;
+}
+
+export interface Setup {
+  readonly self: NodeId;
+  readonly peers: readonly NodeId[];
+  readonly hasPreVote: boolean;
+}
+
+/** The longest election timeout. Leader stickiness has expired by then. */
+const TIMEOUT_MS = 300;
+
+/** Draws a log end that is often equal or close to `other` in its term, its index or both. */
+export function drawLogEnd(random: Random, other: LogEnd, termMax: Term = Infinity): LogEnd {
+  const near = (value: number): number =>
+    random.chance(0.25) ? drawCounter(random) : value + random.pick([0, 0, 1, -1]);
+  const [lastLogTerm, lastLogIndex] = [Math.min(termMax, near(other.lastLogTerm)), near(other.lastLogIndex)];
+  return lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : endOf([]);
+}
+
+/** Requires that every peer gets the request, after a write. */
+function checkRequests({ effects }: StepOutcome, peers: readonly NodeId[], request: RequestVote): string | undefined {
+  const sends = effects
+    .filter((effect) => effect.kind === 'send')
+    .filter(({ message }) => !(message as RequestVote).preVote);
+  const missed = peers.find((peer) => !sends.some(({ to }) => to === peer));
+  if (missed) return `it sent no RequestVote to ${missed}; a candidate asks every peer`;
+  if (sends[0] && effects.indexOf(sends[0]) < effects.findIndex(({ kind }) => kind === 'persist'))
+    return 'it asked for votes before its own vote was on disk';
+  const reason = 'a request names the candidate, its term and its last entry';
+  return sends.map(({ message }) => findWrongField(message, request, reason, 'the request’s ')).find(Boolean);
+}
+
+/** Builds calls for one server and tracks its expected state. Skips events on which correct designs may disagree. */
+export class ElectionScript {
+  readonly steps: CheckedStep[] = [];
+  readonly #random: Random;
+  readonly #setup: Setup;
+  readonly #state: ModelState;
+  readonly #elections: Election[] = [];
+  readonly #requests = new Map<string, RequestVote>();
+  #sets: Partial<RaftState> | undefined;
+  #nowMs = TIMEOUT_MS;
+
+  constructor(random: Random, setup: Setup, state: Omit<ModelState, 'role' | 'leaderId'>) {
+    this.#random = random;
+    this.#setup = setup;
+    this.#state = { role: 'follower', leaderId: null, ...state };
+  }
+
+  /** A candidate asks for this server's vote. */
+  receiveRequest(): void {
+    const state = this.#state;
+    const request = this.#drawRequest();
+    if (this.#isAmbiguous(request)) return;
+    if (this.#setup.hasPreVote && this.#random.chance(0.2))
+      return this.#add([deliverRequest({ ...request, preVote: true })], 'a PreVote changes nothing at the voter');
+    const isLater = this.#adopt(request.term);
+    const objection = this.#objectionTo(request);
+    if (objection === undefined) state.votedFor = request.candidateId;
+    const reply = { term: state.currentTerm, voteGranted: objection === undefined };
+    const reason = `${isLater ? 'the request begins a later term, and ' : ''}${objection ?? 'the candidate’s log is up-to-date and no other server has the vote'}`;
+    this.#add([deliverRequest(request)], reason, ({ result }) => findWrongField(result, reply, reason, 'the reply’s '));
+  }
+
+  /** The election timer fires, and some peers reply. */
+  startElection(): void {
+    const [state, { self, peers, hasPreVote }] = [this.#state, this.#setup];
+    if (state.role === 'leader') return;
+    this.#nowMs += TIMEOUT_MS;
+    this.#adopt(state.currentTerm + 1);
+    Object.assign(state, { votedFor: self, role: peers.length === 0 ? 'leader' : 'candidate' });
+    const election: Election = { request: voteRequest(self, state.currentTerm, state.log), replies: new Map() };
+    this.#elections.unshift(election);
+    const preVotes = hasPreVote ? peers.map((from) => deliverPreVoteReply(from, election.request)) : [];
+    this.#add([campaign, ...preVotes], 'an election begins the next term with the server’s own vote', (outcome) =>
+      checkRequests(outcome, peers, election.request),
+    );
+    const voters = shuffled(peers, this.#random).slice(0, drawIndex(this.#random, 0, peers.length));
+    for (const from of voters) {
+      if (this.#random.chance(0.1)) this.receiveRequest();
+      if (this.#random.chance(0.2)) this.receiveReplies();
+      this.#receiveReply(election, from);
+    }
+  }
+
+  /** Replies arrive, which may be repeated or belong to earlier elections. */
+  receiveReplies(): void {
+    const random = this.#random;
+    if (this.#elections.length === 0) return;
+    drawList(random, 3, () => this.#receiveReply(random.pick(this.#elections), random.pick(this.#setup.peers)));
+  }
+
+  /** A leader of a later term changes the log, and then falls silent. */
+  followLeader(): void {
+    const [random, state] = [this.#random, this.#state];
+    this.#adopt(drawLaterTerm(random, state.currentTerm));
+    const entries = drawEntries(random, state.currentTerm, 12);
+    if (entries.length > 0)
+      state.log = [...state.log.slice(0, drawIndex(random, state.commitIndex, state.log.length)), ...entries];
+    state.leaderId = random.pick(this.#setup.peers);
+    this.#sets = { ...state, heardAtMs: this.#nowMs };
+    this.#nowMs += random.pick([TIMEOUT_MS, 160]);
+  }
+
+  #drawRequest(): RequestVote {
+    const [random, { currentTerm, log }] = [this.#random, this.#state];
+    const term = Math.max(
+      1,
+      random.chance(0.4) ? drawLaterTerm(random, currentTerm) : currentTerm - random.pick([0, 0, 0, 1]),
+    );
+    const candidateId = random.pick(this.#setup.peers);
+    const key = `${candidateId} ${term}`;
+    const request = this.#requests.get(key) ?? {
+      ...voteRequest(candidateId, term, []),
+      ...drawLogEnd(random, endOf(log), term - 1),
+    };
+    this.#requests.set(key, request);
+    return request;
+  }
+
+  /** A sticky leader may ignore a later term, a term with a known leader needs no vote, and a vote may be repeated. */
+  #isAmbiguous(request: RequestVote): boolean {
+    const { role, currentTerm, leaderId, votedFor } = this.#state;
+    if (request.term !== currentTerm) return request.term > currentTerm && role === 'leader';
+    return this.#objectionTo(request) === undefined ? leaderId !== null : votedFor === request.candidateId;
+  }
+
+  #objectionTo(request: RequestVote): string | undefined {
+    const { currentTerm, votedFor, log } = this.#state;
+    if (request.term < currentTerm) return `term ${request.term} is over`;
+    if (votedFor !== null && votedFor !== request.candidateId) return `${votedFor} has the vote of term ${currentTerm}`;
+    const [isUpToDate] = expectedVote(request, endOf(log));
+    return isUpToDate ? undefined : 'the candidate’s log is less up-to-date than this server’s';
+  }
+
+  #receiveReply({ request, replies }: Election, from: NodeId): void {
+    const [random, state] = [this.#random, this.#state];
+    const servers = this.#setup.peers.length + 1;
+    const count = (granted: boolean): number =>
+      [...replies.values()].filter((one) => one.voteGranted === granted).length;
+    const term = random.chance(0.4 / servers) ? drawLaterTerm(random, request.term) : request.term;
+    // A candidate may give up once it can't win, so refusals stay a minority.
+    const mayRefuse = 2 * (count(false) + 1) < servers;
+    const reply = replies.get(from) ?? {
+      term,
+      voteGranted: term === request.term && !(mayRefuse && random.chance(0.4)),
+    };
+    replies.set(from, reply);
+    const calls = [{ call: 'onVoteReply', with: { from, request, reply } }];
+    if (this.#adopt(reply.term)) return this.#add(calls, 'the reply has a later term');
+    if (request.term < state.currentTerm) return this.#add(calls, 'the reply belongs to an earlier election');
+    const votes = count(true) + 1;
+    if (2 * votes > servers) state.role = 'leader';
+    this.#add(calls, `it has ${votes} of ${servers} votes in this term, including its own`);
+  }
+
+  #adopt(term: Term): boolean {
+    if (term <= this.#state.currentTerm) return false;
+    Object.assign(this.#state, { currentTerm: term, votedFor: null, role: 'follower', leaderId: null });
+    return true;
+  }
+
+  #add(calls: readonly Call[], reason: string, check?: CheckedStep['check']): void {
+    const [{ leaderId, log, commitIndex, ...expected }, sets] = [this.#state, this.#sets];
+    const knowsNoLeader = leaderId === null && expected.role !== 'leader';
+    this.#sets = undefined;
+    this.steps.push({
+      calls: calls.map((call, i) => ({ atMs: this.#nowMs, mayWait: true, ...call, ...(i === 0 && sets && { sets }) })),
+      check: (outcome) =>
+        findWrongField(outcome.state, expected, reason) ??
+        findWrongField(outcome.state, knowsNoLeader ? { leaderId } : {}, 'the leader of this term is unknown') ??
+        findWrongField(outcome.state, { log, commitIndex }, 'elections change neither the log nor commitIndex') ??
+        findMissingWrite(outcome, ['currentTerm', 'votedFor']) ??
+        check?.(outcome),
+    });
+  }
+}

@@ -1,0 +1,58 @@
+import { connect, logOf, raftRules, stepsWithin, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import type { NodeId, RaftState, RequestVote } from '#tasks/task-05-election-restriction';
+import { voteRequest } from './votes.ts';
+
+const log = logOf(1, 2);
+/** The requests arrive just before the first election timer can fire. */
+const ASKED_AT_MS = 140;
+/** The longest election timeout, with time for a few writes. */
+const TIMEOUT_MS = 310;
+
+const voters: readonly NodeId[] = ['S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
+
+/** S1 asks eight isolated servers, so that one run samples eight timeouts. */
+function askVoters(name: string, state: Partial<RaftState>, message: RequestVote, ending: ScriptStep): Scenario {
+  return {
+    name,
+    servers: voters.length + 1,
+    network: { delayMsMin: 1, delayMsMax: 1 },
+    disk: { writeMsMin: 0, writeMsMax: 0 },
+    start: Object.fromEntries(voters.map((id) => [id, { currentTerm: 4, log, ...state }])),
+    script: [
+      connect(),
+      wait(ASKED_AT_MS),
+      ...voters.map((to): ScriptStep => ({ do: 'inject', from: 'S1', to, message })),
+      ending,
+    ],
+  };
+}
+
+function allStandWithin(withinMs: number, otherwise: string): ScriptStep {
+  const areCandidates = voters.map((node) => ({ node, field: 'votedFor', is: node }));
+  return stepsWithin(withinMs).until(areCandidates, otherwise, raftRules.electionTimer);
+}
+
+function refusal(reason: string, state: Partial<RaftState>, message: RequestVote): Scenario {
+  const otherwise = 'a server has granted no vote and heard no leader for 300 ms, but does not stand for election';
+  return askVoters(
+    `eight servers refuse their votes, because ${reason}`,
+    state,
+    message,
+    allStandWithin(TIMEOUT_MS - ASKED_AT_MS, otherwise),
+  );
+}
+
+const grant = (ending: ScriptStep): Scenario =>
+  askVoters('eight servers vote for S1, and hear no more of it', {}, voteRequest('S1', 5, log), ending);
+
+/** With PreVote, an isolated server's state doesn't show that it has timed out. */
+export function timerScenarios(hasPreVote: boolean): readonly Scenario[] {
+  if (hasPreVote) return [grant(wait(TIMEOUT_MS))];
+  return [
+    grant(allStandWithin(TIMEOUT_MS, 'a server voted more than 300 ms ago, but does not stand for election')),
+    refusal('the request is of an earlier term', {}, voteRequest('S1', 3, log)),
+    refusal('the candidate’s log is behind', {}, voteRequest('S1', 4, logOf(1))),
+    refusal('the candidate’s log is behind in a later term', {}, voteRequest('S1', 5, logOf(1))),
+    refusal('they have voted for another server', { votedFor: 'S9' }, voteRequest('S1', 4, log)),
+  ];
+}
