@@ -902,4 +902,42 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'does not persist without peers',
+    edits: [
+      {
+        find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
+        replace:
+          '  ctx.log.append(state, { term: state.currentTerm, command: message.command });\n  if (ctx.peers.length === 0) return;',
+      },
+    ],
+  },
+  {
+    about: 'does not append a get',
+    edits: [
+      {
+        find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
+        replace:
+          "  if (message.command.op === 'get') return;\n  ctx.log.append(state, { term: state.currentTerm, command: message.command });",
+      },
+    ],
+  },
+  {
+    about: 'goes back by at most 64 entries',
+    edits: [
+      {
+        find: 'request.prevLogIndex > matchIndex',
+        replace: 'request.prevLogIndex > Math.max(matchIndex, state.log.length - 64)',
+      },
+    ],
+  },
+  {
+    about: 'clears its vote at a repeated reply of the new term',
+    edits: [
+      {
+        find: 'reply.term > state.currentTerm',
+        replace: "reply.term > state.currentTerm || (state.role !== 'leader' && reply.term === state.currentTerm)",
+      },
+    ],
+  },
 ];

@@ -435,4 +435,21 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'takes S10 for S1',
+    edits: [{ find: 'voter === self', replace: 'voter.startsWith(self)' }],
+  },
+  {
+    about: 'never needs more than five servers',
+    edits: [{ find: 'Math.floor(voters.length / 2) + 1', replace: 'Math.min(5, Math.floor(voters.length / 2) + 1)' }],
+  },
+  {
+    about: 'commits the whole log of a single server',
+    edits: [
+      {
+        find: '  const candidate = quorumMatch(view);',
+        replace: '  if (view.voters.length === 1) return view.lastDurableSelf;\n  const candidate = quorumMatch(view);',
+      },
+    ],
+  },
 ];

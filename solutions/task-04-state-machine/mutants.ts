@@ -611,4 +611,30 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'applies at most 256 entries in a call',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex)',
+        replace: 'for (let count = 0; count < 256 && state.lastApplied < state.commitIndex; count++)',
+      },
+    ],
+  },
+  {
+    about: 'accepts a get out of order',
+    edits: [{ find: 'index !== due', replace: "index !== due && command.op !== 'get'" }],
+  },
+  {
+    about: 'skips the comparison if a cas would change nothing',
+    edits: [
+      {
+        find: "    case 'cas':",
+        replace: "    case 'cas':\n      if (textOf(values.get(command.key)) === textOf(command.value)) return done;",
+      },
+    ],
+  },
+  {
+    about: 'compares only the start of a long text',
+    edits: [{ find: 'return JSON.stringify(value);', replace: 'return JSON.stringify(value.slice(0, 256));' }],
+  },
 ];

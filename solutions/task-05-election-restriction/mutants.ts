@@ -1073,4 +1073,31 @@ export const mutants = [
     design: 'sticky',
     edits: [{ find: 'heardAtMs < ELECTION_TIMEOUT_MS_MIN', replace: 'heardAtMs < 2 * ELECTION_TIMEOUT_MS_MIN' }],
   },
+  {
+    about: 'waits a fixed time after a vote',
+    edits: [{ find: '    resetElectionTimer(ctx);', replace: "    ctx.setTimer('election', 200);" }],
+  },
+  {
+    about: 'resets the timer when it refuses an earlier term',
+    edits: [
+      {
+        find: '  if (voteGranted) {',
+        replace: '  if (message.term < state.currentTerm) resetElectionTimer(ctx);\n  if (voteGranted) {',
+      },
+    ],
+  },
+  {
+    about: 'does not persist its term when it is alone',
+    edits: [{ find: '[ctx.id];\n  void', replace: '[ctx.id];\n  if (ctx.peers.length > 0) void' }],
+  },
+  {
+    about: 'skips the log comparison for the candidate that it last voted for',
+    edits: [
+      {
+        find: 'const voteGranted = message.term === state.currentTerm && isFree && isUpToDate(message, logEnd(state, ctx));',
+        replace:
+          'const voteGranted = message.term === state.currentTerm && isFree && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
+      },
+    ],
+  },
 ];
