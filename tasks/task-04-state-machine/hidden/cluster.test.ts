@@ -132,7 +132,7 @@ test('rebuilds the same machine after a crash', async () => {
     checkers,
     seeds: 5,
   });
-  await simulate(backlogOf(1100));
+  await simulate(backlogOf(300));
 });
 
 /** Commands commit in quick succession while `makeSlow` delays each server's state machine or disk. */

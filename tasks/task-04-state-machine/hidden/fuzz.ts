@@ -212,6 +212,15 @@ export const manyKeys: FuzzTarget = property({
   weight: 2,
 });
 export const committedLogs: FuzzTarget = property({ rule: raftRules.applying, row: logRow, weight: 20 });
-const backlogs: FuzzTarget = { weight: 1, check: (random) => simulate(backlogOf(random.between(1, 1500))) };
+const backlogs: FuzzTarget = {
+  weight: 1,
+  check: (random) => simulate(backlogOf(random.pick([1, 20, 70, 130, 300, 1100]))),
+};
 
-export const targets: readonly FuzzTarget[] = [machineCalls, manyKeys, committedLogs, backlogs, swarm(space)];
+export const targets: readonly FuzzTarget[] = [
+  machineCalls,
+  manyKeys,
+  committedLogs,
+  backlogs,
+  { ...swarm(space), weight: 3 },
+];

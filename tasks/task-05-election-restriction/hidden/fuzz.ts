@@ -77,7 +77,8 @@ export const logComparisons: FuzzTarget = property({
   rule: raftRules.upToDate,
   row: (random) => {
     const voter = drawLogEnd(random, { lastLogTerm: drawCounter(random), lastLogIndex: drawCounter(random) });
-    return compareRow(drawLogEnd(random, voter), voter);
+    const lastLogIndex = random.chance(0.5) ? drawCounter(random) : voter.lastLogIndex;
+    return compareRow(drawLogEnd(random, { ...voter, lastLogIndex }), voter);
   },
 });
 
