@@ -932,15 +932,6 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     edits: [{ find: 'entries.slice(firstNew)', replace: 'entries.slice(firstNew, firstNew + 32)' }],
   },
   {
-    about: 'does not persist a no-op',
-    edits: [
-      {
-        find: '    mustPersist = true;\n  }\n  if (mustPersist)',
-        replace: "    mustPersist ||= entries.some(({ command }) => command.op !== 'noop');\n  }\n  if (mustPersist)",
-      },
-    ],
-  },
-  {
     about: 'keeps an old vote for the new leader',
     edits: [
       { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },

@@ -1,6 +1,6 @@
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
-import type { CallOutcome, Row } from '../../harness/suite/row.ts';
+import { describeRow, type CallOutcome, type Row } from '../../harness/suite/row.ts';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
 
 /** The outcome of a step's last call, with the effects of all its calls. */
@@ -20,7 +20,7 @@ export interface CheckedStep {
 export function checkedSteps(
   state: Partial<RaftState>,
   steps: readonly CheckedStep[],
-): Required<Pick<Row<RaftState>, 'state' | 'calls' | 'judge'>> {
+): Required<Pick<Row<RaftState>, 'state' | 'calls' | 'judge' | 'shown'>> {
   const judge = (outcomes: readonly CallOutcome<RaftState>[]): string | undefined => {
     let start = 0;
     for (const { calls, check } of steps) {
@@ -28,12 +28,16 @@ export function checkedSteps(
       const before = { ...(outcomes[start - 1]?.state ?? { ...freshRaftState(), ...state }), ...calls[0]?.sets };
       const effects = history.slice(start).flatMap((outcome) => outcome.effects);
       const problem = check({ ...(history.at(-1) as CallOutcome<RaftState>), effects, before, history });
-      if (problem !== undefined) return `call ${start + 1} of ${outcomes.length}, ${calls[0]?.call}: ${problem}`;
+      if (problem !== undefined) return `#${start + 1} ${calls[0]?.call}: ${problem}`;
       start = history.length;
     }
     return undefined;
   };
-  return { state, calls: steps.flatMap(({ calls }) => calls), judge };
+  const calls = steps.flatMap((step) => step.calls);
+  // Failures and replies refer to calls by number.
+  const numbered = calls.map((call, i) => ({ ...call, call: `#${i + 1} ${call.call}` }));
+  const shown = describeRow({ name: '', because: '', self: 'the server starts', state, calls: numbered });
+  return { state, calls, judge, shown };
 }
 
 /** Describes the first of the expected fields that has another value in a state or message. */

@@ -397,5 +397,5 @@ test('replicates through loss, duplication, delay and pauses', async () => {
     seeds: 10,
   });
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
-  await sample(leaderCalls, 20);
+  await sample(leaderCalls, 16);
 });

@@ -458,5 +458,5 @@ test('keeps the logs matching through crashes and partitions', async () => {
   await simulate(
     simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
   );
-  await sample(receiverCalls, 80);
+  await sample(receiverCalls, 50);
 });

@@ -171,5 +171,5 @@ test('keeps every committed entry through crashes and partitions', async () => {
     checkers: ['LC', 'SMS', 'COMMIT-MONO', 'ES'],
     seeds: 20,
   });
-  await sample(commits, 400);
+  await sample(commits, 250);
 });

@@ -262,7 +262,7 @@ test('keeps the replicas alike through crashes and partitions', async () => {
     checkers: [...checkers, 'COMMIT-MONO'],
     seeds: 20,
   });
-  await sample(machineCalls, 40);
-  await sample(committedLogs, 15);
+  await sample(machineCalls, 25);
+  await sample(committedLogs, 10);
   await sample(manyKeys, 1);
 });

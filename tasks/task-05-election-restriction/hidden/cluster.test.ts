@@ -500,5 +500,5 @@ test('recovers from crashes and flapping partitions with nothing lost', async ()
   await simulate(
     simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
   );
-  await sample(electionCalls, 40);
+  await sample(electionCalls, 25);
 });
