@@ -4,14 +4,15 @@ import { findMessageProblem, messagesOf } from './messages.ts';
 
 type Check = CheckedStep['check'];
 
-const matchOf = (state: RaftState, peer: NodeId): Index => state.matchIndex?.[peer] ?? 0;
+const matchOf = (state: Partial<RaftState>, peer: NodeId): Index => state.matchIndex?.[peer] ?? 0;
+const nextIndicesOf = (state: Partial<RaftState>): RaftState['nextIndex'] => state.nextIndex ?? {};
 const endOf = ({ prevLogIndex, entries }: AppendEntries): Index => prevLogIndex + entries.length;
 
 /** The rules that hold after every call while `self` leads. */
 export function keepsLeading(self: NodeId, currentTerm: Term, log: readonly LogEntry[]): Check {
   return (outcome) => {
     const { state } = outcome;
-    const tooLow = Object.entries(state.nextIndex ?? {}).find(([peer, next]) => !(next > matchOf(state, peer)));
+    const tooLow = Object.entries(nextIndicesOf(state)).find(([peer, next]) => !(next > matchOf(state, peer)));
     return (
       findWrongField(state, { role: 'leader', currentTerm, votedFor: self }, 'no reply had a later term') ??
       findWrongField(state, { log }, 'a leader appends each command, unchanged, as one entry of its own term') ??
@@ -31,7 +32,7 @@ export function resetsProgress(peers: readonly NodeId[]): Check {
     const next = state.log.length + 1;
     const problems = peers.map((peer) =>
       findWrongField(
-        { matchIndex: matchOf(state, peer), nextIndex: state.nextIndex?.[peer] ?? next },
+        { matchIndex: matchOf(state, peer), nextIndex: nextIndicesOf(state)[peer] ?? next },
         { matchIndex: 0, nextIndex: next },
         'every leadership starts without knowledge of the peers',
         `for ${peer}, `,

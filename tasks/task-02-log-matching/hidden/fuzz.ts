@@ -77,7 +77,7 @@ function checkAccepted(
 
 /** The entry that failed the consistency check is wrong, so it may be deleted with all that follow it. */
 function checkRefused({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): string | undefined {
-  const log = before.log.slice(0, Math.max(prevLogIndex - 1, state.log?.length ?? 0));
+  const log = before.log.slice(0, Math.max(prevLogIndex - 1, (state as Partial<RaftState>).log?.length ?? 0));
   return findWrongField(state, { log, commitIndex: before.commitIndex }, 'the message failed the consistency check');
 }
 

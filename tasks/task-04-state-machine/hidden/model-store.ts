@@ -35,7 +35,7 @@ export class ModelStore {
       return [command, refused];
     if (command.op === 'put' || command.op === 'cas') contents.set(command.key, command.value);
     else if (command.op === 'delete') contents.delete(command.key);
-    else if (command.op !== 'noop') return [command, refused];
+    else if (unknownOperations.includes(command.op)) return [command, refused];
     return [command, done];
   }
 
