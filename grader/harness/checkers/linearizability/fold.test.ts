@@ -30,6 +30,11 @@ function fold(
 
 const memoryText = ({ events }: ClientTrace): string => canonicalText(fold(events));
 
+test.each(['__proto__', 'constructor'])('treats %s as an ordinary key', (key) => {
+  const trace = new ClientTrace().operation('C1', write(1, key), ok).operation('C1', { type: 'read', key }, readOk(1));
+  expect(fold(trace.events)).toHaveProperty('memory');
+});
+
 describe('reports a violation at the step where', () => {
   test('a read returns a value that was overwritten before the read began', () => {
     const trace = new ClientTrace()

@@ -80,8 +80,9 @@ export function linearizability({
           client in memory.at
             ? endOperation(memory, client, codec, (frontier, slot) => frontier.markIndefinite(slot))
             : memory;
+        const stored = Object.hasOwn(withoutPending.keys, key) ? withoutPending.keys[key] : undefined;
         return {
-          keys: { ...withoutPending.keys, [key]: codec.invoke(withoutPending.keys[key], client, clientEvent.call) },
+          keys: { ...withoutPending.keys, [key]: codec.invoke(stored, client, clientEvent.call) },
           at: { ...withoutPending.at, [client]: key },
         };
       }
