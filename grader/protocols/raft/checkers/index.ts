@@ -16,6 +16,7 @@ import { leaderNoOp } from './leader-no-op.ts';
 import { oneVote } from './one-vote.ts';
 import { replicationProgress } from './replication-progress.ts';
 import { readIndex } from './read-index.ts';
+import { justifiedRefusals } from './refusal.ts';
 import { replicaConsistency } from './replicas.ts';
 import { applyResultChecker } from './result.ts';
 import { replyShape } from './reply-shape.ts';
@@ -52,6 +53,7 @@ const invariants = {
   RESULT: applyResultChecker,
   REPLICAS: replicaConsistency,
   ANSWER: clientReplyChecker,
+  REFUSAL: justifiedRefusals,
   REPLIES: replyShape,
 } as const satisfies Record<string, Checker>;
 
