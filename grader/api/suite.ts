@@ -49,6 +49,15 @@ export {
   put,
   stepsWithin,
 } from '../protocols/raft/script.ts';
+export { expectedOutcomes } from '../protocols/raft/checkers/committed-history.ts';
+export {
+  drawKvOperations,
+  drawOperations,
+  drawRequests,
+  sessionDimensions,
+} from '../protocols/raft/generated-commands.ts';
+export { drawSimilarValue, drawStoredValue, oddKeys, withFieldsReversed } from '../protocols/raft/generated-values.ts';
+export { drawStableLeader } from '../protocols/raft/stable-leader.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, orderOf } from '../protocols/paxos/ballots.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';

@@ -90,6 +90,11 @@ function withEntry(
   }
 }
 
+/** Returns the result that each command must have when a log of them is executed in order. */
+export function expectedOutcomes(commands: readonly Command[]): readonly ExpectedOutcome[] {
+  return commands.reduce(execute, emptyHistory).executed.map(({ outcome }) => outcome);
+}
+
 /** Executes the next command. A duplicate request gets its earlier result, and an older request is skipped. */
 function execute(history: CommittedHistory, command: Command): CommittedHistory {
   const session = sessionOf(command);
