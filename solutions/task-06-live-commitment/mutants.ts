@@ -1022,4 +1022,35 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'replaces a falsy value in a result by null',
+    edits: [
+      {
+        find: 'term === entry.term ? result :',
+        replace: 'term === entry.term ? (result.ok ? { ok: true, value: result.value || null } : result) :',
+      },
+    ],
+  },
+  {
+    about: 'keeps only the last 64 waiting clients',
+    edits: [
+      {
+        find: '  replicate(state, ctx, parts);\n  await',
+        replace: '  state.waiting = state.waiting.slice(-64);\n  replicate(state, ctx, parts);\n  await',
+      },
+    ],
+  },
+  {
+    about: 'replicates to four peers at most',
+    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 4))' }],
+  },
+  {
+    about: 'takes half of two servers for a majority',
+    edits: [
+      {
+        find: 'state.commitIndex = parts',
+        replace: 'state.commitIndex = ctx.peers.length === 1 ? ctx.log.lastIndex(state) : parts',
+      },
+    ],
+  },
 ];

@@ -5,17 +5,20 @@ import {
   note,
   put,
   raftRules,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   table,
   test,
   wait,
-  type Row,
   writesOvertaken,
+  type Row,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { noEarlyReply, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -406,6 +409,7 @@ test('acknowledges nothing that could still be lost', async () => {
   });
   for (const afterEffects of [0, 1, 2, 3, 4, 6, 8])
     await simulate({ scenario: crashAfterAsking(afterEffects), checkers: safety, seeds: 1 });
+  await sample(noEarlyReply, 3);
 });
 
 /** S2's acknowledgement from term 2 reaches S1 in term 4, after S2 has lost those entries. */
@@ -683,4 +687,14 @@ test('goes on through partitions, crashes, pauses and slow disks', async () => {
     checkers: ['ROLES', ...safety],
     seeds: 5,
   });
+  await simulate(
+    simulationOf(space, {
+      servers: 1,
+      levels: ['slow disks', 'a flood of requests', 'repeated operations of all kinds'],
+    }),
+  );
+  await simulate(
+    simulationOf(space, { servers: 2, faults: ['isolate', 'election'], levels: ['repeated operations of all kinds'] }),
+  );
+  await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
 });

@@ -1,86 +1,7 @@
-import { logOf, mismatch, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { Applied, ApplyResult, RaftState, Waiter } from '#tasks/task-06-live-commitment';
-
-type Judge = NonNullable<Row['judge']>;
-
-const unknownOutcome = { ok: false, error: 'unknown' } as const;
-
-/** A waiting client, identified by its request number. */
-const waiter = (index: number, term: number, request: number): Waiter => ({ index, term, request });
-
-type ClientReply = readonly [request: number, reply: unknown];
-
-/** Returns the replies sent to clients, in order. */
-function clientReplies(outcomes: readonly CallOutcome[]): ClientReply[] {
-  return outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect): ClientReply[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
-  );
-}
-
-/** Whether the reply is for the expected request and has all expected fields. Extra fields are allowed. */
-function matchesReply([request, reply]: ClientReply, [expectedRequest, expectedReply]: ClientReply): boolean {
-  const fields = Object.entries(expectedReply as object);
-  return (
-    request === expectedRequest &&
-    typeof reply === 'object' &&
-    reply !== null &&
-    fields.every(([name, value]) => (reply as Record<string, unknown>)[name] === value)
-  );
-}
-
-function describeExpectedReply(
-  request: number,
-  required: readonly ClientReply[],
-  optional: readonly ClientReply[],
-): string {
-  const allowed = [...required, ...optional].filter(([id]) => id === request).map(([, reply]) => JSON.stringify(reply));
-  return (required.some(([id]) => id === request) ? allowed : [...allowed, 'no reply']).join(' or ');
-}
-
-/**
- * Requires every reply in `required`, in any order, and allows those in `optional`. No request may be answered twice.
- */
-function expectReplies(required: readonly ClientReply[], optional: readonly ClientReply[] = []): Judge {
-  return (outcomes) => {
-    const replies = clientReplies(outcomes);
-    const wrong = replies.find((answer) => ![...required, ...optional].some((one) => matchesReply(answer, one)));
-    if (wrong)
-      return mismatch(
-        'wrong-reply',
-        `request ${wrong[0]} got the reply ${JSON.stringify(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
-        {
-          ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
-        },
-      );
-    const twice = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
-    if (twice) return `request ${twice[0]} was answered twice`;
-    const missing = required.find(([request]) => !replies.some((answer) => answer[0] === request));
-    return missing && `request ${missing[0]} got no reply`;
-  };
-}
-
-/** Requires `state.waiting` to contain all of `requests` and none of `answered`. */
-function expectWaiting(requests: readonly number[], answered: readonly number[]): Judge {
-  return (outcomes) => {
-    const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
-    const lost = requests.find((request) => !waiting.includes(request));
-    if (lost !== undefined) return `request ${lost} was removed from state.waiting before its entry was applied`;
-    const left = answered.find((request) => waiting.includes(request));
-    return left === undefined
-      ? undefined
-      : `request ${left} is still in state.waiting; it must be answered and removed`;
-  };
-}
-
-const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) => {
-    for (const judge of judges) {
-      const problem = judge(outcomes);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
-  };
+import { logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
+import type { Applied, ApplyResult, RaftState } from '#tasks/task-06-live-commitment';
+import { oneReplyEach } from './fuzz.ts';
+import { allOf, expectReplies, expectWaiting, unknownOutcome, waiter, type Judge } from './judges.ts';
 
 const ok = (value: string | null = null): ApplyResult => ({ ok: true, value });
 
@@ -265,8 +186,8 @@ const deposedRow = ({ name, state, afterwards = [], judge, because }: StepDownEx
   because,
 });
 
-test('tells waiting clients the truth when it steps down', () =>
-  table({
+test('tells waiting clients the truth when it steps down', async () => {
+  await table({
     rule: raftRules.unknownOutcome,
     rows: [
       deposedRow({
@@ -309,4 +230,6 @@ test('tells waiting clients the truth when it steps down', () =>
           'The new leader committed the entry, but this request has already been answered. Each request gets one reply.',
       }),
     ],
-  }));
+  });
+  await sample(oneReplyEach, 15);
+});

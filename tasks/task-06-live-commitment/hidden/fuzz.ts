@@ -1,0 +1,183 @@
+import {
+  commonDimensions,
+  drawCluster,
+  drawCounter,
+  drawList,
+  drawOperations,
+  drawStableLeader,
+  drawStoredValue,
+  logOf,
+  property,
+  raftRules,
+  raftSpace,
+  simulate,
+  swarm,
+  type Call,
+  type CallOutcome,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { Applied, ApplyResult, NodeId } from '#tasks/task-06-live-commitment';
+import { allOf, expectReplies, expectWaiting, unknownOutcome, waiter, type ClientReply } from './judges.ts';
+
+const checkers = [
+  'ROLES',
+  'MATCH-SOUND',
+  'DUR',
+  'COMMIT-MONO',
+  'LAO',
+  'LM',
+  'MAJORITY',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'ANSWER',
+  'REFUSAL',
+];
+
+export const space: ConfigurationSpace = {
+  ...raftSpace,
+  base: { ...raftSpace.base, checkers, mustAnswer: true },
+  dimensions: {
+    ...raftSpace.dimensions,
+    load: {
+      ...commonDimensions.load,
+      // A leader may resend all unconfirmed entries with each command, which is too slow to simulate with many peers.
+      'a flood of requests': ({ servers }) => ({ everyMs: 800, forMs: 1200, burst: Math.ceil(140 / servers) }),
+    },
+    commands: {
+      ...raftSpace.dimensions['commands'],
+      'repeated operations of all kinds': (_settings, random) => {
+        const operationOf = drawOperations(random);
+        return { command: (count) => ({ command: operationOf(count) }) };
+      },
+    },
+  },
+};
+
+export const promptCommits: FuzzTarget = {
+  weight: 1,
+  check: (random) => simulate({ scenario: drawStableLeader(random, raftRules.commitLatency), checkers, seeds: 1 }),
+};
+
+/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+const REQUEST_ID_BASE = 1000;
+
+const perPeer = (peers: readonly NodeId[], index: number): Record<string, number> =>
+  Object.fromEntries(peers.map((peer) => [peer, index]));
+
+const drawResult = (random: Random): ApplyResult =>
+  random.chance(0.25)
+    ? { ok: false, error: random.pick(['no such key', 'another value']) }
+    : { ok: true, value: random.chance(0.8) ? drawStoredValue(random) : null };
+
+/** Clients wait for the leader's entries. It applies some of them, steps down, and applies the next few as a follower. */
+function leadershipRow(random: Random): Row {
+  const { servers, self, peers } = drawCluster(random, 2);
+  const term = drawCounter(random, 2);
+  const earlier = logOf(...Array<number>(random.pick([0, 1, 7, 97])).fill(1));
+  const operationOf = drawOperations(random);
+  const proposed = drawList(random, random.pick([4, 4, 12, 140]), (i): Applied => ({
+    index: earlier.length + i + 1,
+    entry: { term, command: operationOf(i) },
+    result: drawResult(random),
+  }));
+  const waiting = proposed.map(({ index }) => waiter(index, term, REQUEST_ID_BASE + index));
+  const appliedCount = random.between(0, Math.min(12, proposed.length));
+  const calls: Call[] = [
+    ...proposed.slice(0, appliedCount).map(applyCall),
+    { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: term + 1 } },
+    ...proposed.slice(appliedCount, appliedCount + 2).map(applyCall),
+  ];
+  const appended = { log: [...earlier, ...proposed.map(({ entry }) => entry)], waiting };
+  const replies = proposed.map(({ index, result }, i): ClientReply => [
+    REQUEST_ID_BASE + index,
+    i < appliedCount ? result : unknownOutcome,
+  ]);
+  const judge = allOf(
+    expectReplies(replies),
+    expectWaiting(
+      [],
+      replies.map(([request]) => request),
+    ),
+  );
+  return {
+    name: `${self} applies ${appliedCount} of the ${proposed.length} entries that clients wait for, and steps down`,
+    servers,
+    self,
+    state: {
+      role: 'leader',
+      currentTerm: term,
+      log: earlier,
+      nextIndex: perPeer(peers, earlier.length + 1),
+      matchIndex: perPeer(peers, 0),
+    },
+    calls: [
+      { call: 'replicate', mayWait: true, timers: 0 },
+      ...calls.map((call, i): Call => ({
+        ...call,
+        mayWait: true,
+        timers: 4,
+        sets: { ...(i === 0 && appended), ...call.sets },
+      })),
+    ],
+    judge: (outcomes) => judge(outcomes.map(withoutCallResults)),
+    because:
+      'Each client gets one reply: the unchanged result when its entry is applied, or "unknown" if the leader steps down first.',
+  };
+}
+
+function applyCall(applied: Applied): Call {
+  return { call: 'onApplied', with: applied, sets: { commitIndex: applied.index, lastApplied: applied.index } };
+}
+
+function withoutCallResults(outcome: CallOutcome): CallOutcome {
+  return {
+    ...outcome,
+    effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id > REQUEST_ID_BASE),
+  };
+}
+
+/** No time passes in this row, so not even a timeout can justify a reply. */
+function proposalsRow(random: Random): Row {
+  const { servers, self, peers } = drawCluster(random, 2, 5);
+  const operationOf = drawOperations(random);
+  const count = random.chance(0.05) ? 140 : random.pick([1, 2, 5, 20]);
+  return {
+    name: `${self} gets ${count === 1 ? 'a command' : `${count} commands`}, and no follower has replied yet`,
+    servers,
+    self,
+    state: {
+      role: 'leader',
+      currentTerm: drawCounter(random, 1),
+      nextIndex: perPeer(peers, 1),
+      matchIndex: perPeer(peers, 0),
+    },
+    calls: [
+      { call: 'replicate', mayWait: true, timers: 0 },
+      ...Array.from({ length: count }, (_, i): Call => ({
+        call: 'propose',
+        with: { command: operationOf(i) },
+        mayWait: true,
+        timers: 0,
+      })),
+    ],
+    leaves: { commitIndex: 0 },
+    judge: (outcomes) => expectReplies([])(outcomes.slice(1)),
+    because:
+      'Only the leader holds these entries, and it still leads. Nothing is committed, so every client keeps waiting.',
+  };
+}
+
+export const oneReplyEach = property({ rule: raftRules.answers, row: leadershipRow, weight: 3 });
+export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRow, weight: 1 });
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(space), weight: 3 },
+  promptCommits,
+  oneReplyEach,
+  noEarlyReply,
+];
