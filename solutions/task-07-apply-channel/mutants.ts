@@ -658,4 +658,32 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'stops after 32 entries until it is called again',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'for (let i = 0; i < 32 && state.lastApplied < state.commitIndex; i++) {',
+      },
+    ],
+  },
+  {
+    about: 'executes a retried delete again',
+    edits: [
+      {
+        find: '|| seq > session.seq)\n    return',
+        replace: "|| seq > session.seq || command.op === 'delete')\n    return",
+      },
+    ],
+  },
+  {
+    about: 'keeps 100 sessions at most',
+    edits: [
+      {
+        find: '  if (clientId === undefined || seq === undefined) return;',
+        replace:
+          '  if (clientId === undefined || seq === undefined) return;\n  for (const key of Object.keys(state.sessions).slice(0, -100)) delete state.sessions[key];',
+      },
+    ],
+  },
 ];

@@ -3,7 +3,9 @@ import {
   connect,
   note,
   raftRules,
+  sample,
   simulate,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -11,6 +13,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain } from '#tasks/task-07-apply-channel';
+import { anyStepDown, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(3000);
 
@@ -464,6 +467,7 @@ const restarted: Scenario = {
 test('answers every client, whoever leads in the end', async () => {
   for (const scenario of [deposedWhileBusy, leadsAgainMeanwhile, restarted])
     await simulate({ scenario, checkers, seeds: 4 });
+  await sample(anyStepDown, 5);
 });
 
 /** Generates requests from four clients, each sent up to three times, occasionally with an outdated sequence number. */
@@ -482,8 +486,8 @@ function requestWithRetries(count: number): object {
   return { command: fromClient(`c${client}`, seq, commands[(seq * 3 + client + 5) % commands.length] as Command) };
 }
 
-test('keeps machines and sessions alike through crashes and partitions', () =>
-  simulate({
+test('keeps machines and sessions alike through crashes and partitions', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages lost, doubled and late; crashes, pauses, partitions, slow machines; clients who ask again',
       servers: 5,
@@ -500,4 +504,8 @@ test('keeps machines and sessions alike through crashes and partitions', () =>
     },
     checkers,
     seeds: 15,
-  }));
+  });
+  await simulate(
+    simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
+  );
+});

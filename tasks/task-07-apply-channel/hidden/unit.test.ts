@@ -1,8 +1,8 @@
 import {
   canonicalText,
-  mismatch,
   raftRules,
   results as outcomesOf,
+  sample,
   table,
   tagged,
   test,
@@ -10,20 +10,27 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
-import type {
-  ApplyResult,
-  Command,
-  Index,
-  LogEntry,
-  Plain,
-  RaftState,
-  Term,
-  Waiter,
-} from '#tasks/task-07-apply-channel';
+import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
+import { anyBacklog, anyCommits, anySnapshot } from './fuzz.ts';
+import {
+  allOf,
+  anyResult,
+  appliedIn,
+  applies,
+  done,
+  dropsNoRequest,
+  expectReplies,
+  formatExpected,
+  found,
+  matchesExpected,
+  refused,
+  removesAnswered,
+  unknownOutcome,
+  type ExpectedResult,
+  type Judge,
+} from './judges.ts';
 
-type Judge = NonNullable<Row['judge']>;
-
-// Commands and expected results.
+// Commands.
 
 const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
 const get = (key: string): Command => ({ op: 'get', key });
@@ -32,141 +39,6 @@ const noop: Command = { op: 'noop' };
 
 /** Adds a client id and sequence number to a command. */
 const fromClient = (clientId: string, seq: number, command: Command): Command => ({ ...command, clientId, seq });
-
-/** Matches a result with `ok: false` and any error message. */
-const refused = Symbol('refused');
-const anyResult = Symbol('any');
-type ExpectedResult = ApplyResult | typeof refused | typeof anyResult;
-
-const found = (value: Plain): ApplyResult => ({ ok: true, value });
-const done = found(null);
-const unknownOutcome: ApplyResult = { ok: false, error: 'unknown' };
-
-function matchesExpected(got: unknown, wanted: ExpectedResult): boolean {
-  if (wanted === anyResult) return true;
-  const { ok, value = null, error } = (got ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
-  // Clients rely on this exact error to know that the request may still be executed.
-  if (wanted === unknownOutcome) return ok === false && error === 'unknown';
-  if (wanted === refused || !wanted.ok) return ok === false;
-  return ok === true && canonicalText(value) === canonicalText(wanted.value);
-}
-
-function formatExpected(wanted: ExpectedResult): string {
-  if (wanted === anyResult) return 'a result';
-  return wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted);
-}
-
-function formatCommand({ op, clientId, seq, ...rest }: Command): string {
-  const text = [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
-  return clientId === undefined ? text : `${text} (${clientId}, seq ${seq ?? '?'})`;
-}
-
-// Checks on a row's outcomes.
-
-type ClientReply = readonly [request: number, reply: unknown];
-
-function clientReplies(outcomes: readonly CallOutcome[]): ClientReply[] {
-  return outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect): ClientReply[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
-  );
-}
-
-const appliedIn = (outcomes: readonly CallOutcome[]) =>
-  outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
-
-/** Requires entries to be applied in order with exactly these results, and lastApplied to match. */
-function applies(log: readonly LogEntry[], results: readonly ExpectedResult[]): Judge {
-  return (outcomes) => {
-    const applied = appliedIn(outcomes);
-    for (const [i, wanted] of results.entries()) {
-      const { index, entry, result } = applied[i] ?? {};
-      const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
-      if (index === undefined) return `${entryLabel}, is committed and was not applied`;
-      if (index !== i + 1) return `entry ${index} was applied out of order; expected ${entryLabel}`;
-      if (canonicalText(entry) !== canonicalText(log[i]))
-        return `${entryLabel}, was reported as ${canonicalText(entry)}`;
-      if (!matchesExpected(result, wanted))
-        return mismatch(
-          'wrong-result',
-          `${entryLabel}, had the result ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
-          {
-            op: log[i]?.command.op,
-            result,
-          },
-        );
-    }
-    const more = applied[results.length];
-    if (more)
-      return `it also applied entry ${more.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`;
-    const { lastApplied } = outcomes.at(-1)?.state ?? {};
-    return lastApplied === results.length
-      ? undefined
-      : `lastApplied is ${lastApplied ?? '?'}; expected ${results.length}`;
-  };
-}
-
-type ExpectedReply = readonly [request: number, reply: ExpectedResult];
-
-function describeExpectedReply(
-  request: number,
-  required: readonly ExpectedReply[],
-  optional: readonly ExpectedReply[],
-): string {
-  const allowed = [...required, ...optional].filter(([id]) => id === request).map(([, reply]) => formatExpected(reply));
-  return (required.some(([id]) => id === request) ? allowed : [...allowed, 'no reply']).join(' or ');
-}
-
-/** Requires every reply in `required` and allows those in `optional`. No request may be answered twice. */
-function expectReplies(required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Judge {
-  return (outcomes) => {
-    const replies = clientReplies(outcomes);
-    const wrong = replies.find(
-      ([request, reply]) =>
-        ![...required, ...optional].some(([id, wanted]) => id === request && matchesExpected(reply, wanted)),
-    );
-    if (wrong)
-      return mismatch(
-        'wrong-reply',
-        `request ${wrong[0]} got the reply ${canonicalText(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
-        {
-          ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
-        },
-      );
-    const twice = replies.find(([request], i) => replies.findIndex(([other]) => other === request) !== i);
-    if (twice) return `request ${twice[0]} was answered twice`;
-    const missing = required.find(([request]) => !replies.some(([id]) => id === request));
-    return missing && mismatch('no-reply', `request ${missing[0]} got no reply`);
-  };
-}
-
-/** Requires each request to be either answered or still waiting. */
-const dropsNoRequest =
-  (requests: readonly number[]): Judge =>
-  (outcomes) => {
-    const known = [
-      ...clientReplies(outcomes).map(([request]) => request),
-      ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request),
-    ];
-    const lost = requests.find((request) => !known.includes(request));
-    return lost === undefined ? undefined : `request ${lost} was removed from state.waiting without a reply`;
-  };
-
-/** Requires answered requests to be removed from `state.waiting`. */
-const removesAnswered: Judge = (outcomes) => {
-  const waiting = outcomes.at(-1)?.state.waiting ?? [];
-  const left = clientReplies(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
-  return left && `request ${left[0]} was answered but is still in state.waiting`;
-};
-
-const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) => {
-    for (const judge of judges) {
-      const problem = judge(outcomes);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
-  };
 
 // Rows.
 
@@ -470,8 +342,8 @@ test('executes a request once, however often it is in the log', () =>
     ],
   }));
 
-test('never executes a request after a later one', () =>
-  table({
+test('never executes a request after a later one', async () => {
+  await table({
     rule: raftRules.sessions,
     rows: [
       ...followerAndLeaderRows({
@@ -541,7 +413,10 @@ test('never executes a request after a later one', () =>
         because: 'Neither old copy lowers the seq of the session.',
       }),
     ],
-  }));
+  });
+  await sample(anyCommits, 12);
+  await sample(anyBacklog, 1);
+});
 
 const hasSessions: Judge = (outcomes) => {
   const sessions = outcomes.at(-1)?.state.sessions ?? {};
@@ -668,6 +543,7 @@ test('keeps the sessions with the replicated state', async () => {
     rule: raftRules.sessions,
     rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
   });
+  await sample(anySnapshot, 4);
 });
 
 test('tells no client the result of another entry', () =>

@@ -1,0 +1,272 @@
+import {
+  canonicalText,
+  drawCounter,
+  drawList,
+  drawOperations,
+  drawRequests,
+  drawStableLeader,
+  expectedOutcomes,
+  property,
+  raftRules,
+  raftSpace,
+  results,
+  sessionDimensions,
+  simulate,
+  swarm,
+  table,
+  type Call,
+  type CallOutcome,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
+import {
+  allOf,
+  anyResult,
+  appliedIn,
+  applies,
+  dropsNoRequest,
+  expectReplies,
+  formatCommand,
+  refused,
+  removesAnswered,
+  unknownOutcome,
+  type ExpectedReply,
+  type ExpectedResult,
+  type Judge,
+} from './judges.ts';
+
+const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];
+
+export const space: ConfigurationSpace = {
+  ...raftSpace,
+  faults: [...raftSpace.faults, 'slow-machine'],
+  base: { ...raftSpace.base, checkers, mustAnswer: true },
+  dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
+};
+
+export const promptCommits: FuzzTarget = {
+  weight: 2,
+  check: (random) =>
+    simulate({
+      scenario: drawStableLeader(random, raftRules.offPath, random.pick([300, 20, 1500])),
+      checkers,
+      seeds: 1,
+    }),
+};
+
+/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+const REQUEST_ID_BASE = 1000;
+const TIMERS_PER_CALL = 40;
+/** Allows a solution to pause several times for each entry. */
+const TIMERS_PER_ENTRY = 6;
+
+/** Lets the channel apply `count` entries without calling it again, which would hide a missed wake-up. */
+function timeToApply(count: number, atMs: number): Call[] {
+  const length = 1 + Math.floor((count * TIMERS_PER_ENTRY) / TIMERS_PER_CALL);
+  return Array<Call>(length).fill({
+    call: 'parts.machine.newMachine',
+    args: [],
+    atMs,
+    mayWait: true,
+    timers: TIMERS_PER_CALL,
+  });
+}
+
+function commitCall(random: Random, sets: Partial<RaftState>, atMs = 0): Call {
+  return { call: 'onCommitAdvanced', sets, atMs, mayWait: true, timers: random.pick([TIMERS_PER_CALL, 0, 1, 2, 3]) };
+}
+
+function drawLog(random: Random, term: Term): LogEntry[] {
+  const commandOf = drawRequests(random);
+  const length = random.between(2, random.pick([8, 8, 8, 8, 25, 25, 25, 60, 150]));
+  const commands = Array.from({ length }, (_, i) => commandOf(i));
+  return (random.chance(0.6) ? commands.flatMap(withRead) : commands).map((command) => ({ term, command }));
+}
+
+/** Adds a read that shows whether the command was executed. */
+function withRead(command: Command): Command[] {
+  return 'key' in command && command.op !== 'get' ? [command, { op: 'get', key: command.key }] : [command];
+}
+
+function expectedResults(log: readonly LogEntry[]): ExpectedResult[] {
+  return expectedOutcomes(log.map(({ command }) => command)).map((outcome) => {
+    if (outcome === 'any') return anyResult;
+    return outcome.ok ? outcome : refused;
+  });
+}
+
+const ENTRIES_SHOWN = 12;
+
+function describeLog(log: readonly LogEntry[]): string[] {
+  const lines = log.map(({ command }, i) => `entry ${i + 1}: ${formatCommand(command)}`);
+  return lines.length <= ENTRIES_SHOWN ? lines : lines.toSpliced(ENTRIES_SHOWN / 2, lines.length - ENTRIES_SHOWN, '…');
+}
+
+/** Requires the replies of `required` and allows those of `optional`, ignoring the return values of the row's calls. */
+const answers =
+  (required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Judge =>
+  (outcomes) =>
+    allOf(
+      expectReplies(required, optional),
+      removesAnswered,
+    )(
+      outcomes.map((outcome) => ({
+        ...outcome,
+        effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id > REQUEST_ID_BASE),
+      })),
+    );
+
+const waitersFor = (log: readonly LogEntry[]): Waiter[] =>
+  log.map(({ term }, i) => ({ index: i + 1, term, request: REQUEST_ID_BASE + i + 1 }));
+
+const whyTheseResults =
+  'Apply each committed entry once and in order. A retry gets the stored result, and a request older than its session is not executed.';
+
+/** Commits arrive in any portions, while the machine is busy or hours later. */
+function commitsRow(random: Random): Row {
+  const currentTerm = drawCounter(random, 1);
+  const log = drawLog(random, currentTerm);
+  const role = random.pick(['follower', 'leader'] as const);
+  const last = log.length - random.between(0, 1);
+  const commits = [...drawList(random, 5, () => random.between(0, last)), last].toSorted((a, b) => a - b);
+  const gapMs = random.pick([0, 50, 7_200_000]);
+  const wanted = expectedResults(log.slice(0, last));
+  const waiting = role === 'leader' ? waitersFor(log) : [];
+  return {
+    name: `a ${role} applies a log with retries`,
+    shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${commits.join(', then ')}, ${gapMs} ms apart`],
+    state: { currentTerm, role, log, waiting },
+    calls: [
+      ...commits.map((commitIndex, i) => commitCall(random, { commitIndex }, i * gapMs)),
+      ...timeToApply(last, commits.length * gapMs),
+    ],
+    judge: allOf(
+      applies(log, wanted),
+      repeatsResults,
+      answers(waiting.slice(0, last).map(({ request }, i) => [request, wanted[i] as ExpectedResult])),
+      dropsNoRequest(waiting.map(({ request }) => request)),
+    ),
+    because: whyTheseResults,
+  };
+}
+
+/** One commit covers the requests of very many clients, and then retries of the earliest ones. */
+function backlogRow(random: Random): Row {
+  const operationOf = drawOperations(random);
+  const length = random.chance(0.1) ? 300 : 140;
+  const requests = Array.from({ length }, (_, i): Command => ({ clientId: `c${i + 1}`, seq: 1, ...operationOf(i) }));
+  const log = [...requests, ...requests.slice(0, 25).flatMap(withRead)].map((command) => ({ term: 2, command }));
+  return {
+    name: `the requests of ${length} clients and some retries are committed at once`,
+    shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${log.length}`],
+    state: { currentTerm: 2, log },
+    calls: [commitCall(random, { commitIndex: log.length }), ...timeToApply(log.length, 0)],
+    judge: applies(log, expectedResults(log)),
+    because: whyTheseResults,
+  };
+}
+
+/** Requires a retry to get the stored error text too, which `applies` ignores. Task 10 depends on it. */
+function repeatsResults(outcomes: readonly CallOutcome[]): string | undefined {
+  const latest = new Map<string, { readonly seq: number; readonly error: unknown }>();
+  for (const { index, entry, result } of appliedIn(outcomes)) {
+    const { clientId, seq } = (entry as LogEntry).command;
+    if (clientId === undefined || seq === undefined) continue;
+    const { error } = (result ?? {}) as { readonly error?: unknown };
+    const stored = latest.get(clientId);
+    if (!stored || seq > stored.seq) latest.set(clientId, { seq, error });
+    else if (seq === stored.seq && error !== stored.error)
+      return `entry ${index} is a retry and had the error ${canonicalText(error)}; expected the stored error ${canonicalText(stored.error)}`;
+  }
+  return undefined;
+}
+
+/** A leader steps down at any point of applying, and the next leader replaces its uncommitted entries. */
+function stepDownRow(random: Random): Row {
+  const currentTerm = drawCounter(random, 1);
+  const proposed = drawLog(random, currentTerm);
+  const commitIndex = random.between(0, proposed.length);
+  const replaced = proposed.slice(Math.max(0, commitIndex - 3)).toReversed();
+  const log = [
+    ...proposed.slice(0, commitIndex),
+    ...replaced.map(({ command }) => ({ term: currentTerm + 1, command })),
+  ];
+  const wanted = expectedResults(log);
+  const waiting = waitersFor(proposed);
+  return {
+    name: 'a leader steps down, and the next leader replaces its uncommitted entries',
+    shown: [
+      `clients wait for entries 1 to ${proposed.length}; onCommitAdvanced with commitIndex ${commitIndex}`,
+      `onSteppedDown, then onCommitAdvanced with commitIndex ${log.length} and this log:`,
+      ...describeLog(log),
+    ],
+    state: { currentTerm, role: 'leader', log: proposed, waiting },
+    calls: [
+      commitCall(random, { commitIndex }),
+      { ...commitCall(random, { role: 'follower', currentTerm: currentTerm + 1 }), call: 'onSteppedDown' },
+      commitCall(random, { log, commitIndex: log.length }),
+      ...timeToApply(log.length, 0),
+    ],
+    judge: allOf(
+      applies(log, wanted),
+      answers(
+        waiting.map(({ request }) => [request, unknownOutcome]),
+        wanted.slice(0, commitIndex).map((result, i) => [REQUEST_ID_BASE + i + 1, result]),
+      ),
+    ),
+    because:
+      'Applying goes on after a step-down. Each client gets one reply: the result of its own entry, or "unknown".',
+  };
+}
+
+/** The solution builds the snapshot's sessions, because only it knows their format. */
+async function snapshotRow(random: Random): Promise<Row> {
+  const log = drawLog(random, 2);
+  const lastApplied = random.between(1, log.length - 1);
+  const commitIndex = random.between(0, lastApplied);
+  const state = { currentTerm: 2, log };
+  const calls = [commitCall(random, { commitIndex: lastApplied }), ...timeToApply(lastApplied, 0)];
+  const { machine, sessions, ...built } = (
+    (await results({ rule: raftRules.applying, state, calls })).at(-1) as CallOutcome
+  ).state;
+  if (built.lastApplied !== lastApplied) return commitsRow(random);
+  return {
+    name: `a snapshot up to entry ${lastApplied} is installed`,
+    tags: ['snapshot'],
+    shown: [
+      ...describeLog(log),
+      `onCommitAdvanced with commitIndex ${commitIndex}`,
+      `a snapshot replaces machine and sessions, and sets lastApplied to ${lastApplied}`,
+      `onCommitAdvanced with commitIndex ${log.length}`,
+    ],
+    state,
+    calls: [
+      commitCall(random, { commitIndex }),
+      commitCall(random, { machine, sessions, lastApplied, commitIndex: log.length }),
+      ...timeToApply(log.length, 0),
+    ],
+    judge: (outcomes) => applies(log, expectedResults(log), lastApplied)(outcomes.slice(1)),
+    because:
+      'After a snapshot (task 9), continue with the entry after lastApplied, using the new state.machine and state.sessions.',
+  };
+}
+
+export const anyCommits = property({ rule: raftRules.sessions, row: commitsRow, weight: 10 });
+export const anyBacklog = property({ rule: raftRules.sessions, row: backlogRow, weight: 1 });
+export const anyStepDown = property({ rule: raftRules.unknownOutcome, row: stepDownRow, weight: 5 });
+export const anySnapshot: FuzzTarget = {
+  weight: 5,
+  check: async (random) => table({ rule: raftRules.applying, rows: [await snapshotRow(random)], once: true }),
+};
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(space), weight: 8 },
+  promptCommits,
+  anyCommits,
+  anyBacklog,
+  anyStepDown,
+  anySnapshot,
+];
