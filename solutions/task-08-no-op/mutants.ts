@@ -384,4 +384,22 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'a single server serves reads before its no-op is committed',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
+        replace: '(ctx.peers.length === 0 || ctx.log.termAt(state, state.commitIndex) === state.currentTerm)',
+      },
+    ],
+  },
+  {
+    about: 'serves reads only while the no-op is the last committed entry',
+    edits: [
+      {
+        find: "state.role === 'leader' &&",
+        replace: "state.role === 'leader' && state.log[state.commitIndex - 1]?.command.op === 'noop' &&",
+      },
+    ],
+  },
 ];

@@ -5,8 +5,10 @@ import {
   note,
   put,
   raftRules,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -14,6 +16,7 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { anyLeaderships, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -228,8 +231,8 @@ test('survives Figure 8 with a no-op in each term', async () => {
   });
 });
 
-test('gives no read index that misses what was committed', () =>
-  simulate({
+test('gives no read index that misses what was committed', async () => {
+  await simulate({
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3']),
       name: 'a new leader is asked for a read before it knows what the last one committed',
@@ -270,7 +273,15 @@ test('gives no read index that misses what was committed', () =>
     },
     checkers: [...safety, 'READ-INDEX'],
     seeds: 10,
-  }));
+  });
+  await simulate(
+    simulationOf(space, {
+      servers: 1,
+      faults: ['reboot'],
+      levels: ['erratic disks', 'a long run', 'lasting faults', 'heavy load', 'only reads'],
+    }),
+  );
+});
 
 const overtakenWhileWriting: readonly ScriptStep[] = [
   connect(['S1', 'S2']),
@@ -389,4 +400,6 @@ test('keeps every rule through crashes and partitions', async () => {
     checkers: ['ROLES', ...safety],
     seeds: 5,
   });
+  await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
+  await sample(anyLeaderships, 30);
 });

@@ -1,28 +1,51 @@
-import { put, raftSpace, swarm, type ConfigurationSpace, type FuzzTarget } from '#harness/suite';
+import {
+  canonicalText,
+  drawCluster,
+  drawCounter,
+  drawList,
+  logOf,
+  mismatch,
+  property,
+  put,
+  raftRules,
+  raftSpace,
+  sessionDimensions,
+  shuffled,
+  swarm,
+  type Call,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
+import { appendsOneEntry, both, doesNothing, isWritten, noopOf, type Judge } from './judges.ts';
+
+const checkers = [
+  'ROLES',
+  'NO-OP',
+  'MATCH-SOUND',
+  'DUR',
+  'COMMIT-MONO',
+  'LAO',
+  'LM',
+  'MAJORITY',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+  'READ-INDEX',
+  'ANSWER',
+];
 
 export const space: ConfigurationSpace = {
   ...raftSpace,
-  base: {
-    ...raftSpace.base,
-    mustAnswer: true,
-    checkers: [
-      'NO-OP',
-      'DUR',
-      'COMMIT-MONO',
-      'LM',
-      'MAJORITY',
-      'LC',
-      'SMS',
-      'APPLY-ORDER',
-      'RESULT',
-      'REPLICAS',
-      'ES',
-      'READ-INDEX',
-      'ANSWER',
-    ],
-  },
+  base: { ...raftSpace.base, checkers, mustAnswer: true },
   dimensions: {
     ...raftSpace.dimensions,
+    machines: sessionDimensions.machines,
     commands: {
       'reads and writes': { command: (count) => (count % 2 === 0 ? { read: true } : put(`key ${count}`)) },
       'only reads': { command: () => ({ read: true }) },
@@ -30,4 +53,133 @@ export const space: ConfigurationSpace = {
   },
 };
 
-export const targets: readonly FuzzTarget[] = [swarm(space)];
+/** A call, and a check of its outcome alone. */
+type Step = readonly [call: Call, judge: Judge];
+type Cluster = ReturnType<typeof drawCluster>;
+
+/** What a server carries from one leadership to the next. */
+type Progress = Pick<RaftState, 'currentTerm' | 'log' | 'commitIndex' | 'lastApplied'>;
+
+function read(isAllowed: boolean, when: string, sets?: Partial<RaftState>): Step {
+  return [
+    { call: 'canServeRead', ...(sets && { sets }) },
+    ([outcome]) =>
+      outcome?.result === isAllowed
+        ? undefined
+        : `canServeRead returned ${canonicalText(outcome?.result)} ${when}; expected ${isAllowed}`,
+  ];
+}
+
+function lateVote(length: number): Step {
+  return [
+    { call: 'onElected' },
+    ([outcome]) =>
+      outcome?.state.log.length === length
+        ? undefined
+        : mismatch('several-entries', 'another vote in the same term changed the log'),
+  ];
+}
+
+const drawCommands = (random: Random, term: Term): LogEntry[] =>
+  logOf(...Array<Term>(random.pick([0, 0, 1, 2, 7, 20, 97])).fill(term));
+
+const perPeer = (peers: readonly string[], index: number): Record<string, number> =>
+  Object.fromEntries(peers.map((peer) => [peer, index]));
+
+function win({ self, peers }: Cluster, progress: Progress): Step {
+  const { currentTerm, log, commitIndex, lastApplied } = progress;
+  const votesGranted = [self, ...peers.slice(0, (peers.length + 1) >> 1)];
+  const sets = {
+    ...progress,
+    role: 'leader',
+    leaderId: self,
+    votedFor: self,
+    votesGranted,
+    nextIndex: perPeer(peers, log.length + 1),
+    matchIndex: perPeer(peers, 0),
+  };
+  const commitsNothing: Judge = ([outcome]) =>
+    outcome?.state.commitIndex === commitIndex && outcome.state.lastApplied === lastApplied
+      ? undefined
+      : 'onElected changed commitIndex or lastApplied; winning commits nothing';
+  return [
+    { call: 'onElected', sets },
+    [appendsOneEntry(currentTerm, log), doesNothing(log), isWritten, commitsNothing].reduce(both),
+  ];
+}
+
+/** Draws one leadership: the win, reads, commands, late votes, and perhaps a commit by a bare majority. */
+function drawLeadership(random: Random, cluster: Cluster, start: Progress): { steps: Step[]; end: Progress } {
+  const { currentTerm: term } = start;
+  const log = [...start.log, noopOf(term), ...drawCommands(random, term)];
+  const quorum = shuffled(cluster.peers, random).slice(0, cluster.servers.length >> 1);
+  const heldBy = (holders: readonly string[], index: number): Partial<RaftState> => ({
+    matchIndex: { ...perPeer(cluster.peers, 0), ...perPeer(holders, index) },
+    nextIndex: { ...perPeer(cluster.peers, start.log.length + 1), ...perPeer(holders, index + 1) },
+  });
+  const votes = (): Step[] => drawList(random, Math.min(2, quorum.length), () => lateVote(log.length));
+  const steps = [
+    win(cluster, start),
+    read(false, `before an entry of term ${term} was committed`, {
+      log,
+      ...heldBy(quorum.slice(1), start.log.length + 1),
+    }),
+    ...votes(),
+  ];
+  if (!random.chance(0.7)) return { steps, end: { ...start, log } };
+  const commitIndex = random.between(start.log.length + 1, log.length);
+  const committed = { commitIndex, lastApplied: random.between(start.log.length + 1, commitIndex) };
+  const when = `after the no-op of term ${term} was committed and applied`;
+  steps.push(read(true, when, { ...committed, ...heldBy(quorum, commitIndex) }), ...votes(), read(true, when));
+  return { steps, end: { ...start, ...committed, log } };
+}
+
+/** Draws a term of another leader, which may overwrite uncommitted entries and commit its own. */
+function drawOtherTerm(random: Random, before: Progress): Progress {
+  const currentTerm = before.currentTerm + 1;
+  if (!random.chance(0.7)) return { ...before, currentTerm };
+  const kept = before.log.slice(0, random.chance(0.5) ? before.commitIndex : before.log.length);
+  const log = [...kept, noopOf(currentTerm), ...drawCommands(random, currentTerm)];
+  const commitIndex = random.pick([before.commitIndex, kept.length + 1, log.length]);
+  return { currentTerm, log, commitIndex, lastApplied: random.pick([commitIndex, before.lastApplied]) };
+}
+
+function leadershipsRow(random: Random): Row {
+  const cluster = drawCluster(random);
+  const { servers, self, peers } = cluster;
+  const firstTerm = drawCounter(random);
+  const log = firstTerm === 0 ? [] : drawCommands(random, firstTerm);
+  let progress: Progress = { currentTerm: firstTerm, log, commitIndex: 0, lastApplied: 0 };
+  const steps: Step[] = [];
+  // Only a crash ends the leadership of a single server.
+  for (let left = peers.length === 0 ? 1 : random.between(1, 4); left > 0; left--) {
+    if (peers.length > 0 && (steps.length > 0 || random.chance(0.5))) {
+      progress = drawOtherTerm(random, progress);
+      // The node asks only leaders, so a solution must not rely on this call to notice a change of role.
+      if (random.chance(0.5))
+        steps.push(read(false, 'at a follower', { ...progress, role: 'follower', leaderId: null, votedFor: null }));
+    }
+    const leadership = drawLeadership(random, cluster, {
+      ...progress,
+      currentTerm: progress.currentTerm + random.pick([1, 1, 2, 9]),
+    });
+    steps.push(...leadership.steps);
+    progress = leadership.end;
+  }
+  const gapMs = random.pick([0, 400, 60_000]);
+  return {
+    name: `${self} wins elections in a cluster of ${servers.length}${gapMs > 0 ? `, with ${gapMs} ms between calls` : ''}`,
+    servers,
+    self,
+    state: {},
+    calls: steps.map(([call], i) => ({ ...call, atMs: i * gapMs })),
+    judge: (outcomes) =>
+      steps.map(([, judge], i) => judge(outcomes.slice(i, i + 1))).find((problem) => problem !== undefined),
+    because:
+      'A leader appends and persists one no-op in each of its terms, and serves reads once an entry of that term is committed.',
+  };
+}
+
+export const anyLeaderships = property({ rule: raftRules.firstEntry, row: leadershipsRow });
+
+export const targets: readonly FuzzTarget[] = [swarm(space), anyLeaderships];

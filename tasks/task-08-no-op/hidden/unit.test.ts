@@ -1,8 +1,6 @@
-import { logOf, mismatch, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
-import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
-
-type Log = readonly LogEntry[];
-type Judge = NonNullable<Row['judge']>;
+import { logOf, raftRules, table, tagged, test, type Row } from '#harness/suite';
+import type { RaftState, Term } from '#tasks/task-08-no-op';
+import { addedTo, appendsOneEntry, both, doesNothing, isWritten, noopOf, type Log } from './judges.ts';
 
 const rule = raftRules.firstEntry;
 
@@ -20,43 +18,6 @@ function elected(currentTerm: Term, log: Log, more: Partial<RaftState> = {}): Pa
     matchIndex: Object.fromEntries(peers.map((peer) => [peer, 0])),
     ...more,
   };
-}
-
-const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
-
-/** Returns the entries appended after `log`. They may be malformed. */
-function addedTo(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
-  return (outcomes.at(-1)?.state.log ?? []).slice(log.length);
-}
-
-const formatTerms = (log: readonly Partial<LogEntry>[]): string => `[${log.map(({ term }) => term ?? '?').join(' ')}]`;
-
-/** Requires exactly one new entry, of `term`, and no change to the existing entries. */
-function appendsOneEntry(term: Term, log: Log): Judge {
-  return (outcomes) => {
-    const after = outcomes.at(-1)?.state.log ?? [];
-    const added = addedTo(log, outcomes);
-    if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
-      return mismatch('log-rewritten', `the log ${formatTerms(log)} became ${formatTerms(after)}`);
-    if (added.length === 0) return mismatch('no-entry', 'no entry was added');
-    if (added.length > 1)
-      return mismatch('several-entries', `${added.length} entries were added: ${formatTerms(added)}`);
-    return added[0]?.term === term
-      ? undefined
-      : mismatch(
-          'entry-term',
-          `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
-        );
-  };
-}
-
-const isWritten: Judge = (outcomes) =>
-  outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
-    ? undefined
-    : 'nothing was written to disk';
-
-function both(one: Judge, other: Judge): Judge {
-  return (outcomes) => one(outcomes) ?? other(outcomes);
 }
 
 const callOnElected = { call: 'onElected' } as const;
@@ -150,30 +111,6 @@ test('adds one entry of its own term, and writes it', () =>
       },
     ],
   }));
-
-/** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
-function doesNothing(log: Log): Judge {
-  return (outcomes) => {
-    for (const entry of addedTo(log, outcomes)) {
-      const { op, clientId, seq } = (entry.command ?? {}) as {
-        readonly op?: unknown;
-        readonly clientId?: unknown;
-        readonly seq?: unknown;
-      };
-      if (op !== 'noop')
-        return mismatch(
-          'not-a-no-op',
-          `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
-        );
-      if (clientId !== undefined && seq !== undefined)
-        return mismatch(
-          'not-a-no-op',
-          `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
-        );
-    }
-    return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
-  };
-}
 
 test('adds an entry that does nothing', () =>
   table({

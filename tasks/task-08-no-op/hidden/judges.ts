@@ -1,0 +1,66 @@
+import { mismatch, type CallOutcome, type Row } from '#harness/suite';
+import type { LogEntry, Term } from '#tasks/task-08-no-op';
+
+export type Log = readonly LogEntry[];
+export type Judge = NonNullable<Row['judge']>;
+
+export const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
+
+/** Returns the entries appended after `log`. They may be malformed. */
+export function addedTo(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
+  return (outcomes.at(-1)?.state.log ?? []).slice(log.length);
+}
+
+const formatTerms = (log: readonly Partial<LogEntry>[]): string => `[${log.map(({ term }) => term ?? '?').join(' ')}]`;
+
+/** Requires exactly one new entry, of `term`, and no change to the existing entries. */
+export function appendsOneEntry(term: Term, log: Log): Judge {
+  return (outcomes) => {
+    const after = outcomes.at(-1)?.state.log ?? [];
+    const added = addedTo(log, outcomes);
+    if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
+      return mismatch('log-rewritten', `the log ${formatTerms(log)} became ${formatTerms(after)}`);
+    if (added.length === 0) return mismatch('no-entry', 'no entry was added');
+    if (added.length > 1)
+      return mismatch('several-entries', `${added.length} entries were added: ${formatTerms(added)}`);
+    return added[0]?.term === term
+      ? undefined
+      : mismatch(
+          'entry-term',
+          `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
+        );
+  };
+}
+
+export const isWritten: Judge = (outcomes) =>
+  outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
+    ? undefined
+    : 'nothing was written to disk';
+
+export function both(one: Judge, other: Judge): Judge {
+  return (outcomes) => one(outcomes) ?? other(outcomes);
+}
+
+/** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
+export function doesNothing(log: Log): Judge {
+  return (outcomes) => {
+    for (const entry of addedTo(log, outcomes)) {
+      const { op, clientId, seq } = (entry.command ?? {}) as {
+        readonly op?: unknown;
+        readonly clientId?: unknown;
+        readonly seq?: unknown;
+      };
+      if (op !== 'noop')
+        return mismatch(
+          'not-a-no-op',
+          `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
+        );
+      if (clientId !== undefined && seq !== undefined)
+        return mismatch(
+          'not-a-no-op',
+          `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
+        );
+    }
+    return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
+  };
+}
