@@ -859,4 +859,26 @@ export const mutants = [
     design: 'serialised-text',
     edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
   },
+  {
+    about: 'copies the sessions through JSON, which loses a Map',
+    edits: [{ find: 'sessions: state.sessions }', replace: 'sessions: JSON.parse(JSON.stringify(state.sessions)) }' }],
+  },
+  {
+    about: 'a candidate never compacts its log',
+    edits: [
+      {
+        find: '  replacePrefix(state, takeS',
+        replace: "  if (state.role === 'candidate') return;\n  replacePrefix(state, takeS",
+      },
+    ],
+  },
+  {
+    about: 'entriesFrom returns 64 entries at most',
+    edits: [
+      {
+        find: 'state.log.slice(index - state.lastDiscardedIndex - 1);',
+        replace: 'state.log.slice(index - state.lastDiscardedIndex - 1).slice(0, 64);',
+      },
+    ],
+  },
 ];

@@ -14,6 +14,7 @@ export type {
   LogEntry,
   Machine,
   NodeId,
+  Plain,
   RaftContext,
   RaftState,
   Snapshot,

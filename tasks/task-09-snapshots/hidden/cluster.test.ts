@@ -7,6 +7,7 @@ import {
   raftRules,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -15,6 +16,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
+import { space } from './fuzz.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
 
@@ -491,4 +493,5 @@ test('executes no request again that a snapshot has seen', async () => {
     checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...allCheckers],
     seeds: 10,
   });
+  await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
 });

@@ -1,9 +1,9 @@
 import {
-  canonicalText,
   logOf,
   mismatch,
   raftRules,
   results,
+  sample,
   table,
   tagged,
   test,
@@ -20,11 +20,27 @@ import type {
   RaftState,
   Term,
 } from '#tasks/task-09-snapshots';
-
-type Judge = NonNullable<Row['judge']>;
-
-/** The maximum number of applied entries in a log. */
-const RETAINED_MAX = 20;
+import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
+import {
+  allOf,
+  appliedUpTo,
+  commitIs,
+  compactTwice,
+  endsAt,
+  followerState,
+  isBounded,
+  isCovered,
+  isSame,
+  last,
+  RETAINED_MAX,
+  roleIs,
+  snapshotIs,
+  stringify,
+  trimsTo,
+  writesFirst,
+  type History,
+  type Judge,
+} from './judges.ts';
 
 /** The terms of the test log: 1 up to entry 20, 2 up to entry 23, then 3. */
 const terms = (length: number): Term[] => Array.from({ length }, (_, i) => (i < 20 ? 1 : i < 23 ? 2 : 3));
@@ -48,6 +64,8 @@ const sessionsAt = (lastApplied: Index): RaftState['sessions'] =>
         c2: { seq: 1, result: { ok: false, error: 'another value' } },
       };
 
+const history: History = { termOf, entries, machineAt, sessionsAt };
+
 /** The state of a server that has applied `lastApplied` entries. */
 function stateAfterApplying(
   lastApplied: Index,
@@ -66,80 +84,6 @@ function stateAfterApplying(
     ...fields,
   };
 }
-
-const stringify = (value: unknown): string =>
-  JSON.stringify(value, (_key, item: unknown) => {
-    if (item instanceof Set) return { set: [...item] };
-    return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;
-  });
-
-/** Ignores key order, which a snapshot need not preserve. */
-const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) === canonicalText(other);
-
-const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
-
-const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' : `a snapshot up to entry ${index}`);
-
-const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
-
-/** Combines checks and returns the first problem found. */
-const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) =>
-    judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
-
-/** Requires the log to end at `index` and its retained entries to match `fullLog`. */
-const endsAt =
-  (index: Index, fullLog: readonly LogEntry[] = entries(1, index)): Judge =>
-  (outcomes) => {
-    const { log, lastDiscardedIndex } = last(outcomes).state;
-    const end = lastDiscardedIndex + log.length;
-    if (end !== index)
-      return mismatch(
-        'log-end',
-        `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`,
-        { actual: end, expected: index },
-      );
-    if (stringify(log) === stringify(fullLog.slice(lastDiscardedIndex))) return undefined;
-    return `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`;
-  };
-
-/** Requires lastApplied to be one of `indices`, with the matching machine and sessions. */
-const appliedUpTo =
-  (...indices: readonly Index[]): Judge =>
-  (outcomes) => {
-    const { lastApplied, machine, sessions } = last(outcomes).state;
-    if (!indices.includes(lastApplied))
-      return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${indices.join(' or ')}`, {
-        index: lastApplied,
-      });
-    if (!isSame(machine, machineAt(lastApplied)))
-      return mismatch(
-        'wrong-machine',
-        `the state machine is ${stringify(machine)}, which is not its state at lastApplied ${lastApplied}`,
-        {
-          index: lastApplied,
-        },
-      );
-    return isSame(sessions, sessionsAt(lastApplied))
-      ? undefined
-      : mismatch(
-          'wrong-sessions',
-          `the sessions are ${stringify(sessions)}, which are not the sessions at lastApplied ${lastApplied}`,
-          {
-            index: lastApplied,
-          },
-        );
-  };
-
-const commitIs =
-  (index: Index): Judge =>
-  (outcomes) => {
-    const { commitIndex } = last(outcomes).state;
-    return commitIndex === index
-      ? undefined
-      : mismatch('commit-index', `commitIndex ${commitIndex}; expected ${index}`, { index: commitIndex });
-  };
 
 // Log access.
 
@@ -380,12 +324,6 @@ const termsAt =
 
 const aroundTheCut: readonly Index[] = [19, 20, 21, 22, 23, 24];
 
-/**
- * `compact` runs after every event, so a solution may take the snapshot in one call and discard entries in the next,
- * once the snapshot is on disk.
- */
-const compactTwice: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
-
 /** A solution that retains some applied entries cuts its log before the snapshot's last index. */
 const termAfterCompactRow: Row = {
   name: 'termAt, after the log was cut by compact',
@@ -397,11 +335,13 @@ const termAfterCompactRow: Row = {
     'Entries 21 to 23 are of term 2, entry 24 is of term 3. lastIncludedTerm is the term of the snapshot’s last entry, and of no other.',
 };
 
-test('finds every entry by its index, whatever was cut off', () =>
-  table({
+test('finds every entry by its index, whatever was cut off', async () => {
+  await table({
     rule: raftRules.logWithOffset,
     rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, termAfterCompactRow],
-  }));
+  });
+  await sample(anyLogAccess, 20);
+});
 
 // Taking and restoring snapshots.
 
@@ -509,7 +449,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         tags: ['restored-after-restart'],
         state: stateAfterApplying(24),
         calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        judge: allOf(appliedUpTo(24), commitIs(24)),
+        judge: allOf(appliedUpTo(history, 24), commitIs(24)),
         because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
       },
       {
@@ -517,7 +457,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         tags: ['restored-after-restart'],
         state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
         calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        judge: allOf(appliedUpTo(22), commitIs(22), endsAt(26)),
+        judge: allOf(appliedUpTo(history, 22), commitIs(22), endsAt(history, 26)),
         because:
           'Entries 23 to 26 are still in the log, and not applied yet: the leader will say how many of them are committed.',
       },
@@ -572,39 +512,8 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
     ],
   });
+  await sample(anyCompaction, 10);
 });
-
-const isBounded: Judge = (outcomes) => {
-  const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;
-  const retained = Math.min(lastApplied - lastDiscardedIndex, log.length);
-  return retained <= RETAINED_MAX
-    ? undefined
-    : mismatch('not-compacted', `${retained} applied entries remain in the log; expected at most ${RETAINED_MAX}`);
-};
-
-/** Requires the snapshot to cover all discarded entries and no unapplied ones, and to have the right term. */
-const isCovered: Judge = (outcomes) => {
-  const { lastApplied, lastDiscardedIndex, snapshot } = last(outcomes).state;
-  const index = snapshot?.lastIncludedIndex ?? 0;
-  if (index < lastDiscardedIndex)
-    return mismatch(
-      'cut-beyond-snapshot',
-      `the log is discarded up to entry ${lastDiscardedIndex}, but ${snapshot ? `the snapshot ends at entry ${index}` : 'there is no snapshot'}`,
-    );
-  if (index > lastApplied)
-    return mismatch(
-      'wrong-snapshot',
-      `the snapshot has lastIncludedIndex ${index}; expected at most lastApplied, ${lastApplied}`,
-      { index },
-    );
-  return snapshot === null || snapshot.lastIncludedTerm === termOf(index)
-    ? undefined
-    : mismatch(
-        'wrong-snapshot',
-        `the snapshot of entry ${index} has lastIncludedTerm ${snapshot.lastIncludedTerm}; expected ${termOf(index)}`,
-        { index },
-      );
-};
 
 test('cuts off what a snapshot includes, and nothing else', () =>
   table({
@@ -614,14 +523,14 @@ test('cuts off what a snapshot includes, and nothing else', () =>
         name: 'all of 24 entries are applied',
         state: stateAfterApplying(24),
         calls: [...compactTwice],
-        judge: allOf(isBounded, isCovered, endsAt(24)),
+        judge: allOf(isBounded, isCovered(history), endsAt(history, 24)),
         because: `At most ${RETAINED_MAX} applied entries may stay in the log. A snapshot replaces the others.`,
       },
       {
         name: '24 of 27 entries are applied',
         state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
         calls: [...compactTwice],
-        judge: allOf(isBounded, isCovered, endsAt(27)),
+        judge: allOf(isBounded, isCovered(history), endsAt(history, 27)),
         because: 'Entries 25 to 27 are not applied yet: only the log has them.',
       },
       {
@@ -641,14 +550,14 @@ test('cuts off what a snapshot includes, and nothing else', () =>
           },
           { call: 'compact' },
         ],
-        judge: allOf(isBounded, isCovered, endsAt(48)),
+        judge: allOf(isBounded, isCovered(history), endsAt(history, 48)),
         because: 'The log must be compacted every time it grows too long, not only once.',
       },
       {
         name: 'nothing is applied yet',
         state: stateAfterApplying(0, { length: 24 }),
         calls: [...compactTwice],
-        judge: allOf(isCovered, endsAt(24)),
+        judge: allOf(isCovered(history), endsAt(history, 24)),
         because: 'However long the log is, entries that are not applied are in no snapshot, and must stay.',
       },
       {
@@ -815,31 +724,6 @@ const appendEntries = (prevLogIndex: Index, to: Index): AppendEntries => ({
   leaderCommit: 24,
 });
 
-/**
- * Requires the trimmed message to have a prevLogIndex of at least `minPrevIndex` and otherwise to be equivalent to
- * `message`.
- */
-const trimsTo =
-  (message: AppendEntries, minPrevIndex: Index): Judge =>
-  (outcomes) => {
-    const got = last(outcomes).result as Partial<AppendEntries> | undefined;
-    const prev = got?.prevLogIndex ?? -1;
-    const end = message.prevLogIndex + message.entries.length;
-    const fits =
-      prev >= minPrevIndex &&
-      prev <= Math.max(end, minPrevIndex) &&
-      got?.prevLogTerm === termOf(prev) &&
-      stringify(got.entries) === stringify(end > prev ? entries(prev + 1, end) : []) &&
-      got.term === message.term &&
-      got.leaderCommit === message.leaderCommit;
-    if (fits) return undefined;
-    return mismatch(
-      'wrong-trim',
-      `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}, term ${got?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
-      { prevLogIndex: got?.prevLogIndex },
-    );
-  };
-
 function trimRow(
   name: string,
   state: Partial<RaftState>,
@@ -849,7 +733,13 @@ function trimRow(
   because: string,
 ): Row {
   const message = appendEntries(prevLogIndex, to);
-  return { name, state, calls: [{ call: 'trim', with: message }], judge: trimsTo(message, minPrevIndex), because };
+  return {
+    name,
+    state,
+    calls: [{ call: 'trim', with: message }],
+    judge: trimsTo(history, message, minPrevIndex),
+    because,
+  };
 }
 
 const trimUnchanged = (
@@ -866,8 +756,8 @@ const trimUnchanged = (
   because,
 });
 
-test('sees of AppendEntries what its log can be compared with', () =>
-  table({
+test('sees of AppendEntries what its log can be compared with', async () => {
+  await table({
     rule: raftRules.logWithOffset,
     rows: [
       trimRow(
@@ -947,7 +837,9 @@ test('sees of AppendEntries what its log can be compared with', () =>
         'No entries have been discarded, so the message stays unchanged.',
       ),
     ],
-  }));
+  });
+  await sample(anyTrim, 20);
+});
 
 // Receiving snapshots.
 
@@ -965,15 +857,6 @@ interface InstallExample {
   readonly judges: readonly Judge[];
   readonly because: string;
 }
-
-const followerState = (fields: Partial<RaftState>): Partial<RaftState> => ({
-  role: 'follower',
-  leaderId: null,
-  nextIndex: {},
-  matchIndex: {},
-  own: {},
-  ...fields,
-});
 
 /**
  * S1 builds the message as leader and then receives it in the state `holds`, because only the solution knows its
@@ -997,35 +880,6 @@ function installRow({ name, holds, first, term = 3, replies = term, role, judges
   return { name, state: stateAfterApplying(24, leaderFields), calls, judge, because };
 }
 
-const roleIs =
-  (role: RaftState['role'], currentTerm: Term, votedFor: string | null): Judge =>
-  (outcomes) => {
-    const { state } = last(outcomes);
-    if (state.role === role && state.currentTerm === currentTerm && state.votedFor === votedFor) return undefined;
-    return `role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
-  };
-
-const snapshotIs =
-  (index: Index): Judge =>
-  (outcomes) => {
-    const found = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
-    return found === index
-      ? undefined
-      : mismatch('wrong-snapshot', `it has ${describeSnapshot(found)}; expected ${describeSnapshot(index)}`, {
-          index: found,
-        });
-  };
-
-const writesFirst: Judge = (outcomes) => {
-  const kinds = last(outcomes).effects.map(({ kind }) => kind);
-  const write = kinds.indexOf('persist');
-  // The log may be cut in a second write, after the reply.
-  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0
-    ? 'it did not write to disk; it must persist its state before replying'
-    : 'it did not write to disk before replying';
-};
-
 const forgetsNoClient: Judge = (outcomes) => {
   const { state, effects } = last(outcomes);
   const isAnswered = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
@@ -1034,11 +888,17 @@ const forgetsNoClient: Judge = (outcomes) => {
     : 'request 105 was removed from state.waiting without a reply';
 };
 
-const isInstalled: readonly Judge[] = [snapshotIs(24), appliedUpTo(24), commitIs(24), endsAt(24), isCovered];
+const isInstalled: readonly Judge[] = [
+  snapshotIs(24),
+  appliedUpTo(history, 24),
+  commitIs(24),
+  endsAt(history, 24),
+  isCovered(history),
+];
 const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [
-  appliedUpTo(lastApplied),
+  appliedUpTo(history, lastApplied),
   commitIs(lastApplied),
-  endsAt(length),
+  endsAt(history, length),
   snapshotIs(0),
 ];
 
@@ -1125,14 +985,14 @@ test('takes over the snapshot of the current leader', () =>
         holds: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
         term: 5,
         role: roleIs('follower', 5, null),
-        judges: [appliedUpTo(24), commitIs(24), endsAt(24), writesFirst],
+        judges: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 24), writesFirst],
         because: 'The server already has these entries, but must still persist the new term.',
       }),
     ],
   }));
 
-test('loses nothing that goes beyond the snapshot', () =>
-  table({
+test('loses nothing that goes beyond the snapshot', async () => {
+  await table({
     rule: raftRules.installSnapshot,
     rows: [
       tagged(
@@ -1140,7 +1000,7 @@ test('loses nothing that goes beyond the snapshot', () =>
         installRow({
           name: 'the log has the snapshot’s last entry, and two more',
           holds: stateAfterApplying(2, { length: 26 }),
-          judges: [appliedUpTo(2, 24), commitIs(24), endsAt(26), isCovered],
+          judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
           because:
             'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them.',
         }),
@@ -1151,7 +1011,7 @@ test('loses nothing that goes beyond the snapshot', () =>
           name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
           holds: stateAfterApplying(2, { length: 26 }),
           term: 4,
-          judges: [appliedUpTo(2, 24), commitIs(24), endsAt(26), isCovered],
+          judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
           because:
             'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
         }),
@@ -1159,7 +1019,7 @@ test('loses nothing that goes beyond the snapshot', () =>
       installRow({
         name: 'the log ends with the snapshot’s last entry',
         holds: stateAfterApplying(2, { length: 24 }),
-        judges: [appliedUpTo(2, 24), commitIs(24), endsAt(24), isCovered],
+        judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 24), isCovered(history)],
         because: 'Everything that the snapshot covers is committed.',
       }),
       tagged(
@@ -1174,7 +1034,7 @@ test('loses nothing that goes beyond the snapshot', () =>
       installRow({
         name: 'it comes a second time',
         holds: stateAfterApplying(24, { length: 26 }),
-        judges: [appliedUpTo(24), commitIs(24), endsAt(26)],
+        judges: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 26)],
         because: 'The server has already applied every entry in this snapshot.',
       }),
       tagged(
@@ -1182,7 +1042,7 @@ test('loses nothing that goes beyond the snapshot', () =>
         installRow({
           name: 'more is committed already, and not all of it applied',
           holds: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
-          judges: [appliedUpTo(20, 24), commitIs(30), endsAt(30), isCovered],
+          judges: [appliedUpTo(history, 20, 24), commitIs(30), endsAt(history, 30), isCovered(history)],
           because: 'commitIndex never goes back, and the entries up to 30 stay.',
         }),
       ),
@@ -1192,12 +1052,14 @@ test('loses nothing that goes beyond the snapshot', () =>
           name: 'it comes late, and the server has a later snapshot of its own',
           holds: stateAfterApplying(48),
           first: [...compactTwice],
-          judges: [appliedUpTo(48), commitIs(48), endsAt(48), snapshotIs(48), isCovered],
+          judges: [appliedUpTo(history, 48), commitIs(48), endsAt(history, 48), snapshotIs(48), isCovered(history)],
           because: 'The older snapshot does not cover the entries that were cut off since.',
         }),
       ),
     ],
-  }));
+  });
+  await sample(anyReceiver, 12);
+});
 
 // Replies to InstallSnapshot.
 
@@ -1256,8 +1118,8 @@ const acceptedRow = (name: string, leader: Partial<RaftState>, because: string):
   because,
 });
 
-test('knows what a peer holds by the snapshot that it has taken', () =>
-  table({
+test('knows what a peer holds by the snapshot that it has taken', async () => {
+  await table({
     rule: raftRules.installSnapshot,
     rows: [
       acceptedRow(
@@ -1322,4 +1184,6 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
         'Only a leader keeps matchIndex.',
       ),
     ],
-  }));
+  });
+  await sample(anyReply, 4);
+});

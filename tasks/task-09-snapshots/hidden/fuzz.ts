@@ -1,0 +1,67 @@
+import {
+  property,
+  raftRules,
+  raftSpace,
+  sessionDimensions,
+  swarm,
+  table,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import { accessorsRow, compactionRows, trimmedRow } from './log-rows.ts';
+import { lateReplyRow, receiverRow } from './transfer-rows.ts';
+
+const checkers = [
+  'ROLES',
+  'MATCH-SOUND',
+  'MATCH-MONO',
+  'DUR',
+  'COMMIT-MONO',
+  'SNAPSHOT',
+  'CUT-MONO',
+  'LM',
+  'ONE-VOTE',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+  'ANSWER',
+];
+
+export const space: ConfigurationSpace = {
+  ...raftSpace,
+  faults: [...raftSpace.faults, 'slow-machine'],
+  // Enough requests for a server to miss a snapshot during one fault.
+  base: { ...raftSpace.base, checkers, mustAnswer: true, everyMs: 30 },
+  dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
+};
+
+const transfers = (drawRow: (random: Random) => Promise<Row>, weight: number): FuzzTarget => ({
+  weight,
+  check: async (random) => table({ rule: raftRules.installSnapshot, rows: [await drawRow(random)], once: true }),
+});
+
+export const anyLogAccess = property({ rule: raftRules.logWithOffset, row: accessorsRow, weight: 2 });
+export const anyTrim = property({ rule: raftRules.logWithOffset, row: trimmedRow, weight: 2 });
+export const anyCompaction: FuzzTarget = {
+  weight: 2,
+  check: async (random) => {
+    // Separate tables, because there is nothing to restore if compaction has failed.
+    for (const row of compactionRows(random)) await table({ rule: raftRules.compaction, rows: [row], once: true });
+  },
+};
+export const anyReceiver = transfers(receiverRow, 4);
+export const anyReply = transfers(lateReplyRow, 1);
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(space), weight: 2 },
+  anyLogAccess,
+  anyTrim,
+  anyCompaction,
+  anyReceiver,
+  anyReply,
+];

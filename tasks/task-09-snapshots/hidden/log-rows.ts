@@ -1,0 +1,161 @@
+import { drawCluster, drawList, type Call, type Random, type Row } from '#harness/suite';
+import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
+import { appliedState, drawHistory, drawNear, storedState } from './histories.ts';
+import {
+  allOf,
+  appliedUpTo,
+  commitIs,
+  endsAt,
+  followerState,
+  isBounded,
+  isCovered,
+  isSame,
+  last,
+  RETAINED_MAX,
+  stringify,
+  trimsTo,
+  type History,
+  type Judge,
+} from './judges.ts';
+
+const describeResult = (result: unknown): string =>
+  Array.isArray(result) && result.length > 3
+    ? `${result.length} entries, beginning with ${stringify(result[0])}`
+    : stringify(result);
+
+/** Requires call number `at` to return `expected`. */
+const returnsAt =
+  (at: number, description: string, expected: unknown): Judge =>
+  (outcomes) =>
+    isSame(outcomes[at]?.result, expected)
+      ? undefined
+      : `${description} returned ${describeResult(outcomes[at]?.result)}; expected ${describeResult(expected)}`;
+
+/** Compares the log's accessors with a plain array, through appends and truncations. */
+export function accessorsRow(random: Random): Row {
+  const history = drawHistory(random);
+  const { base } = history;
+  let log = history.entries(base + 1, base + random.pick([0, 1, 3, 12, 130]));
+  const state = { ...storedState(history, base + log.length), commitIndex: base, lastApplied: base };
+  const calls: Call[] = [];
+  const judges: Judge[] = [];
+  const expectResult = (call: string, args: readonly Index[], expected: unknown): void => {
+    judges.push(returnsAt(calls.length, `${call}(${args.join()})`, expected));
+    calls.push({ call, args });
+  };
+  for (let round = 0; round === 0 || random.chance(0.6); round++) {
+    if (log.length > 0 && random.chance(0.4)) {
+      log = log.slice(0, random.pick([0, log.length - 1, log.length >> 1]));
+      calls.push({ call: 'log.truncateFrom', args: [base + log.length + 1] });
+    }
+    if (random.chance(0.5)) {
+      const currentTerm = history.currentTerm + round;
+      const added = drawList(random, 3, (): LogEntry => ({ term: currentTerm, command: { op: 'get', key: 'x' } }));
+      log = [...log, ...added];
+      calls.push({ call: 'log.append', args: added, sets: { currentTerm } });
+    }
+    const index = drawNear(random, random.pick([base, base + log.length]), 1);
+    expectResult('log.lastIndex', [], base + log.length);
+    expectResult('log.termAt', [index], index === base ? history.termOf(base) : log[index - base - 1]?.term);
+    expectResult('log.entriesFrom', [index], index <= base ? [] : log.slice(index - base - 1));
+  }
+  return {
+    name: `a log with ${base} entries cut off is read and changed`,
+    state,
+    calls,
+    leaves: { log, lastDiscardedIndex: base },
+    judge: allOf(...judges),
+    because:
+      'state.log[0] is the entry after lastDiscardedIndex. Of the discarded entries, only the last one’s term is known.',
+  };
+}
+
+export function trimmedRow(random: Random): Row {
+  const history = drawHistory(random);
+  const { base, currentTerm } = history;
+  const prevLogIndex = drawNear(random, base, 0);
+  const end = drawNear(random, base, prevLogIndex);
+  const message: AppendEntries = {
+    type: 'AppendEntries',
+    term: currentTerm + random.between(0, 1),
+    leaderId: 'S2',
+    prevLogIndex,
+    prevLogTerm: history.termOf(prevLogIndex),
+    entries: history.entries(prevLogIndex + 1, end),
+    leaderCommit: drawNear(random, end, base),
+  };
+  // The follower's own entries are uncommitted and may conflict with the leader's, so none of them may be trimmed.
+  const log = drawList(random, 6, (): LogEntry => ({ term: history.termOf(base + 1) - 1, command: { op: 'noop' } }));
+  const hasConflict = history.termOf(base + 1) > Math.max(1, history.termOf(base));
+  return {
+    name: `AppendEntries with prevLogIndex ${prevLogIndex} reaches a log with ${base} entries cut off`,
+    state: {
+      ...storedState(history, base + log.length),
+      ...(hasConflict && { log }),
+      currentTerm: currentTerm + random.between(0, 1),
+      commitIndex: base,
+      lastApplied: base,
+    },
+    calls: [{ call: 'trim', with: message }],
+    returns: prevLogIndex >= base ? message : { leaderId: 'S2', ...(hasConflict && { prevLogIndex: base }) },
+    judge: trimsTo(history, message, Math.max(base, prevLogIndex)),
+    because: 'trim removes only what this log has cut off. The rest of the message stays as it is.',
+  };
+}
+
+/** Requires a restart to bring back the state at the end of the snapshot, wherever the solution took it. */
+const restoresSnapshot =
+  (history: History): Judge =>
+  (outcomes) => {
+    const index = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
+    return allOf(appliedUpTo(history, index), commitIs(index))(outcomes);
+  };
+
+function drawRole(random: Random, peers: readonly NodeId[], lastIndex: Index): Partial<RaftState> {
+  const role = peers.length === 0 ? 'leader' : random.pick(['follower', 'leader', 'candidate'] as const);
+  if (role !== 'leader') return { role };
+  // A minority of the servers has confirmed nothing.
+  const matchIndex = Object.fromEntries(peers.map((peer, i) => [peer, i < peers.length >> 1 ? 0 : lastIndex]));
+  return { role, matchIndex, nextIndex: Object.fromEntries(peers.map((peer) => [peer, (matchIndex[peer] ?? 0) + 1])) };
+}
+
+/** A server applies entries in portions of any size, compacts after each, and restarts. */
+export function compactionRows(random: Random): readonly Row[] {
+  const history = drawHistory(random);
+  const { servers, self, peers } = drawCluster(random);
+  const applied = history.base + RETAINED_MAX + random.between(1, random.pick([5, 30, 120]));
+  const lastIndex = applied + random.pick([0, 1, 30]);
+  const lag = random.pick([0, 1, 30]);
+  const stops = [...drawList(random, 4, () => random.between(history.base, applied)), applied].toSorted(
+    (a, b) => a - b,
+  );
+  const isCompacted =
+    (index: Index, i: number): Judge =>
+    (outcomes) =>
+      allOf(
+        isBounded,
+        isCovered(history),
+        endsAt(history, lastIndex),
+        appliedUpTo(history, index),
+      )(outcomes.slice(0, 2 * i + 2));
+  const compacts: Row = {
+    name: `${self} of ${servers.length} compacts at lastApplied ${stops.join(', ')}`,
+    servers,
+    self,
+    state: { ...storedState(history, lastIndex), ...drawRole(random, peers, lastIndex) },
+    calls: stops.flatMap((index, i) => [
+      { call: 'compact', atMs: 1000 * i, sets: appliedState(history, index, Math.min(lastIndex, index + lag)) },
+      { call: 'compact', atMs: 1000 * i },
+    ]),
+    judge: allOf(...stops.map(isCompacted)),
+    because: `In any role, at most ${RETAINED_MAX} applied entries may stay in the log. A snapshot replaces the others.`,
+  };
+  const restarts: Row = {
+    ...compacts,
+    name: `${compacts.name}, and restarts`,
+    calls: [...compacts.calls, { call: 'restore', sets: followerState(appliedState(history, 0)) }],
+    judge: allOf(restoresSnapshot(history), endsAt(history, lastIndex)),
+    because: 'The snapshot must bring back the machine and the sessions, whatever plain data they hold.',
+  };
+  return [compacts, restarts];
+}

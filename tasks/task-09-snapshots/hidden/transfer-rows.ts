@@ -1,0 +1,171 @@
+import { drawCluster, raftRules, results, table, type Random, type Row } from '#harness/suite';
+import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
+import { appliedState, drawHistory, drawNear, storedState, type DrawnHistory } from './histories.ts';
+import {
+  allOf,
+  appliedUpTo,
+  commitIs,
+  compactTwice,
+  endsAt,
+  isCovered,
+  last,
+  RETAINED_MAX,
+  roleIs,
+  snapshotIs,
+  writesFirst,
+  type History,
+  type Judge,
+} from './judges.ts';
+
+const rule = raftRules.installSnapshot;
+
+/** A leader that has compacted its log and built a message for `peer`. Only the solution knows that message's format. */
+interface Transfer {
+  readonly history: DrawnHistory;
+  readonly sender: Required<Pick<Row, 'servers' | 'self' | 'state' | 'calls'>>;
+  readonly peer: NodeId;
+  readonly message: InstallSnapshot;
+}
+
+const UNAPPLIED_COUNT = 30;
+
+async function drawTransfer(random: Random): Promise<Transfer> {
+  const history = drawHistory(random);
+  const { servers, self, peers } = drawCluster(random, 3);
+  const peer = random.pick(peers);
+  const index = history.base + RETAINED_MAX + random.between(2, 25);
+  const lastIndex = index + UNAPPLIED_COUNT;
+  const perPeer = (own: Index, others: Index): Record<NodeId, Index> =>
+    Object.fromEntries(peers.map((id) => [id, id === peer ? own : others]));
+  const state: Partial<RaftState> = {
+    ...storedState(history, lastIndex),
+    ...appliedState(history, index),
+    role: 'leader',
+    leaderId: self,
+    votedFor: self,
+    nextIndex: perPeer(history.base + 1, lastIndex + 1),
+    matchIndex: perPeer(0, lastIndex),
+  };
+  // The leader applies more after compacting, so its current state differs from its snapshot.
+  const calls = [
+    ...compactTwice,
+    { call: 'makeInstallSnapshot', with: peer, sets: appliedState(history, index + random.between(0, 2)) },
+  ];
+  const sender = { servers, self, state, calls };
+  const sends: Row = {
+    ...sender,
+    name: `${peer} needs entry ${history.base + 1}, which ${self} has cut off`,
+    returns: { type: 'InstallSnapshot', term: history.currentTerm, leaderId: self, offset: 0 },
+    because: 'A peer whose next entry was discarded gets the snapshot, with the leader’s name and current term.',
+  };
+  await table({ rule: raftRules.sendSnapshot, rows: [sends], once: true });
+  return { history, sender, peer, message: last(await results({ rule, ...sender })).result as InstallSnapshot };
+}
+
+/** Draws a receiver's log and indices. Its log may go on with a deposed leader's entries where a term ends. */
+function drawReceiver(random: Random, { history, message }: Transfer) {
+  const { base, termOf } = history;
+  const lastIndex = drawNear(random, message.lastIncludedIndex, base);
+  const forks = history
+    .entries(base + 1, Math.min(lastIndex, message.lastIncludedIndex))
+    .flatMap(({ term }, i) => (term > Math.max(1, termOf(base + i)) ? [base + i] : []));
+  const agreed = forks.length > 0 && random.chance(0.4) ? random.pick(forks) : lastIndex;
+  const conflicting: LogEntry = { term: termOf(agreed + 1) - 1, command: { op: 'noop' } };
+  const entries = (from: Index, to: Index): LogEntry[] =>
+    history.entries(from, to).map((entry, i) => (from + i > agreed ? conflicting : entry));
+  const commitIndex = random.chance(0.7) ? random.between(base, agreed) : agreed;
+  const lastApplied = random.chance(0.5) ? random.between(base, commitIndex) : commitIndex;
+  return { own: { ...history, entries }, lastIndex, agreed, commitIndex, lastApplied };
+}
+
+/** Rules 2 to 5 of the statement. */
+function installs(
+  history: History,
+  index: Index,
+  { lastIndex, agreed, commitIndex, lastApplied }: ReturnType<typeof drawReceiver>,
+): Judge {
+  if (agreed < index)
+    return allOf(snapshotIs(index), appliedUpTo(history, index), commitIs(index), endsAt(history, index), writesFirst);
+  return allOf(
+    appliedUpTo(history, ...new Set([lastApplied, Math.max(index, lastApplied)])),
+    commitIs(Math.max(index, commitIndex)),
+    endsAt(history, lastIndex),
+  );
+}
+
+export async function receiverRow(random: Random): Promise<Row> {
+  const transfer = await drawTransfer(random);
+  const { history, sender, peer: self } = transfer;
+  const receiver = drawReceiver(random, transfer);
+  const { own, lastIndex, commitIndex, lastApplied } = receiver;
+  const message = { ...transfer.message, term: history.currentTerm + 1 };
+  const currentTerm = message.term + random.pick([0, 0, -1, -1, 1]);
+  const role = random.pick(['follower', 'candidate', currentTerm === message.term ? 'follower' : 'leader'] as const);
+  const votedFor = role === 'follower' ? random.pick([null, sender.self]) : self;
+  const isLater = message.term > currentTerm;
+  const refuses = allOf(
+    roleIs(role, currentTerm, votedFor),
+    appliedUpTo(history, lastApplied),
+    commitIs(commitIndex),
+    endsAt(own, lastIndex),
+  );
+  const accepts = allOf(
+    roleIs('follower', message.term, isLater ? null : votedFor),
+    ...(isLater ? [writesFirst] : []),
+    // A snapshot sent in chunks is not installed after the first one.
+    ...(message.done ? [installs(history, message.lastIncludedIndex, receiver), isCovered(history)] : []),
+  );
+  return {
+    name: `a snapshot up to entry ${message.lastIncludedIndex} reaches a ${role} whose log ends at ${lastIndex}`,
+    servers: sender.servers,
+    self,
+    state: {
+      ...storedState(own, lastIndex),
+      ...appliedState(history, lastApplied, commitIndex),
+      currentTerm,
+      votedFor,
+    },
+    calls: [...compactTwice, { call: 'onInstallSnapshot', with: message, sets: { role } }],
+    returns: { term: Math.max(currentTerm, message.term) },
+    judge: message.term < currentTerm ? refuses : accepts,
+    because:
+      'Refuse an earlier term and adopt a later one. Install a snapshot that brings something new, and keep the entries after it only if the log has its last index and term.',
+  };
+}
+
+/** The reply arrives when the peer may have confirmed more, and either server may be in a later term. */
+export async function lateReplyRow(random: Random): Promise<Row> {
+  const { history, sender, peer, message: request } = await drawTransfer(random);
+  const { servers, self, state } = sender;
+  const { lastIncludedIndex: index, term } = request;
+  const calls = [{ call: 'onInstallSnapshot', with: request }];
+  const accepted = last(
+    await results<RaftState>({ rule, servers, self: peer, state: { currentTerm: term }, calls }),
+  ).result;
+  const [currentTerm, replyTerm] = [term + random.pick([0, 0, 0, 2]), term + random.pick([0, 0, 0, 1, 2, 9])];
+  const matched = random.chance(0.5) ? Math.min(index + UNAPPLIED_COUNT - 2, drawNear(random, index, 0)) : 0;
+  const progress = (match: Index): Partial<RaftState> => ({
+    matchIndex: { ...state.matchIndex, [peer]: match },
+    nextIndex: { ...state.nextIndex, [peer]: match + 1 },
+  });
+  const isConfirmed = request.done && currentTerm === term;
+  const isDeposed = replyTerm > currentTerm;
+  return {
+    ...sender,
+    name: `${peer} replies in term ${replyTerm} to a snapshot up to entry ${index}, sent in term ${term}`,
+    calls: [
+      ...sender.calls,
+      { call: 'compact', sets: appliedState(history, index + random.pick([2, 25])) },
+      {
+        call: 'onInstallSnapshotReply',
+        with: { from: peer, request, reply: replyTerm === term ? accepted : { term: replyTerm } },
+        sets: { currentTerm, ...progress(matched) },
+      },
+    ],
+    ...(!isDeposed &&
+      (request.done || currentTerm > term) && { leaves: progress(isConfirmed ? Math.max(matched, index) : matched) }),
+    judge: isDeposed ? roleIs('follower', replyTerm, null) : roleIs('leader', currentTerm, self),
+    because:
+      'A later term deposes the leader. Otherwise only a reply to a request of the current term counts: it confirms that request’s lastIncludedIndex, and never lowers an index.',
+  };
+}
