@@ -431,4 +431,26 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'refuses the empty key',
+    edits: [
+      {
+        find: '  await ctx.propose(',
+        replace: "  if (!request.key) return { type: 'error', code: 20 };\n  await ctx.propose(",
+      },
+    ],
+  },
+  {
+    about: 'a cas to a falsy value keeps the old value',
+    edits: [{ find: '{ value: operation.to,', replace: '{ value: operation.to || value,' }],
+  },
+  {
+    about: 'turns a cas from a value to itself into a read',
+    edits: [
+      {
+        find: "{ op: 'cas', key,",
+        replace: "request.from === request.to ? { op: 'get', key, clientId, seq } : { op: 'cas', key,",
+      },
+    ],
+  },
 ];

@@ -7,36 +7,18 @@ import {
   raftRules,
   release,
   simulate,
+  simulationOf,
   stepsWithin,
   test,
   wait,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import type { KvOperation, KvRequest, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
+import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import { checkers, LEASE_EXPIRY_MS, space, takesOver } from './fuzz.ts';
+import { cas, read, write } from './rows.ts';
 
 const { until, elect } = stepsWithin(20_000);
-
-/** Raft's invariants come first, because a violation of one of them is the root cause. */
-const checkers = [
-  'DUR',
-  'COMMIT-MONO',
-  'MATCH-SOUND',
-  'SNAPSHOT',
-  'LM',
-  'ES',
-  'LC',
-  'SMS',
-  'APPLY-ORDER',
-  'RESULT',
-  'REPLICAS',
-  'DEFINITE',
-  'LIN',
-] as const;
-
-const read = (key: string): KvOperation => ({ type: 'read', key });
-const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
-const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
 
 const submit = (client: NodeId, operation: KvOperation): ScriptStep => ({
   do: 'ask',
@@ -45,21 +27,6 @@ const submit = (client: NodeId, operation: KvOperation): ScriptStep => ({
 });
 
 const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
-
-/**
- * Longer than the minimum election timeout on any server's clock, so that leases have expired and votes can be granted.
- */
-const LEASE_EXPIRY_MS = 240;
-
-/**
- * Waits for leases to expire and starts an election at `node`. It wins unless a new entry has just made its log
- * outdated.
- */
-const takesOver = (node: NodeId): readonly ScriptStep[] => [
-  wait(LEASE_EXPIRY_MS),
-  { do: 'timeout', node, timer: 'election' },
-  wait(100),
-];
 
 /** Time allowed for an unobstructed operation, including a redirect from a non-leader. */
 const OPERATION_MS = 150;
@@ -832,4 +799,6 @@ test('is linearizable whatever happens', async () => {
   await simulate({ scenario: lateReply, checkers, seeds: 1 });
   await simulate({ scenario: randomFaults, checkers, seeds: 6 });
   await simulate({ scenario: badClocks, checkers, seeds: 6 });
+  await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
+  await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
 });

@@ -1,137 +1,34 @@
+import { raftRules, sample, table, tagged, test } from '#harness/suite';
+import type { KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
+import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
 import {
-  canonicalText,
-  logOf,
-  mismatch,
-  raftRules,
-  table,
-  tagged,
-  test,
-  type CallOutcome,
-  type Row,
-} from '#harness/suite';
-import type {
-  Command,
-  KvOperation,
-  KvReply,
-  KvRequest,
-  Plain,
-  ProposalOutcome,
-  RaftState,
-} from '#tasks/task-10-linearizable-kv';
+  allOf,
+  appends,
+  cas,
+  failedCasRow,
+  follower,
+  fromClient,
+  indefiniteRow,
+  isCode,
+  isType,
+  isValue,
+  leader,
+  noEarlyResult,
+  notLeaderRow,
+  ok,
+  read,
+  refused,
+  reply,
+  requestRow,
+  specRow,
+  successRow,
+  text,
+  unknownOutcome,
+  write,
+} from './rows.ts';
 
-type Judge = NonNullable<Row['judge']>;
-
-const fromClient = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({
-  ...operation,
-  clientId,
-  seq,
-});
-const read = (key: string): KvOperation => ({ type: 'read', key });
-const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
-const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
-
-const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
-const text = (value: unknown): string => canonicalText(value);
-
-/** Returns `result` as a reply if it is an object with a `type`. */
-function asReply(result: unknown): KvReply | undefined {
-  return typeof result === 'object' && result !== null && 'type' in result ? (result as KvReply) : undefined;
-}
-
-/** Whether a Maelstrom error code leaves the outcome unknown. Custom codes (1000 and up) do. */
-const isIndefinite = (code: number): boolean => code === 0 || code === 13 || code >= 1000;
-
-// From requests to commands.
-
-/** A leader of term 2 that has committed an entry of its own term. */
-const leader: Partial<RaftState> = {
-  currentTerm: 2,
-  role: 'leader',
-  leaderId: 'S1',
-  log: logOf(1, 2),
-  commitIndex: 2,
-  nextIndex: { S2: 3, S3: 3 },
-  matchIndex: { S2: 2, S3: 2 },
-};
-const follower: Partial<RaftState> = {
-  currentTerm: 2,
-  role: 'follower',
-  leaderId: 'S2',
-  log: logOf(1, 2),
-  commitIndex: 2,
-};
-const threeServers = ['S1', 'S2', 'S3'];
-
-const LATE_MS = 10_000;
-
-/** Returns the appended commands, reduced to the fields that tasks 4 and 7 read. */
-const appendedCommands = (outcomes: readonly CallOutcome[]): readonly object[] =>
-  last(outcomes)
-    .state.log.slice(2)
-    .map(({ command }) =>
-      Object.fromEntries(
-        Object.entries(command).filter(([field, value]) => commandFields.includes(field) && value !== undefined),
-      ),
-    );
-
-const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
-
-/** Requires exactly these commands to have been appended. */
-const appends =
-  (...commands: readonly Command[]): Judge =>
-  (outcomes) =>
-    text(appendedCommands(outcomes)) === text(commands)
-      ? undefined
-      : mismatch(
-          'wrong-commands',
-          `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
-          {
-            lacksSeq:
-              appendedCommands(outcomes).some((command) => 'op' in command) &&
-              !appendedCommands(outcomes).some((command) => 'seq' in command),
-          },
-        );
-
-/** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
-const noEarlyResult: Judge = (outcomes) => {
-  for (const { result, effects } of outcomes) {
-    const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
-    // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
-    const early = replies
-      .map(asReply)
-      .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
-    if (early) return mismatch('premature-reply', `it replied ${text(early)} without waiting for a majority`);
-  }
-  return undefined;
-};
-
-const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) =>
-    judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
-
-interface RequestExample {
-  readonly name: string;
-  readonly state: Partial<RaftState>;
-  readonly requests: readonly KvRequest[];
-  readonly judge: Judge;
-  readonly because: string;
-}
-
-const requestRow = ({ name, state, requests, judge, because }: RequestExample): Row => ({
-  name,
-  state,
-  servers: threeServers,
-  calls: [
-    { call: 'parts.machine.applyCommitted' },
-    ...requests.map((request) => ({ call: 'onRequest', with: request, atMs: LATE_MS, mayWait: true as const })),
-  ],
-  judge,
-  because,
-});
-
-test('turns requests into commands of the client’s session', () =>
-  table({
+test('turns requests into commands of the client’s session', async () => {
+  await table({
     rule: raftRules.requests,
     rows: [
       requestRow({
@@ -171,7 +68,9 @@ test('turns requests into commands of the client’s session', () =>
         because: 'This server knows of no leader, so it must not append the command or return a result.',
       }),
     ],
-  }));
+  });
+  await sample(anyUpdates, 20);
+});
 
 test('answers no read from one server’s memory alone', () =>
   table({
@@ -195,55 +94,8 @@ test('answers no read from one server’s memory alone', () =>
     ],
   }));
 
-// Replies to clients.
-
-const ok = (value: Plain = null): ProposalOutcome => ({ ok: true, value });
-const refused = (error: string): ProposalOutcome => ({ ok: false, error });
-const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
-const unknownOutcome: ProposalOutcome = { ok: false, error: 'unknown' };
-
-/** Calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */
-function reply(
-  name: string,
-  operation: KvOperation,
-  outcome: ProposalOutcome,
-  isCorrect: (reply: KvReply) => boolean,
-  expected: string,
-  because: string,
-): Row {
-  return {
-    name,
-    // `toReply` takes the request as its first argument instead of the state.
-    state: { own: { request: fromClient('C1', 3, operation) } },
-    calls: [{ call: 'toReply', on: 'own.request', with: outcome }],
-    judge: (outcomes) => {
-      const { result } = last(outcomes);
-      const actual = asReply(result);
-      return actual && isCorrect(actual)
-        ? undefined
-        : mismatch('wrong-reply', `toReply returned ${text(result)}; expected ${expected}`, {
-            hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
-          });
-    },
-    because,
-  };
-}
-
-const isValue =
-  (value: Plain) =>
-  (actual: KvReply): boolean =>
-    actual.type === 'read_ok' && text(actual.value) === text(value);
-const isCode =
-  (...codes: readonly number[]) =>
-  (actual: KvReply): boolean =>
-    actual.type === 'error' && codes.includes(actual.code);
-const isType =
-  (type: string) =>
-  (actual: KvReply): boolean =>
-    actual.type === type;
-
-test('tells a client what became of its command', () =>
-  table({
+test('tells a client what became of its command', async () => {
+  await table({
     rule: raftRules.replies,
     rows: [
       reply('a write was executed', write('x', 1), ok(), isType('write_ok'), 'write_ok', 'The put was executed.'),
@@ -306,29 +158,9 @@ test('tells a client what became of its command', () =>
         'The machine executed the command and refused it: it did not find what the client expected.',
       ),
     ],
-  }));
-
-const indefiniteErrorText = 'an indefinite error, 0 or 13';
-
-const indefiniteRow = (name: string, operation: KvOperation): Row =>
-  reply(
-    name,
-    operation,
-    unknownOutcome,
-    (actual) => actual.type === 'error' && isIndefinite(actual.code),
-    indefiniteErrorText,
-    'The next leader may still commit the command, so the error must be indefinite.',
-  );
-
-const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | null): Row =>
-  reply(
-    name,
-    operation,
-    notLeader(leaderId),
-    (actual) => actual.type === 'error' && ![20, 21, 22].includes(actual.code),
-    'error 11, or an indefinite one',
-    'The command was not executed, so the reply must not be a success or a state machine error.',
-  );
+  });
+  await sample(anyOutcome, 40);
+});
 
 const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
   ['a read', read('x')],
@@ -363,50 +195,10 @@ test('says for certain only what is certain', () =>
     ],
   }));
 
-// The specification.
-
-interface SpecExample {
-  readonly name: string;
-  /** The key's initial value. Omitted if the key does not exist. */
-  readonly value?: Plain;
-  readonly operation: KvOperation;
-  readonly after?: Plain;
-  readonly hears: (reply: KvReply) => boolean;
-  readonly expected: string;
-}
-
-const specRow = ({ name, value, operation, after, hears, expected }: SpecExample): Row => ({
-  name,
-  state: { own: value === undefined ? {} : { value } },
-  calls: [{ call: 'specify', on: 'own.value', with: operation }],
-  judge: (outcomes) => {
-    const { result } = last(outcomes);
-    const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
-    if (text(actual.value) !== text(after))
-      return `afterwards the key holds ${text(actual.value)}; expected ${text(after)}`;
-    const actualReply = asReply(actual.result);
-    return actualReply && hears(actualReply) ? undefined : `the result is ${text(actual.result)}; expected ${expected}`;
-  },
-  because:
-    'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',
-});
-
-const successRow = (name: string, value: Plain, operation: KvOperation, after: Plain, expected: string): Row =>
-  specRow({
-    name,
-    value,
-    operation,
-    after,
-    hears: (actual) => (operation.type === 'read' ? isValue(value)(actual) : isType(expected)(actual)),
-    expected,
-  });
-const failedCasRow = (name: string, value: Plain, operation: KvOperation): Row =>
-  specRow({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
-
 const withProtoField = (value: Plain): Plain => JSON.parse(`{"__proto__":${JSON.stringify(value)},"b":1}`) as Plain;
 
-test('specifies the register, one operation at a time', () =>
-  table({
+test('specifies the register, one operation at a time', async () => {
+  await table({
     rule: raftRules.specification,
     rows: [
       specRow({ name: 'a read of a missing key', operation: read('x'), hears: isCode(20), expected: 'error 20' }),
@@ -486,4 +278,6 @@ test('specifies the register, one operation at a time', () =>
       ),
       successRow('a write to the key __proto__', 1, write('__proto__', 2), 2, 'write_ok'),
     ],
-  }));
+  });
+  await sample(anyOperation, 150);
+});

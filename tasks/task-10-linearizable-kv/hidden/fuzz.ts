@@ -1,0 +1,244 @@
+import {
+  allHoldEntry1,
+  commonDimensions,
+  connect,
+  crash,
+  drawCluster,
+  drawCounter,
+  drawKvOperations,
+  drawList,
+  drawSimilarValue,
+  drawStoredValue,
+  oddKeys,
+  property,
+  raftRules,
+  raftSpace,
+  sessionDimensions,
+  shuffled,
+  simulate,
+  stepsWithin,
+  swarm,
+  wait,
+  withFieldsReversed,
+  type ConfigurationSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { Command, KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
+import {
+  allOf,
+  appends,
+  cas,
+  failedCasRow,
+  fromClient,
+  isCode,
+  isType,
+  isValue,
+  leader,
+  noEarlyResult,
+  ok,
+  read,
+  refused,
+  reply,
+  requestRow,
+  specRow,
+  successRow,
+  text,
+  write,
+} from './rows.ts';
+
+/** Raft's invariants come first, because a violation of one of them is the root cause. */
+export const checkers = [
+  'DUR',
+  'COMMIT-MONO',
+  'MATCH-SOUND',
+  'SNAPSHOT',
+  'LM',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+  'DEFINITE',
+  'LIN',
+] as const;
+
+export const space: ConfigurationSpace = {
+  ...raftSpace,
+  // Leases rely on election timers that never fire early.
+  faults: [...raftSpace.faults.filter((kind) => kind !== 'election'), 'slow-machine'],
+  base: { ...raftSpace.base, checkers, mustAnswer: true, forMs: 2000, faultEveryMs: 500 },
+  dimensions: {
+    ...commonDimensions,
+    machines: sessionDimensions.machines,
+    load: {
+      ...commonDimensions.load,
+      'few requests, and faults that outlast their retries': { forMs: 9000, faultEveryMs: 4500, everyMs: 400 },
+    },
+    clients: { 'three clients': { clients: 3 }, 'one client': { clients: 1 }, 'five clients': { clients: 5 } },
+    commands: {
+      'odd keys and repeated values': (_settings, random) => ({ command: drawKvOperations(random) }),
+      'distinct values of one key': { command: (count) => (count % 3 === 0 ? write('x', count) : read('x')) },
+    },
+  },
+};
+
+const { until, elect } = stepsWithin(20_000);
+
+/**
+ * Longer than the minimum election timeout on any server's clock, so that leases have expired and votes can be granted.
+ */
+export const LEASE_EXPIRY_MS = 240;
+
+/**
+ * Waits for leases to expire and starts an election at `node`. It wins unless a new entry has just made its log
+ * outdated.
+ */
+export const takesOver = (node: NodeId): readonly ScriptStep[] => [
+  wait(LEASE_EXPIRY_MS),
+  { do: 'timeout', node, timer: 'election' },
+  wait(100),
+];
+
+/** The leader that C1 knows is lost for good, along with as many followers as the cluster tolerates. */
+function drawFailover(random: Random): Scenario {
+  const { servers, self: first, peers } = drawCluster(random, 3, 7);
+  const majority = shuffled(peers, random).slice(0, (servers.length >> 1) + 1);
+  const minority = servers.filter((id) => !majority.includes(id));
+  const next = random.pick(majority);
+  const isPartition = random.chance(0.5);
+  const writeAndWait = (value: number, ms: number): ScriptStep[] => [
+    { do: 'ask', node: 'C1', message: write('x', value) },
+    wait(ms),
+  ];
+  return {
+    ...allHoldEntry1(servers),
+    clients: 1,
+    name: `a cluster of ${servers.length} loses ${minority.join(', ')} to a ${isPartition ? 'partition' : 'crash'}, and ${next} takes over from ${first}`,
+    script: [
+      wait(LEASE_EXPIRY_MS),
+      ...elect(first, 2),
+      ...writeAndWait(0, 1000),
+      ...(isPartition ? [connect(minority, majority)] : minority.map((node) => crash(node))),
+      ...takesOver(next),
+      { do: 'free-timers' },
+      // A client that gives up after a few servers needs several operations.
+      ...servers.flatMap((_, i) => writeAndWait(i + 1, 3000)),
+      until(
+        // Entry 1, two no-ops and two writes.
+        [{ node: next, field: 'lastApplied', atLeast: 5 }],
+        'a majority has a leader and C1 can reach it, but C1’s writes never arrive there',
+        raftRules.clientRetries,
+      ),
+    ],
+  };
+}
+
+function drawOperation(random: Random, from: Plain = drawStoredValue(random)): KvOperation {
+  const key = random.pick(oddKeys);
+  const value = random.chance(0.2) ? from : drawStoredValue(random);
+  return random.pick([cas(key, from, value), cas(key, from, value), write(key, value), read(key)]);
+}
+
+/** Reads are left out, because they need not go through the log. */
+function updatesRow(random: Random): Row {
+  const firstSeq = drawCounter(random, 1);
+  const operationOf = drawKvOperations(random);
+  const requests = drawList(random, 6, (i) =>
+    // Joined without a separator, C1 with seq 11 and C11 with seq 1 look alike.
+    fromClient(
+      ['C1', 'C11', 'C2'][i % 3] as string,
+      firstSeq + (i % 3 === 0 ? 10 : 0) + Math.floor(i / 3),
+      operationOf(i),
+    ),
+  ).filter((request) => request.type !== 'read');
+  const commands = requests.map(({ key, clientId, seq, ...update }): Command =>
+    update.type === 'write'
+      ? { op: 'put', key, value: update.value, clientId, seq }
+      : { op: 'cas', key, expected: update.from, value: update.to, clientId, seq },
+  );
+  return requestRow({
+    name: 'several clients’ updates at the leader',
+    state: leader,
+    requests,
+    judge: allOf(appends(...commands), noEarlyResult),
+    because:
+      'Each write or cas is appended with its key, values, clientId and seq unchanged, and gets no result before it is applied.',
+  });
+}
+
+function outcomeRow(random: Random): Row {
+  const operation = drawOperation(random);
+  const { type } = operation;
+  const name = `the outcome of ${text(operation)}`;
+  if (type === 'read') {
+    const value = drawStoredValue(random);
+    return reply(
+      name,
+      operation,
+      ok(value),
+      isValue(value),
+      `read_ok with ${text(value)}`,
+      'Only null means that the key is missing.',
+    );
+  }
+  if (type === 'write' || !random.chance(0.7))
+    return reply(name, operation, ok(), isType(`${type}_ok`), `${type}_ok`, 'The command was executed.');
+  const error = random.pick([
+    'another value',
+    'mismatch',
+    'the key holds an unknown value',
+    'no such value',
+    'not equal',
+  ]);
+  return reply(
+    name,
+    operation,
+    refused(error),
+    isCode(22),
+    'error 22',
+    'The machine refused the cas. Its text may be anything, and only "no such key" means error 20.',
+  );
+}
+
+function registerRow(random: Random): Row {
+  const value = drawStoredValue(random);
+  const operation = drawOperation(
+    random,
+    withFieldsReversed(random.chance(0.6) ? (drawSimilarValue(random, value) ?? 0) : value),
+  );
+  const before = random.chance(0.1) ? undefined : value;
+  const name = `${text(operation)} on ${before === undefined ? 'a missing key' : text(before)}`;
+  if (operation.type === 'write') return successRow(name, before, operation, operation.value, 'write_ok');
+  if (before === undefined)
+    return specRow({
+      name,
+      operation,
+      hears: operation.type === 'cas' ? isCode(20, 22) : isCode(20),
+      expected: 'error 20',
+    });
+  if (operation.type === 'read') return successRow(name, value, operation, value, `read_ok with ${text(value)}`);
+  return text(value) === text(operation.from)
+    ? successRow(name, value, operation, operation.to, 'cas_ok')
+    : failedCasRow(name, value, operation);
+}
+
+export const anyFailover: FuzzTarget = {
+  weight: 1,
+  check: (random) => simulate({ scenario: drawFailover(random), checkers, seeds: 1 }),
+};
+export const anyUpdates = property({ rule: raftRules.requests, row: updatesRow });
+export const anyOutcome = property({ rule: raftRules.replies, row: outcomeRow });
+export const anyOperation = property({ rule: raftRules.specification, row: registerRow, weight: 100 });
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(space), weight: 8 },
+  anyFailover,
+  anyUpdates,
+  anyOutcome,
+  anyOperation,
+];

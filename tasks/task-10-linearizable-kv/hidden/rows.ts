@@ -1,0 +1,230 @@
+import { canonicalText, logOf, mismatch, type CallOutcome, type Row } from '#harness/suite';
+import type {
+  Command,
+  KvOperation,
+  KvReply,
+  KvRequest,
+  Plain,
+  ProposalOutcome,
+  RaftState,
+} from '#tasks/task-10-linearizable-kv';
+
+type Judge = NonNullable<Row['judge']>;
+
+export const fromClient = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({
+  ...operation,
+  clientId,
+  seq,
+});
+export const read = (key: string): KvOperation => ({ type: 'read', key });
+export const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
+export const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
+
+const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
+export const text = (value: unknown): string => canonicalText(value);
+
+/** Returns `result` as a reply if it is an object with a `type`. */
+function asReply(result: unknown): KvReply | undefined {
+  return typeof result === 'object' && result !== null && 'type' in result ? (result as KvReply) : undefined;
+}
+
+/** Whether a Maelstrom error code leaves the outcome unknown. Custom codes (1000 and up) do. */
+const isIndefinite = (code: number): boolean => code === 0 || code === 13 || code >= 1000;
+
+// From requests to commands.
+
+/** A leader of term 2 that has committed an entry of its own term. */
+export const leader: Partial<RaftState> = {
+  currentTerm: 2,
+  role: 'leader',
+  leaderId: 'S1',
+  log: logOf(1, 2),
+  commitIndex: 2,
+  nextIndex: { S2: 3, S3: 3 },
+  matchIndex: { S2: 2, S3: 2 },
+};
+export const follower: Partial<RaftState> = {
+  currentTerm: 2,
+  role: 'follower',
+  leaderId: 'S2',
+  log: logOf(1, 2),
+  commitIndex: 2,
+};
+const threeServers = ['S1', 'S2', 'S3'];
+
+const LATE_MS = 10_000;
+
+/** Returns the appended commands, reduced to the fields that tasks 4 and 7 read. */
+const appendedCommands = (outcomes: readonly CallOutcome[]): readonly object[] =>
+  last(outcomes)
+    .state.log.slice(2)
+    .map(({ command }) =>
+      Object.fromEntries(
+        Object.entries(command).filter(([field, value]) => commandFields.includes(field) && value !== undefined),
+      ),
+    );
+
+const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
+
+/** Requires exactly these commands to have been appended. */
+export const appends =
+  (...commands: readonly Command[]): Judge =>
+  (outcomes) =>
+    text(appendedCommands(outcomes)) === text(commands)
+      ? undefined
+      : mismatch(
+          'wrong-commands',
+          `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
+          {
+            lacksSeq:
+              appendedCommands(outcomes).some((command) => 'op' in command) &&
+              !appendedCommands(outcomes).some((command) => 'seq' in command),
+          },
+        );
+
+/** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
+export const noEarlyResult: Judge = (outcomes) => {
+  for (const { result, effects } of outcomes) {
+    const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
+    // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
+    const early = replies
+      .map(asReply)
+      .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
+    if (early) return mismatch('premature-reply', `it replied ${text(early)} without waiting for a majority`);
+  }
+  return undefined;
+};
+
+export const allOf =
+  (...judges: readonly Judge[]): Judge =>
+  (outcomes) =>
+    judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
+
+interface RequestExample {
+  readonly name: string;
+  readonly state: Partial<RaftState>;
+  readonly requests: readonly KvRequest[];
+  readonly judge: Judge;
+  readonly because: string;
+}
+
+export const requestRow = ({ name, state, requests, judge, because }: RequestExample): Row => ({
+  name,
+  state,
+  servers: threeServers,
+  calls: [
+    { call: 'parts.machine.applyCommitted' },
+    ...requests.map((request) => ({ call: 'onRequest', with: request, atMs: LATE_MS, mayWait: true as const })),
+  ],
+  judge,
+  because,
+});
+
+// Replies to clients.
+
+export const ok = (value: Plain = null): ProposalOutcome => ({ ok: true, value });
+export const refused = (error: string): ProposalOutcome => ({ ok: false, error });
+export const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
+export const unknownOutcome: ProposalOutcome = { ok: false, error: 'unknown' };
+
+/** Calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */
+export function reply(
+  name: string,
+  operation: KvOperation,
+  outcome: ProposalOutcome,
+  isCorrect: (reply: KvReply) => boolean,
+  expected: string,
+  because: string,
+): Row {
+  return {
+    name,
+    // `toReply` takes the request as its first argument instead of the state.
+    state: { own: { request: fromClient('C1', 3, operation) } },
+    calls: [{ call: 'toReply', on: 'own.request', with: outcome }],
+    judge: (outcomes) => {
+      const { result } = last(outcomes);
+      const actual = asReply(result);
+      return actual && isCorrect(actual)
+        ? undefined
+        : mismatch('wrong-reply', `toReply returned ${text(result)}; expected ${expected}`, {
+            hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
+          });
+    },
+    because,
+  };
+}
+
+export const isValue =
+  (value: Plain) =>
+  (actual: KvReply): boolean =>
+    actual.type === 'read_ok' && text(actual.value) === text(value);
+export const isCode =
+  (...codes: readonly number[]) =>
+  (actual: KvReply): boolean =>
+    actual.type === 'error' && codes.includes(actual.code);
+export const isType =
+  (type: string) =>
+  (actual: KvReply): boolean =>
+    actual.type === type;
+
+const indefiniteErrorText = 'an indefinite error, 0 or 13';
+
+export const indefiniteRow = (name: string, operation: KvOperation): Row =>
+  reply(
+    name,
+    operation,
+    unknownOutcome,
+    (actual) => actual.type === 'error' && isIndefinite(actual.code),
+    indefiniteErrorText,
+    'The next leader may still commit the command, so the error must be indefinite.',
+  );
+
+export const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | null): Row =>
+  reply(
+    name,
+    operation,
+    notLeader(leaderId),
+    (actual) => actual.type === 'error' && ![20, 21, 22].includes(actual.code),
+    'error 11, or an indefinite one',
+    'The command was not executed, so the reply must not be a success or a state machine error.',
+  );
+
+// The specification.
+
+interface SpecExample {
+  readonly name: string;
+  /** The key's initial value. Omitted if the key does not exist. */
+  readonly value?: Plain;
+  readonly operation: KvOperation;
+  readonly after?: Plain;
+  readonly hears: (reply: KvReply) => boolean;
+  readonly expected: string;
+}
+
+export const specRow = ({ name, value, operation, after, hears, expected }: SpecExample): Row => ({
+  name,
+  state: { own: value === undefined ? {} : { value } },
+  calls: [{ call: 'specify', on: 'own.value', with: operation }],
+  judge: (outcomes) => {
+    const { result } = last(outcomes);
+    const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
+    if (text(actual.value) !== text(after))
+      return `afterwards the key holds ${text(actual.value)}; expected ${text(after)}`;
+    const actualReply = asReply(actual.result);
+    return actualReply && hears(actualReply) ? undefined : `the result is ${text(actual.result)}; expected ${expected}`;
+  },
+  because:
+    'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',
+});
+
+export const successRow = (name: string, value: Plain, operation: KvOperation, after: Plain, expected: string): Row =>
+  specRow({
+    name,
+    value,
+    operation,
+    after,
+    hears: (actual) => (operation.type === 'read' ? isValue(value)(actual) : isType(expected)(actual)),
+    expected,
+  });
+export const failedCasRow = (name: string, value: Plain, operation: KvOperation): Row =>
+  specRow({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
