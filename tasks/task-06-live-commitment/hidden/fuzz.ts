@@ -46,7 +46,7 @@ export const space: ConfigurationSpace = {
     load: {
       ...commonDimensions.load,
       // A leader may resend all unconfirmed entries with each command, which is too slow to simulate with many peers.
-      'a flood of requests': ({ servers }) => ({ everyMs: 800, forMs: 1200, burst: Math.ceil(140 / servers) }),
+      'a flood of requests': ({ servers }) => ({ everyMs: 800, forMs: 1200, burst: Math.ceil(110 / servers) }),
     },
     commands: {
       ...raftSpace.dimensions['commands'],

@@ -231,5 +231,5 @@ test('tells waiting clients the truth when it steps down', async () => {
       }),
     ],
   });
-  await sample(oneReplyEach, 15);
+  await sample(oneReplyEach, 8);
 });

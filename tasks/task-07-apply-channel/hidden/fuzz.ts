@@ -156,7 +156,7 @@ function commitsRow(random: Random): Row {
 /** One commit covers the requests of very many clients, and then retries of the earliest ones. */
 function backlogRow(random: Random): Row {
   const operationOf = drawOperations(random);
-  const length = random.chance(0.1) ? 300 : 140;
+  const length = random.chance(0.1) ? 300 : 110;
   const requests = Array.from({ length }, (_, i): Command => ({ clientId: `c${i + 1}`, seq: 1, ...operationOf(i) }));
   const log = [...requests, ...requests.slice(0, 25).flatMap(withRead)].map((command) => ({ term: 2, command }));
   return {

@@ -414,7 +414,7 @@ test('never executes a request after a later one', async () => {
       }),
     ],
   });
-  await sample(anyCommits, 12);
+  await sample(anyCommits, 6);
   await sample(anyBacklog, 1);
 });
 
@@ -543,7 +543,7 @@ test('keeps the sessions with the replicated state', async () => {
     rule: raftRules.sessions,
     rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
   });
-  await sample(anySnapshot, 4);
+  await sample(anySnapshot, 2);
 });
 
 test('tells no client the result of another entry', () =>

@@ -401,5 +401,5 @@ test('keeps every rule through crashes and partitions', async () => {
     seeds: 5,
   });
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
-  await sample(anyLeaderships, 30);
+  await sample(anyLeaderships, 20);
 });

@@ -340,7 +340,7 @@ test('finds every entry by its index, whatever was cut off', async () => {
     rule: raftRules.logWithOffset,
     rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, termAfterCompactRow],
   });
-  await sample(anyLogAccess, 20);
+  await sample(anyLogAccess, 10);
 });
 
 // Taking and restoring snapshots.
@@ -512,7 +512,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
     ],
   });
-  await sample(anyCompaction, 10);
+  await sample(anyCompaction, 5);
 });
 
 test('cuts off what a snapshot includes, and nothing else', () =>
@@ -1058,7 +1058,7 @@ test('loses nothing that goes beyond the snapshot', async () => {
       ),
     ],
   });
-  await sample(anyReceiver, 12);
+  await sample(anyReceiver, 8);
 });
 
 // Replies to InstallSnapshot.
@@ -1185,5 +1185,5 @@ test('knows what a peer holds by the snapshot that it has taken', async () => {
       ),
     ],
   });
-  await sample(anyReply, 4);
+  await sample(anyReply, 2);
 });

@@ -107,7 +107,10 @@ export const takesOver = (node: NodeId): readonly ScriptStep[] => [
 /** The leader that C1 knows is lost for good, along with as many followers as the cluster tolerates. */
 function drawFailover(random: Random): Scenario {
   const { servers, self: first, peers } = drawCluster(random, 3, 7);
-  const majority = shuffled(peers, random).slice(0, (servers.length >> 1) + 1);
+  const majority = (random.chance(0.5) ? shuffled(peers, random) : peers.toReversed()).slice(
+    0,
+    (servers.length >> 1) + 1,
+  );
   const minority = servers.filter((id) => !majority.includes(id));
   const next = random.pick(majority);
   const isPartition = random.chance(0.5);

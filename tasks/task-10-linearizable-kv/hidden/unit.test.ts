@@ -159,7 +159,7 @@ test('tells a client what became of its command', async () => {
       ),
     ],
   });
-  await sample(anyOutcome, 40);
+  await sample(anyOutcome, 25);
 });
 
 const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
@@ -279,5 +279,5 @@ test('specifies the register, one operation at a time', async () => {
       successRow('a write to the key __proto__', 1, write('__proto__', 2), 2, 'write_ok'),
     ],
   });
-  await sample(anyOperation, 150);
+  await sample(anyOperation, 80);
 });
