@@ -137,6 +137,7 @@ function commitsRow(random: Random): Row {
   const waiting = role === 'leader' ? waitersFor(log) : [];
   return {
     name: `a ${role} applies a log with retries`,
+    tags: ['overlapping-calls'],
     shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${commits.join(', then ')}, ${gapMs} ms apart`],
     state: { currentTerm, role, log, waiting },
     calls: [
@@ -198,6 +199,7 @@ function stepDownRow(random: Random): Row {
   const waiting = waitersFor(proposed);
   return {
     name: 'a leader steps down, and the next leader replaces its uncommitted entries',
+    tags: ['overlapping-calls'],
     shown: [
       `clients wait for entries 1 to ${proposed.length}; onCommitAdvanced with commitIndex ${commitIndex}`,
       `onSteppedDown, then onCommitAdvanced with commitIndex ${log.length} and this log:`,

@@ -9,8 +9,9 @@ const OUT_OF_ORDER = 'RangeError';
  */
 const isCorrectWithoutOverlap = ({ rows, channel, applies }: Evidence): boolean =>
   rows({ tag: ['one-by-one', 'late-retry'] }).length === 0 &&
-  // The snapshot cases are excluded, because they call the code again while the state machine is busy.
-  rows({ withoutTag: 'snapshot', kind: 'error', details: { name: OUT_OF_ORDER } }).length === 0 &&
+  // These cases are excluded, because they call the code again while the state machine is busy.
+  rows({ withoutTag: ['snapshot', 'overlapping-calls'], kind: 'error', details: { name: OUT_OF_ORDER } }).length ===
+    0 &&
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 

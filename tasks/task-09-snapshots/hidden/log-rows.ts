@@ -61,6 +61,7 @@ export function accessorsRow(random: Random): Row {
   }
   return {
     name: `a log with ${base} entries cut off is read and changed`,
+    tags: base === 0 ? ['uncompacted'] : [],
     state,
     calls,
     leaves: { log, lastDiscardedIndex: base },
