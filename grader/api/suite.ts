@@ -67,6 +67,15 @@ export {
   type Leadership,
 } from '../protocols/raft/generators.ts';
 export { raftCoreSpace } from '../protocols/raft/core-space.ts';
+export { expectedOutcomes } from '../protocols/raft/checkers/committed-history.ts';
+export {
+  drawKvOperations,
+  drawOperations,
+  drawRequests,
+  sessionDimensions,
+} from '../protocols/raft/generated-commands.ts';
+export { drawSimilarValue, drawStoredValue, oddKeys, withFieldsReversed } from '../protocols/raft/generated-values.ts';
+export { drawStableLeader } from '../protocols/raft/stable-leader.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, orderOf } from '../protocols/paxos/ballots.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';

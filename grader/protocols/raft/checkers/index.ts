@@ -17,6 +17,7 @@ import { oneVote } from './one-vote.ts';
 import { replicationProgress } from './replication-progress.ts';
 import { randomTimeouts } from './random-timeouts.ts';
 import { readIndex } from './read-index.ts';
+import { justifiedRefusals } from './refusal.ts';
 import { replicaConsistency } from './replicas.ts';
 import { applyResultChecker } from './result.ts';
 import { replyShape } from './reply-shape.ts';
@@ -56,6 +57,7 @@ const invariants = {
   RESULT: applyResultChecker,
   REPLICAS: replicaConsistency,
   ANSWER: clientReplyChecker,
+  REFUSAL: justifiedRefusals,
   REPLIES: replyShape,
 } as const satisfies Record<string, Checker>;
 
