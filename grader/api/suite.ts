@@ -50,7 +50,13 @@ export {
   stepsWithin,
 } from '../protocols/raft/script.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
-export { ballotText, orderOf } from '../protocols/paxos/ballots.ts';
+export { ballotText, isBelow as isBelowBallot, orderOf } from '../protocols/paxos/ballots.ts';
+export { chosenValues, findHistoryViolations } from '../protocols/paxos/checkers/history-rules.ts';
+export { drawPromisers, drawRisingBallot, highestVote } from '../protocols/paxos/generators.ts';
+export { checkAcceptor, judgeCallByCall, type JudgedCall } from '../protocols/paxos/judges.ts';
+export { paxosSpace } from '../protocols/paxos/space.ts';
+export { multiPaxosSpace } from '../protocols/multi-paxos/space.ts';
+export { messageClassifiers } from '../protocols/comparison/lab/parse-trace.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';
 export { comparisonRules } from '../protocols/comparison/rules.ts';
 export { paxosRules } from '../protocols/paxos/rules.ts';
@@ -64,6 +70,7 @@ export { tendermintRules } from '../protocols/tendermint/rules.ts';
 export { paxosHistory } from '../protocols/paxos/history.ts';
 export { drawnProtocol } from '../protocols/paxos/models/random-variant.ts';
 export {
+  eventText as paxosEventText,
   historyShown,
   modelled,
   plainlyBroken,

@@ -18,7 +18,7 @@
  * **The steady stretch** of a trace lasts from the first `asked` to `deafened`. Its numbers:
  *
  * - A *committed* entry is one whose client was answered `ok` in this stretch; `commands` counts the commands of those
- *   entries.
+ *   entries. Every trace has at least one.
  * - `messagesPerCommand`: messages of replication, divided by `commands`.
  * - `bytesPerCommand`: their `bytes`, divided by `commands`.
  * - `heartbeatsPerCommand`: heartbeats, divided by `commands`.
@@ -37,6 +37,7 @@
  *   only under other stamps. If none of them carried it there with a stamp, the index or slot doesn't count; nor do
  *   entries without a stamp (those in `known`).
  * - `electionsTried`: different pairs of a server and the term or ballot for which it asks for votes or promises.
+ *   A pre-vote is a message of the kind `election`, but doesn't count here.
  * - `msToNewCommit`: virtual milliseconds from its first event to its last.
  *
  * **Proxies**, over all runs of a stack together:

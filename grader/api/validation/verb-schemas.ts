@@ -344,6 +344,7 @@ export const verbSchemas = {
     workload: object<Compared['workload']>({ entries: required, everyMs: required }),
     loss: required,
     uncommitted: required,
+    seedOffsets: optional(),
     seeds: positive,
   }),
   loneAttack: object<LoneAttacked>({

@@ -44,6 +44,8 @@ export interface Compared extends Pick<ComparisonOptions, 'workload'> {
   readonly uncommitted: readonly [number, number];
   /** Minimum number of seeds. The command line can raise it. */
   readonly seeds: number;
+  /** Replaces the consecutive seeds with those at these distances from the first seed. */
+  readonly seedOffsets?: readonly number[];
 }
 
 /** Seed limit; larger samples find no further bugs. */
@@ -102,7 +104,10 @@ function tracesIn(runs: CompletedRuns): readonly RunTrace[] {
 }
 
 /** Derives the random choices and the list of seeds from the first seed. */
-function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { binding }: Session): ComparisonOptions {
+function optionsOf(
+  { workload, loss, n, uncommitted, seeds, seedOffsets }: Compared,
+  { binding }: Session,
+): ComparisonOptions {
   const { firstSeed } = binding.options;
   const random = randomFor(firstSeed, canonicalText([n, workload, loss, uncommitted]));
   const count = Math.min(Math.max(seeds, binding.options.seeds ?? 0), SEEDS_MAX);
@@ -110,7 +115,7 @@ function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { bindin
     n: random.pick(n),
     workload,
     faults: { loss, uncommitted: random.between(...uncommitted) },
-    seeds: Array.from({ length: count }, (_, i) => firstSeed + i),
+    seeds: (seedOffsets ?? [...Array(count).keys()]).map((offset) => firstSeed + offset),
   };
 }
 

@@ -1,10 +1,11 @@
 import { paxosView } from './view.ts';
 import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { assemblePaxos, paxosContext } from './assemble.ts';
+import { orderOf } from './ballots.ts';
 import { paxosForgeries } from './forgeries.ts';
 import { createPaxosModel, type PaxosModelSpec } from './models/create-model.ts';
 import type { PaxosParts } from './parts.ts';
-import { freshAcceptor, freshProposer, paxosDurableFields } from './state.ts';
+import { freshAcceptor, freshProposer, paxosDurableFields, type Ballot } from './state.ts';
 import { propose } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
@@ -18,6 +19,14 @@ const nodeTasks = {
 /** Task 13's module does not run in a node: it analyses histories and models. */
 const tasks = { ...nodeTasks, safety: 'task-13-paxos-safety' } as const;
 
+/** Lets task 12's tables also use numbers and lists as ballots, which task 11's reference cannot compare. */
+function withAnyBallotFormat({ prepare, accept }: PaxosParts): PaxosParts {
+  const isNumberOrList = (ballot: Ballot): boolean => typeof ballot === 'number' || Array.isArray(ballot);
+  const compareBallots = (a: Ballot, b: Ballot): number =>
+    isNumberOrList(a) && isNumberOrList(b) ? orderOf(a, b) : prepare.compareBallots(a, b);
+  return { accept, prepare: { ...prepare, compareBallots } };
+}
+
 export const paxosFactory: NodeFactory = {
   tasks,
   // Lists the task modules to load when testing one of them.
@@ -26,11 +35,12 @@ export const paxosFactory: NodeFactory = {
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
     const parts = loadedParts as unknown as PaxosParts;
+    const contextParts = 'onAccept' in module ? withAnyBallotFormat(parts) : parts;
     return fixtureProgram<object>(module, parts, {
       // A table test may call the handlers of either role, so the state has the fields of both.
       fresh: () => ({ ...freshAcceptor(), ...freshProposer() }),
       durable: paxosDurableFields,
-      contextOf: (_state, context) => paxosContext(context, parts),
+      contextOf: (_state, context) => paxosContext(context, contextParts),
     });
   },
   modelOf: (model, program, onStep) => createPaxosModel(model as PaxosModelSpec, program, onStep),

@@ -5,11 +5,14 @@ import {
   learns,
   note,
   onlyHears,
+  paxosSpace,
   propose,
   release,
   retry,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   test,
   wait,
   writesOvertaken,
@@ -18,6 +21,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
+import { acceptor, proposer } from './fuzz.ts';
 
 const checkers = [
   'BALLOT-UNIQUE',
@@ -398,8 +402,17 @@ const bothLearn = scripted(
   { settleWithinMs: 10_000, mustAnswer: true },
 );
 
-test('gets a value chosen, though it is refused and not heard', () =>
-  runScenarios([singleProposer, oneIsDown, initiallyIsolated, rivalIsGone, bothLearn]));
+/** All names have two digits, so that every solution orders them alike and all but the last are refused in phase 2. */
+const refusedTogether = scripted(
+  'C10 to C31 begin at the same moment, and all messages take equally long',
+  [...Array.from({ length: 22 }, (_, i) => asks(`C${i + 10}`, i)), wait(600)],
+  { servers: 1, clients: 31, network: { delayMsMin: 5, delayMsMax: 5 }, disk: { writeMsMin: 0, writeMsMax: 0 } },
+);
+
+test('gets a value chosen, though it is refused and not heard', async () => {
+  await runScenarios([singleProposer, oneIsDown, initiallyIsolated, rivalIsGone, bothLearn]);
+  await simulate({ scenario: refusedTogether, checkers: ['RANDOM-WAIT'], seeds: 1 });
+});
 
 test('agrees through crashes, lost messages and rivals', async () => {
   const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
@@ -421,4 +434,20 @@ test('agrees through crashes, lost messages and rivals', async () => {
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
+  await sample(acceptor, 20);
+  await sample(proposer, 16);
+  await simulate(
+    simulationOf(paxosSpace, {
+      servers: 1,
+      faults: ['reboot', 'client-crash', 'retry'],
+      levels: ['slow disks', 'constant faults', 'competing requests', 'edge values'],
+    }),
+  );
+  await simulate(
+    simulationOf(paxosSpace, {
+      servers: 4,
+      faults: ['power-cut', 'client-crash', 'retry'],
+      levels: ['many duplicates', 'erratic disks', 'three proposers', 'competing requests', 'edge values'],
+    }),
+  );
 });

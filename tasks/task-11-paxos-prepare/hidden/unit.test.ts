@@ -5,37 +5,32 @@ import {
   orderOf,
   paxosRules,
   results,
+  sample,
   table,
   tagged,
   test,
-  type CallOutcome,
+  type Call,
   type Row,
 } from '#harness/suite';
-import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
+import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-11-paxos-prepare';
+import {
+  accepted,
+  callNextBallot,
+  makeBallot,
+  prepare,
+  preparesSentBy,
+  returnedQuorum,
+  start,
+  uniqueBallotsRow,
+  type Outcome,
+  type ProposerRow,
+  type SentPrepares,
+} from './calls.ts';
+import { ballots, moderateRound } from './fuzz.ts';
 
-type Call = Row['calls'][number];
-type Outcome = CallOutcome<ProposerState>;
-type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
 
 // The solution chooses the ballot representation, so every ballot in these tests comes from its own code.
-
-const callNextBallot = (highest: Ballot | null, id: NodeId): Call => ({
-  call: 'nextBallot',
-  on: 'lastBallot',
-  sets: { lastBallot: highest },
-  args: [id],
-});
-
-/** Returns the ballot that proposer `id` creates after seeing `highest`. */
-async function makeBallot(highest: Ballot | null, id: NodeId): Promise<Ballot> {
-  const [outcome] = await results<ProposerState>({
-    rule: paxosRules.ballots,
-    state: {},
-    calls: [callNextBallot(highest, id)],
-  });
-  return outcome?.result as Ballot;
-}
 
 /** Returns one ballot per proposer, each created from the previous one. */
 async function makeIncreasingBallots(...ids: readonly NodeId[]): Promise<[Ballot, ...Ballot[]]> {
@@ -107,27 +102,6 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
   };
 }
 
-function uniqueBallotsRow(known: readonly (Ballot | null)[]): ProposerRow {
-  const inputs = known.flatMap((highest) => proposers.map((id) => ({ highest, id })));
-  return {
-    name: `of ${proposers.length} proposers, each from ${known.length} starting points`,
-    state: {},
-    calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
-    judge: (outcomes) => {
-      const owners = new Map<string, NodeId>();
-      for (const [i, { result }] of outcomes.entries()) {
-        const { id } = inputs[i] as (typeof inputs)[number];
-        const owner = owners.get(canonicalText(result)) ?? id;
-        if (owner !== id)
-          return mismatch('ballot-collision', `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`);
-        owners.set(canonicalText(result), id);
-      }
-      return undefined;
-    },
-    because: 'Two proposers must never create the same ballot, or one ballot could have two values.',
-  };
-}
-
 test('makes ballots that nobody else makes', async () => {
   const chain = await makeIncreasingBallots(...twelveTimesC1);
   const known = [
@@ -139,37 +113,12 @@ test('makes ballots that nobody else makes', async () => {
   ];
   await table({
     rule: paxosRules.ballots,
-    rows: [...(await Promise.all(known.map(higherBallotRow))), uniqueBallotsRow([null, ...known])],
+    rows: [...(await Promise.all(known.map(higherBallotRow))), uniqueBallotsRow([null, ...known], proposers)],
   });
+  await sample(ballots(moderateRound), 40);
 });
 
 // Starting phase 1.
-
-const start: Call = { call: 'startPrepare', mayWait: true };
-
-interface SentPrepares {
-  readonly to: readonly NodeId[];
-  readonly n: Ballot | undefined;
-  readonly isWritten: boolean;
-}
-
-/** Returns the recipients and ballot of a call's prepares, and whether a write preceded the first send. */
-function preparesSentBy({ effects }: Outcome): SentPrepares {
-  const prepares = effects.flatMap((effect) =>
-    effect.kind === 'send' && effect.message.type === 'prepare'
-      ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
-      : [],
-  );
-  const [write, first] = [
-    effects.findIndex(({ kind }) => kind === 'persist'),
-    effects.findIndex(({ kind }) => kind === 'send'),
-  ];
-  return {
-    to: [...new Set(prepares.map(({ to }) => to))],
-    n: prepares.at(-1)?.n,
-    isWritten: write >= 0 && write < first,
-  };
-}
 
 /** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
 const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
@@ -276,12 +225,6 @@ test('begins with a new ballot, and asks the acceptors', async () => {
 });
 
 // The acceptor.
-
-const prepare = (n: Ballot | undefined): Call => ({ call: 'onPrepare', with: { type: 'prepare', n } });
-const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null): Partial<AcceptorState> => ({
-  acceptedN: acceptedN ?? null,
-  acceptedV,
-});
 
 /** Accepts either no reply or a nack with the correct ballots. */
 const refusal =
@@ -519,9 +462,6 @@ const nack = (requestType: 'prepare' | 'accept', n: Ballot | undefined, promised
   },
   mayWait: true,
 });
-
-const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
-  Array.isArray(result) ? (result as Promised[]) : undefined;
 
 interface QuorumExample {
   readonly name: string;

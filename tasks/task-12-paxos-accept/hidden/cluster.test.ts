@@ -6,11 +6,14 @@ import {
   note,
   onlyHears,
   paxosRules,
+  paxosSpace,
   propose,
   release,
   retry,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -20,6 +23,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
+import { acceptor, formats, learner } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -497,4 +501,20 @@ test('agrees through crashes, lost messages and rivals', async () => {
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
+  await sample(acceptor(formats), 40);
+  await sample(learner(formats), 30);
+  await simulate(
+    simulationOf(paxosSpace, {
+      servers: 1,
+      faults: ['reboot', 'client-crash', 'retry'],
+      levels: ['slow disks', 'constant faults', 'competing requests', 'edge values'],
+    }),
+  );
+  await simulate(
+    simulationOf(paxosSpace, {
+      servers: 4,
+      faults: ['power-cut', 'client-crash', 'retry'],
+      levels: ['many duplicates', 'erratic disks', 'three proposers', 'competing requests', 'edge values'],
+    }),
+  );
 });

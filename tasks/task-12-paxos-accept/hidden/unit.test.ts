@@ -3,16 +3,17 @@ import {
   canonicalText,
   mismatch,
   paxosRules,
+  sample,
   table,
   tagged,
   test,
-  type CallOutcome,
+  type Call,
   type Row,
 } from '#harness/suite';
-import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
+import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
+import { accept, proposedBy, toPromises, type Outcome, type ReportedVote } from './calls.ts';
+import { choice, formats } from './fuzz.ts';
 
-type Call = Row['calls'][number];
-type Outcome = CallOutcome<ProposerState>;
 type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
 
@@ -24,15 +25,6 @@ const fiveAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4', 'S5'];
 const atC1 = { self: 'C1', servers: threeAcceptors };
 
 // Choosing the value to propose.
-
-interface ReportedVote {
-  readonly from?: NodeId;
-  readonly n?: Ballot;
-  readonly v?: Plain;
-}
-
-const toPromises = (reported: readonly ReportedVote[]): readonly Promised[] =>
-  reported.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
 
 function choiceRow(
   name: string,
@@ -165,8 +157,8 @@ test('proposes the value of the highest ballot it is told of', () =>
 const edgeCaseValues: readonly Plain[] = [0, '', false, null, [], {}];
 const tagsOf = (value: Plain): readonly string[] => (value ? [] : ['falsy-value']);
 
-test('takes any value for a value', () =>
-  table<ProposerState>({
+test('takes any value for a value', async () => {
+  await table<ProposerState>({
     rule: paxosRules.choice,
     rows: [
       ...edgeCaseValues.flatMap((v) =>
@@ -217,22 +209,11 @@ test('takes any value for a value', () =>
         }),
       })),
     ],
-  }));
+  });
+  await sample(choice(formats), 60);
+});
 
 // Sending accept requests.
-
-interface Proposed {
-  readonly to: NodeId;
-  readonly n: Ballot;
-  readonly v: Plain;
-}
-
-const proposedBy = ({ effects }: Outcome): readonly Proposed[] =>
-  effects.flatMap((effect) =>
-    effect.kind === 'send' && effect.message.type === 'accept'
-      ? [{ to: effect.to, ...(effect.message as unknown as Omit<Proposed, 'to'>) }]
-      : [],
-  );
 
 /** The promises in these rows never prove that a value is already chosen. */
 function proposalRow(name: string, reported: readonly ReportedVote[], value: Plain, because: string): ProposerRow {
@@ -306,8 +287,6 @@ test('asks for one value under its ballot', () =>
   }));
 
 // The acceptor.
-
-const accept = (n: Ballot, v: Plain = 'a'): Call => ({ call: 'onAccept', with: { type: 'accept', n, v } });
 
 interface Example {
   readonly name: string;

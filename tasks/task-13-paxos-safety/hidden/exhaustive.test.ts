@@ -5,6 +5,7 @@ import {
   lookup,
   mismatch,
   paxosRules,
+  sample,
   searchRow,
   table,
   tagged,
@@ -21,6 +22,8 @@ import type {
   SearchResult,
   VoteCast,
 } from '#tasks/task-13-paxos-safety';
+import { searches } from './fuzz.ts';
+import { flaws } from './histories.ts';
 
 type ProtocolOptions = Parameters<typeof drawnProtocol>[0];
 
@@ -177,8 +180,8 @@ test('finds what two ballots can break', () =>
     ...forks.flatMap(forkRows),
   ]));
 
-test('finds what it takes three ballots to break', () =>
-  searchOnce(
+test('finds what it takes three ballots to break', async () => {
+  await searchOnce(
     (
       [
         {
@@ -206,7 +209,9 @@ test('finds what it takes three ballots to break', () =>
         },
       ] satisfies readonly Example[]
     ).map((example) => row('broken', threeBallots, example)),
-  ));
+  );
+  await sample(searches(...flaws), 16);
+});
 
 // Models with a single possible run. Their violations and their number of states with a chosen value do not depend on
 // how the search deduplicates states.
@@ -237,7 +242,7 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
     name,
     calls: [{ call: 'explore', args: [model, twoBallots] }],
     judge: (outcomes) => {
-      const { statesWithChoice, counterexample } = (outcomes.at(-1)?.result ?? {}) as Partial<SearchResult>;
+      const { states = 0, statesWithChoice, counterexample } = (outcomes.at(-1)?.result ?? {}) as Partial<SearchResult>;
       if (breaks) {
         const isFound = counterexample?.violated === breaks && counterexample.events.length === events.length;
         return isFound
@@ -252,6 +257,8 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
           'accuses-correct-protocol',
           `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}`,
         );
+      if (statesWithChoice === withChoice && states < steps.length)
+        return `it counts ${states} states; this run has at least ${steps.length}`;
       return statesWithChoice === withChoice
         ? undefined
         : mismatch(

@@ -1,30 +1,13 @@
-import { canonicalText, historyShown, paxosRules, table, tagged, test, verdictRow, type Row } from '#harness/suite';
-import type {
-  BallotNumber,
-  NodeId,
-  PaxosEvent,
-  PaxosRule,
-  PaxosTrace,
-  PromiseGiven,
-  Value,
-  ValueProposed,
-  VoteCast,
-} from '#tasks/task-13-paxos-safety';
+import { canonicalText, paxosRules, sample, table, tagged, test, verdictRow, type Row } from '#harness/suite';
+import type { BallotNumber, NodeId, PaxosEvent, PaxosRule, Value, VoteCast } from '#tasks/task-13-paxos-safety';
+import { accept, explainRow, promise, vote } from './rows.ts';
+import { explanations, verdicts } from './fuzz.ts';
 
 const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const four: readonly NodeId[] = [...three, 'S4'];
 const five: readonly NodeId[] = [...four, 'S5'];
 const eleven: readonly NodeId[] = Array.from({ length: 11 }, (_, i) => `S${i + 1}`);
 
-const promise = (from: NodeId, n: BallotNumber, reported?: readonly [BallotNumber, Value]): PromiseGiven => ({
-  type: 'promise',
-  from,
-  n,
-  acceptedN: reported?.[0] ?? null,
-  acceptedV: reported?.[1] ?? null,
-});
-const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'accept', n, v });
-const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
 const votes = (n: BallotNumber, v: Value, ...by: readonly NodeId[]): readonly VoteCast[] =>
   by.map((from) => vote(from, n, v));
 
@@ -64,10 +47,10 @@ const [untilBIsChosen, ballot3Promises] = [bIsChosen(1), thirdBallotPromises(1)]
 /** The same history with ballots 9 to 11, to catch ballots compared as strings. */
 const upToBallot11Promises = [...bIsChosen(9), ...thirdBallotPromises(9)];
 
-test('sees where a promise or a ballot’s one value is broken', () => {
+test('sees where a promise or a ballot’s one value is broken', async () => {
   const promiseBroken = row('PROMISE-MONO');
   const twoValues = row('ONE-VALUE');
-  return table({
+  await table({
     rule: paxosRules.proof,
     rows: [
       promiseBroken({
@@ -138,11 +121,12 @@ test('sees where a promise or a ballot’s one value is broken', () => {
       }),
     ],
   });
+  await sample(verdicts('broken promise', 'second value'), 40);
 });
 
-test('sees proposals that no majority makes safe', () => {
+test('sees proposals that no majority makes safe', async () => {
   const unsafe = row('P2C');
-  return table({
+  await table({
     rule: paxosRules.proof,
     rows: [
       unsafe({
@@ -238,9 +222,10 @@ test('sees proposals that no majority makes safe', () => {
       }),
     ],
   });
+  await sample(verdicts('own value', 'own value', 'too few promises'), 40);
 });
 
-test('sees a second choice, whatever has been overwritten', () => {
+test('sees a second choice, whatever has been overwritten', async () => {
   const twoChoices = row('AGREE');
   /** S2 has voted for "a" in ballot 1, but its next promise omits that vote. */
   const voteOmitted: readonly PaxosEvent[] = [
@@ -248,7 +233,7 @@ test('sees a second choice, whatever has been overwritten', () => {
     ...votes(1, 'a', 'S1', 'S2'),
     ...openBallot(2, 'b', 'S2', 'S3'),
   ];
-  return table({
+  await table({
     rule: paxosRules.proof,
     rows: [
       twoChoices({
@@ -341,6 +326,7 @@ test('sees a second choice, whatever has been overwritten', () => {
       }),
     ],
   });
+  await sample(verdicts('unreported vote'), 40);
 });
 
 test('counts the votes of a ballot, not of a value', () => {
@@ -486,8 +472,8 @@ test('counts the votes of a ballot, not of a value', () => {
   });
 });
 
-test('asks for nothing that the rules don’t ask for', () =>
-  table({
+test('asks for nothing that the rules don’t ask for', async () => {
+  await table({
     rule: paxosRules.proof,
     rows: [
       validRow({ name: 'nothing has happened', events: [], because: 'An empty history breaks no rule.' }),
@@ -591,66 +577,14 @@ test('asks for nothing that the rules don’t ask for', () =>
         because: 'Only the order of ballots matters.',
       }),
     ],
-  }));
+  });
+  await sample(verdicts(undefined), 15);
+});
 
 // Explaining which acceptors forced a value.
 
-interface Forced {
-  readonly n: BallotNumber;
-  readonly by: readonly NodeId[];
-}
-
-function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[], because: string): Row {
-  const ballots = (all: readonly Pick<Forced, 'n'>[]): string => all.map(({ n }) => n).join(', ') || 'none';
-  const formatAcceptors = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
-  const steps = expected.map(({ n }) => trace.events.findIndex((event) => event.type === 'accept' && event.n === n));
-  return {
-    name,
-    shown: historyShown('explain', trace),
-    calls: [{ call: 'explain', args: [trace] }],
-    judge: (outcomes) => {
-      const result = outcomes.at(-1)?.result;
-      if (!Array.isArray(result) || !result.every(isExplanation))
-        return `explain returned ${canonicalText(result)}; expected an array of explanations`;
-      const explained = result as readonly {
-        readonly step: number;
-        readonly n: number;
-        readonly v: Value;
-        readonly forcedBy: readonly NodeId[];
-      }[];
-      if (ballots(explained) !== ballots(expected))
-        return `ballots explained: ${ballots(explained)}; expected those that proposed a value, in order: ${ballots(expected)}`;
-      for (const [i, { n, by }] of expected.entries()) {
-        const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
-        if (actual !== formatAcceptors(by))
-          return `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`;
-      }
-      const wrong = explained.find(
-        ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
-      );
-      return (
-        wrong &&
-        `the explanation of ballot ${wrong.n} has step ${wrong.step} and value ${canonicalText(wrong.v)}; expected the step and value of that ballot’s first proposal`
-      );
-    },
-    because,
-  };
-}
-
-function isExplanation(value: unknown): boolean {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'forcedBy' in value &&
-    Array.isArray(value.forcedBy) &&
-    'n' in value &&
-    'step' in value &&
-    'v' in value
-  );
-}
-
-test('tells which acceptors forced a value', () =>
-  table({
+test('tells which acceptors forced a value', async () => {
+  await table({
     rule: paxosRules.overlap,
     rows: [
       explainRow(
@@ -816,4 +750,6 @@ test('tells which acceptors forced a value', () =>
         'Promises for ballot 3 don’t affect the explanation of ballot 2.',
       ),
     ],
-  }));
+  });
+  await sample(explanations, 25);
+});

@@ -5,6 +5,7 @@ import {
   heal,
   hold,
   multiPaxosRules,
+  multiPaxosSpace,
   noop,
   note,
   read,
@@ -12,8 +13,10 @@ import {
   replicasWithin,
   restart,
   roundOf,
+  sample,
   simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   swap,
   test,
@@ -25,6 +28,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
+import { acceptor, leader } from './fuzz.ts';
 
 const { elect, executed, accepted } = replicasWithin(3000);
 const { until } = stepsWithin(3000);
@@ -570,4 +574,13 @@ test('agrees through crashes, lost messages and rivals', async () => {
     checkers,
     seeds: 8,
   });
+  await sample(acceptor, 12);
+  await sample(leader, 6);
+  await simulate(
+    simulationOf(multiPaxosSpace, {
+      servers: 2,
+      faults: ['reboot', 'election'],
+      levels: ['frequent faults', 'late retries', 'high ballots'],
+    }),
+  );
 });

@@ -8,17 +8,15 @@ import {
   read,
   results,
   roundOf,
+  sample,
   swap,
   table,
   tagged,
   test,
   write,
   type Call,
-  type CallOutcome,
-  type Row,
 } from '#harness/suite';
 import type {
-  AcceptSlot,
   Ballot,
   Command,
   Decide,
@@ -30,14 +28,32 @@ import type {
   SlotVote,
   Vote,
 } from '#tasks/task-14-multi-paxos';
+import {
+  accept,
+  accepted,
+  acceptsOf,
+  begin,
+  covers,
+  decidesOf,
+  executedRow,
+  heartbeat,
+  learns,
+  ok,
+  prepare,
+  preparesOf,
+  promises,
+  proposes,
+  seesBallot,
+  threeServerDefaults,
+  threeServers,
+  type BallotAttempt,
+  type ReplicaRow,
+} from './calls.ts';
+import { execution, ordinaryClients } from './fuzz.ts';
 
-type ReplicaRow = Row<ReplicaState>;
-type Outcome = CallOutcome<ReplicaState>;
 type Judge = NonNullable<ReplicaRow['judge']>;
 
-const threeServers: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
-const threeServerDefaults = { servers: threeServers, state: {} } as const;
 
 const [one, two, high] = [roundOf(1, 'S2'), roundOf(2, 'S3'), roundOf(90, 'S3')];
 
@@ -45,57 +61,7 @@ const vote = (n: Ballot, v: Command): Vote => ({ n, v });
 const slotVote = (slot: Slot, n: Ballot, v: Command): SlotVote => ({ slot, n, v });
 const [a, b, c] = [write('a', 'c1'), write('b', 'c2'), write('c', 'c3')];
 
-// Messages sent by calls.
-
-interface Sent<M> {
-  readonly to: NodeId;
-  readonly message: M;
-}
-
-const sentBy = <M>(type: string, outcomes: readonly Outcome[]): readonly Sent<M>[] =>
-  outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect) =>
-      effect.kind === 'send' && effect.message.type === type
-        ? [{ to: effect.to, message: effect.message as unknown as M }]
-        : [],
-    ),
-  );
-const preparesOf = (outcomes: readonly Outcome[]): readonly Sent<PrepareSlots>[] => sentBy('prepare', outcomes);
-const acceptsOf = (outcomes: readonly Outcome[]): readonly Sent<AcceptSlot>[] => sentBy('accept', outcomes);
-const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sentBy('decide', outcomes);
-const appliedIn = (outcomes: readonly Outcome[]): readonly { index: Slot; entry: unknown; result: unknown }[] =>
-  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
-
 // Calls. Those for a leader are built from the ballot and prepares that the solution itself produces.
-
-const begin: Call = { call: 'startPrepare', mayWait: true };
-const learns = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
-const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
-const proposes = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
-const seesBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
-const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({
-  call: 'onPrepare',
-  with: { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) },
-  mayWait: true,
-});
-const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
-  call: 'onAccept',
-  with: { type: 'accept', n, slot, v },
-  mayWait: true,
-});
-
-/** A starting state, with the ballot and prepares that `startPrepare` produced from it. */
-interface BallotAttempt {
-  readonly state: Partial<ReplicaState>;
-  readonly servers: readonly NodeId[];
-  /** Calls made before `startPrepare`, usually to learn chosen slots. */
-  readonly known: readonly Call[];
-  readonly n: Ballot;
-  /** The first slot whose value isn't known to be chosen. */
-  readonly first: Slot;
-  /** The prepares sent to each peer, in order. */
-  readonly asked: readonly PrepareSlots[];
-}
 
 async function startBallot(
   state: Partial<ReplicaState> = {},
@@ -124,29 +90,6 @@ const startInLargeClusters = (): Promise<readonly BallotAttempt[]> =>
     ),
   );
 
-/** Delivers a promise from `from` for every prepare, reporting the `votes` in its slot range. */
-function promises(
-  { asked, n }: Pick<BallotAttempt, 'asked' | 'n'>,
-  from: NodeId,
-  votes: readonly SlotVote[] = [],
-): readonly Call[] {
-  return asked.map(({ fromSlot, toSlot }) => {
-    const accepted = votes.filter(({ slot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
-    const request: PrepareSlots = { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) };
-    return {
-      call: 'onPromise',
-      with: { from, request, reply: { type: 'promise', n, accepted } satisfies PromiseSlots },
-      mayWait: true,
-    };
-  });
-}
-
-const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call => ({
-  call: 'onAccepted',
-  with: { from, request: { type: 'accept', n, slot, v }, reply: { type: 'accepted', n, slot } },
-  mayWait: true,
-});
-
 /** Starts the ballot and delivers a bare majority of promises, making S1 the leader. */
 function electionCalls(
   attempt: BallotAttempt,
@@ -160,9 +103,6 @@ function electionCalls(
 const setupOf = ({ state, servers }: BallotAttempt): Pick<ReplicaRow, 'state' | 'servers'> => ({ state, servers });
 
 // Phase 1 at the leader.
-
-const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean =>
-  asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
 
 interface PrepareExample {
   readonly name: string;
@@ -1053,50 +993,6 @@ test('accepts slot by slot, under one promise', () =>
 
 // Executing.
 
-interface ExecutionExample {
-  readonly name: string;
-  readonly calls: readonly Call[];
-  /** The results that must be reported, from slot 1 on; undefined where any result will do. */
-  readonly results: readonly unknown[];
-  readonly because: string;
-}
-
-const ok = (value: unknown = null): unknown => ({ ok: true, value });
-
-function executedRow({ name, calls, results: expected, because }: ExecutionExample): ReplicaRow {
-  return {
-    ...threeServerDefaults,
-    name,
-    calls,
-    leaves: { lastApplied: expected.length },
-    judge: (outcomes) => {
-      const applied = appliedIn(outcomes);
-      const slots = applied.map(({ index }) => index).join(', ');
-      if (slots !== expected.map((_, i) => i + 1).join(', '))
-        return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`;
-      const wrong = applied.find(
-        ({ result }, i) =>
-          expected[i] !== undefined &&
-          canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
-      );
-      return (
-        wrong &&
-        mismatch(
-          'wrong-result',
-          `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
-        )
-      );
-    },
-    because,
-  };
-}
-
-/** Normalizes a result: drops the error message and treats a missing value as null. */
-function normalizeResult(result: unknown): unknown {
-  const { ok: isOk, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
-  return isOk === true ? { ok: true, value: value ?? null } : { ok: isOk };
-}
-
 test('executes what is chosen in the order of the slots', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.inOrder,
@@ -1140,8 +1036,8 @@ test('executes what is chosen in the order of the slots', () =>
     ],
   }));
 
-test('executes a request once, in however many slots it lies', () =>
-  table<ReplicaState>({
+test('executes a request once, in however many slots it lies', async () => {
+  await table<ReplicaState>({
     rule: multiPaxosRules.once,
     rows: [
       tagged(
@@ -1244,7 +1140,9 @@ test('executes a request once, in however many slots it lies', () =>
         because: 'These are two requests, and both are to be executed.',
       }),
     ],
-  }));
+  });
+  await sample(execution(ordinaryClients, 1), 12);
+});
 
 // Acceptances and decisions are tied to their ballot.
 

@@ -9,13 +9,21 @@ const defaultOptions = {
   seeds: 6,
 } satisfies Partial<Compared>;
 
-test('runs both stacks under the same conditions, from every seed', () =>
-  compare({
+test('runs both stacks under the same conditions, from every seed', async () => {
+  await compare({
     ...defaultOptions,
     name: 'a few entries, and a change of leaders',
     rule: comparisonRules.fairness,
     looksAt: ['runs'],
-  }));
+  });
+  await compare({
+    ...defaultOptions,
+    name: 'seeds with a gap, in descending order',
+    rule: comparisonRules.fairness,
+    looksAt: ['runs'],
+    seedOffsets: [4, 1],
+  });
+});
 
 test('counts what entries cost as they were sent', () =>
   compare({

@@ -1,44 +1,19 @@
-import { canonicalText, comparisonRules, entriesRow, measureRow, table, test, type Row } from '#harness/suite';
-import type {
-  LabEvent,
-  MessageKind,
-  MetricName,
-  Plain,
-  RunTrace,
-  Sent,
-  Stack,
-} from '#tasks/task-15-raft-vs-multi-paxos';
+import { comparisonRules, entriesRow, measureRow, sample, table, test } from '#harness/suite';
+import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
+import {
+  attemptRow,
+  changeMetrics,
+  command,
+  kindRow,
+  noop,
+  sentReply,
+  sentRequest,
+  steadyMetrics,
+  type Fields,
+} from './rows.ts';
+import { change, reading, steady } from './fuzz.ts';
 
 // Messages.
-
-type Fields = Readonly<Record<string, Plain>>;
-
-const command = (number: number): Plain => ({
-  op: 'put',
-  key: 'x',
-  value: [`command ${number}`],
-  clientId: `client-${number}`,
-  seq: 1,
-});
-const noop: Plain = { op: 'noop' };
-
-const sentRequest = (from: string, to: string, message: Fields, bytes = 100): Sent => ({
-  kind: 'sent',
-  at: 0,
-  from,
-  to,
-  message,
-  bytes,
-});
-const sentReply = (request: Sent, message: Fields, bytes = 40): Sent => ({
-  kind: 'sent',
-  at: 0,
-  from: request.to,
-  to: request.from,
-  message,
-  request: request.message as Sent['request'] & object,
-  bytes,
-});
 
 const vote = (term: number, more: Fields = {}): Sent =>
   sentRequest('S2', 'S3', { type: 'RequestVote', term, candidateId: 'S2', lastLogIndex: 4, lastLogTerm: 1, ...more });
@@ -74,12 +49,8 @@ const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 })
 
 // Classifying messages.
 
-function kindRow(stack: 'raft' | 'multiPaxos', name: string, sent: Sent, kind: MessageKind, because: string): Row {
-  return { name, calls: [{ call: `${stack}.kindOf`, with: sent }], returns: kind, because };
-}
-
-test('tells what Raft’s messages are for', () =>
-  table({
+test('tells what Raft’s messages are for', async () => {
+  await table({
     rule: comparisonRules.reading,
     rows: [
       kindRow('raft', 'a request for a vote', vote(2), 'election', 'A vote request is part of an election.'),
@@ -161,10 +132,12 @@ test('tells what Raft’s messages are for', () =>
         'A reply has the kind of its request, and this request carried a snapshot.',
       ),
     ],
-  }));
+  });
+  await sample(reading(['kind'], ['raft']), 30);
+});
 
-test('tells what Multi-Paxos’s messages are for', () =>
-  table({
+test('tells what Multi-Paxos’s messages are for', async () => {
+  await table({
     rule: comparisonRules.reading,
     rows: [
       kindRow('multiPaxos', 'a prepare', prepare(n2), 'election', 'A prepare is part of an election.'),
@@ -254,33 +227,12 @@ test('tells what Multi-Paxos’s messages are for', () =>
         'A reply to a request for missing entries counts as replication.',
       ),
     ],
-  }));
+  });
+  await sample(reading(['kind'], ['multi-paxos']), 30);
+});
 
-function attemptRow(
-  stack: 'raft' | 'multiPaxos',
-  name: string,
-  sent: Sent,
-  attempt: Plain | undefined,
-  because: string,
-): Row {
-  // `returns` cannot express an expected result of undefined.
-  return {
-    name,
-    calls: [{ call: `${stack}.attemptIn`, with: sent }],
-    ...(attempt === undefined
-      ? {
-          judge: (outcomes) =>
-            outcomes.at(-1)?.result === undefined
-              ? undefined
-              : `attemptIn returned ${canonicalText(outcomes.at(-1)?.result)}; expected undefined`,
-        }
-      : { returns: attempt }),
-    because,
-  };
-}
-
-test('finds entries and attempts in messages', () =>
-  table({
+test('finds entries and attempts in messages', async () => {
+  await table({
     rule: comparisonRules.reading,
     rows: [
       entriesRow({
@@ -437,7 +389,9 @@ test('finds entries and attempts in messages', () =>
         'An accept is not an election attempt: its sender is already the leader.',
       ),
     ],
-  }));
+  });
+  await sample(reading(['entries', 'attempt']), 100);
+});
 
 // Measuring a run.
 
@@ -503,13 +457,6 @@ const raftEnds = (next: number, batch = 1): readonly LabEvent[] => [
   clientReply(next, 1016),
 ];
 
-const steadyMetrics: readonly MetricName[] = [
-  'steady.messagesPerCommand',
-  'steady.bytesPerCommand',
-  'steady.heartbeatsPerCommand',
-  'steady.roundTripsToCommit',
-];
-
 const oneEntry = [
   clientRequest(1, 100),
   ...at(100, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)),
@@ -517,8 +464,8 @@ const oneEntry = [
 ];
 const heartbeatRound = at(150, ...toBoth((to) => append(1, 2, [], to), success));
 
-test('measures what entries cost while one leader leads', () =>
-  table({
+test('measures what entries cost while one leader leads', async () => {
+  await table({
     rule: comparisonRules.steady,
     rows: [
       measureRow({
@@ -650,17 +597,9 @@ test('measures what entries cost while one leader leads', () =>
         because: 'A decision for one slot carries an entry. Watermarks and heartbeats do not.',
       }),
     ],
-  }));
-
-const changeMetrics: readonly MetricName[] = [
-  'change.messages',
-  'change.entriesCarried',
-  'change.entriesInElections',
-  'change.entriesRestamped',
-  'change.electionsTried',
-  'change.msToNewCommit',
-  'change.uncommitted',
-];
+  });
+  await sample(steady, 12);
+});
 
 const leftOpen = [
   ...at(200, deafened),
@@ -718,8 +657,8 @@ const paxosNew = [
 const paxosChange = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
   traceOf('multi-paxos', [...paxosOpen, ...events.flat()]);
 
-test('measures a change of leaders up to its first new commit', () =>
-  table({
+test('measures a change of leaders up to its first new commit', async () => {
+  await table({
     rule: comparisonRules.change,
     rows: [
       measureRow({
@@ -897,4 +836,6 @@ test('measures a change of leaders up to its first new commit', () =>
         because: 'A leader change has a cost even if no entry was in flight.',
       }),
     ],
-  }));
+  });
+  await sample(change, 30);
+});

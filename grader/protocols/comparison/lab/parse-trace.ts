@@ -4,7 +4,10 @@ import type { Milliseconds } from '../../../harness/node/node.ts';
 import { multiPaxosClassifier } from '../../multi-paxos/message-classifier.ts';
 import { raftClassifier } from '../../raft/message-classifier.ts';
 
-const adapters: Readonly<Record<Stack, ReplicatedLog>> = { raft: raftClassifier, 'multi-paxos': multiPaxosClassifier };
+export const messageClassifiers: Readonly<Record<Stack, ReplicatedLog>> = {
+  raft: raftClassifier,
+  'multi-paxos': multiPaxosClassifier,
+};
 
 /** A sent message, classified by the grader's `ReplicatedLog` adapter. */
 export interface ParsedMessage {
@@ -37,7 +40,7 @@ export interface ParsedTrace {
 
 export function parseLabTrace(trace: RunTrace): ParsedTrace {
   const { events, spec } = trace;
-  const adapter = adapters[spec.stack];
+  const adapter = messageClassifiers[spec.stack];
   const messages = events.flatMap((sent, index): ParsedMessage[] =>
     sent.kind === 'sent'
       ? [

@@ -108,8 +108,12 @@ function isSafeByPromises({ acceptors, before }: History, n: BallotNumber, v: Va
 
 /** Whether, for each lower ballot, a majority either voted for `v`, or has not voted and no longer can. */
 function isSafeByVotes({ acceptors, before }: History, n: BallotNumber, v: Value): boolean {
-  const lower = Array.from({ length: n - 1 }, (_, i) => i + 1);
-  return lower.every((lowerBallot) => {
+  const lower = new Set(before.filter((other) => other.type === 'accepted' && other.n < n).map((other) => other.n));
+  // Of the ballots without votes, the highest is the hardest to rule out.
+  let unused = n - 1;
+  while (lower.has(unused)) unused--;
+  if (unused > 0) lower.add(unused);
+  return [...lower].every((lowerBallot) => {
     const votes = before.filter((other): other is VoteCast => other.type === 'accepted' && other.n === lowerBallot);
     const compatible = acceptors.filter((from) => {
       const vote = votes.filter((other) => other.from === from);

@@ -3,6 +3,7 @@ import { ballotUnique } from './ballot-unique.ts';
 import { paxosDurability } from './durability.ts';
 import { oneValue } from './one-value.ts';
 import { promiseKept } from './promise-kept.ts';
+import { randomWait } from './random-wait.ts';
 import { safeProposals } from './safe-proposals.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 
@@ -14,4 +15,5 @@ export const paxosCheckers = {
   'ONE-VALUE': oneValue,
   P2C: safeProposals,
   AGREE: agreement,
+  'RANDOM-WAIT': randomWait,
 } as const satisfies Record<string, Checker>;

@@ -252,7 +252,7 @@ function checkCounterexample(
 }
 
 /** Formats an event, for example `S1 promises 3, having accepted (1, "a")`. */
-function eventText(event: PaxosEvent | undefined): string {
+export function eventText(event: PaxosEvent | undefined): string {
   switch (event?.type) {
     case 'promise':
       return `${event.from} promises ${event.n}${event.acceptedN === null ? '' : `, having accepted (${event.acceptedN}, ${canonicalText(event.acceptedV)})`}`;

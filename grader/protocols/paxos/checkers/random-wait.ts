@@ -1,0 +1,48 @@
+import { isRecord } from '../../../harness/kernel/plain.ts';
+import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+
+interface CheckerState {
+  /** The proposers that have received a nack. */
+  readonly refused: readonly NodeId[];
+  /** The time of each refused proposer's next prepare. */
+  readonly retriedAt: Readonly<Record<NodeId, Milliseconds>>;
+}
+
+/** So many random waits are practically never equal, even if each has only two possible values. */
+const EQUAL_WAITS_MAX = 20;
+
+/**
+ * Checks that refused proposers don't all retry at the same moment. It can only fail if over `EQUAL_WAITS_MAX` of them
+ * start together and all delays are constant.
+ */
+export const randomWait: Checker<CheckerState> = {
+  id: 'RANDOM-WAIT',
+  name: 'A refused proposer waits for a random time before it tries again',
+  source: 'Paxos Made Simple §2.4',
+  hears: ['step', 'leave'],
+  start: { refused: [], retriedAt: {} },
+  step(memory, event) {
+    if (event.kind === 'step' && event.event.kind === 'reply' && isNack(event.event.reply))
+      return { ...memory, refused: [...new Set(memory.refused).add(event.node)] };
+    if (event.kind !== 'leave' || event.departure.kind !== 'send') return memory;
+    return event.departure.message.type === 'prepare' ? recordPrepare(memory, event.node, event.at) : memory;
+  },
+};
+
+function isNack(reply: unknown): boolean {
+  return isRecord(reply) && reply['type'] === 'nack';
+}
+
+function recordPrepare(memory: CheckerState, node: NodeId, at: Milliseconds): CheckerState | Broken {
+  if (!memory.refused.includes(node) || node in memory.retriedAt) return memory;
+  const retriedAt = { ...memory.retriedAt, [node]: at };
+  const times = Object.values(retriedAt);
+  if (times.length <= EQUAL_WAITS_MAX || times.some((time) => time !== at)) return { ...memory, retriedAt };
+  return new Broken({
+    summary: `${times.length} refused proposers try again at the same moment, so they refuse each other again`,
+    got: 'the same wait at every proposer',
+    expected: 'a wait that depends on ctx.random()',
+    nodes: Object.keys(retriedAt).slice(-2),
+  });
+}

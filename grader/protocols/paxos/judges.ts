@@ -1,0 +1,78 @@
+import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
+import { mismatch } from '../../harness/suite/mismatch.ts';
+import type { CallOutcome, Row } from '../../harness/suite/row.ts';
+import { ballotText, isBelow, orderOf } from './ballots.ts';
+import type { Ballot } from './state.ts';
+
+/** A call, and a function that describes what is wrong with its outcome. */
+export interface JudgedCall<State extends object> {
+  readonly call: Call;
+  readonly check?: (outcome: CallOutcome<State>, earlier: readonly CallOutcome<State>[]) => string | undefined;
+}
+
+/** Returns a row's calls, and a judge that reports the first one with a wrong outcome. */
+export function judgeCallByCall<State extends object>(
+  steps: readonly JudgedCall<State>[],
+): Pick<Row<State>, 'calls' | 'judge'> {
+  return {
+    calls: steps.map(({ call }) => call),
+    judge: (outcomes) => {
+      for (const [i, { call, check }] of steps.entries()) {
+        const problem = check?.(outcomes[i] as CallOutcome<State>, outcomes.slice(0, i));
+        if (problem !== undefined)
+          return mismatch('wrong-step', `in call ${i + 1} (${call.call}), ${problem}`, { call: call.call });
+      }
+      return undefined;
+    },
+  };
+}
+
+/** A prepare or accept request, and what the acceptor must do with it. */
+export interface AcceptorExpectation {
+  /** The acceptor's promise before the request. */
+  readonly promised: Ballot | null;
+  /** Fields of the reply, unless the request must be refused. */
+  readonly reply: { readonly type: 'promise' | 'accepted'; readonly n: Ballot; readonly [field: string]: unknown };
+  /** Whether the request changes nothing, so that it needs neither a write nor a reply. */
+  readonly isRepeat: boolean;
+  /** The other persistent fields after the request. */
+  readonly leaves: object;
+}
+
+/** Checks an acceptor's reply, write and state after one request, in Paxos or Multi-Paxos. */
+export function checkAcceptor(outcome: CallOutcome, expected: AcceptorExpectation): string | undefined {
+  const { promised, reply, leaves } = expected;
+  return (
+    checkReply(outcome, expected) ??
+    findWrongField('state', outcome.state, { promised: isBelow(promised, reply.n) ? reply.n : promised, ...leaves })
+  );
+}
+
+function checkReply(
+  { result, effects }: CallOutcome,
+  { promised, reply, isRepeat }: AcceptorExpectation,
+): string | undefined {
+  const { n, type } = reply;
+  const mustRefuse = promised !== null && orderOf(n, promised) < 0;
+  if (result === undefined)
+    return mustRefuse || isRepeat
+      ? undefined
+      : `it did not reply, although it has promised nothing above ${ballotText(n)}`;
+  const refusesRepeatedPrepare = isRepeat && type === 'promise' && isRecord(result) && result['type'] === 'nack';
+  if (mustRefuse || refusesRepeatedPrepare) return findWrongField('reply', result, { type: 'nack', n, promised });
+  return findWrongField('reply', result, reply) ?? (isRepeat ? undefined : checkWritesFirst(effects));
+}
+
+function checkWritesFirst(effects: CallOutcome['effects']): string | undefined {
+  const first = effects.find(({ kind }) => kind === 'persist' || kind === 'answer');
+  return first?.kind === 'persist' ? undefined : 'it replied without writing to disk first';
+}
+
+function findWrongField(subject: string, actual: unknown, expected: object): string | undefined {
+  const fields = isRecord(actual) ? actual : {};
+  const wrong = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
+  return (
+    wrong && `its ${subject} has ${wrong[0]} ${canonicalText(fields[wrong[0]])}; expected ${canonicalText(wrong[1])}`
+  );
+}

@@ -1,0 +1,89 @@
+import {
+  ballotText,
+  canonicalText,
+  mismatch,
+  paxosRules,
+  results,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
+import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
+
+export type Outcome = CallOutcome<ProposerState>;
+
+export type ProposerRow = Row<ProposerState>;
+
+export const callNextBallot = (highest: Ballot | null, id: NodeId): Call => ({
+  call: 'nextBallot',
+  on: 'lastBallot',
+  sets: { lastBallot: highest },
+  args: [id],
+});
+
+/** Returns the ballot that proposer `id` creates after seeing `highest`. */
+export async function makeBallot(highest: Ballot | null, id: NodeId): Promise<Ballot> {
+  const [outcome] = await results<ProposerState>({
+    rule: paxosRules.ballots,
+    state: {},
+    calls: [callNextBallot(highest, id)],
+  });
+  return outcome?.result as Ballot;
+}
+
+export function uniqueBallotsRow(known: readonly (Ballot | null)[], proposers: readonly NodeId[]): ProposerRow {
+  const inputs = known.flatMap((highest) => proposers.map((id) => ({ highest, id })));
+  return {
+    name: `of ${proposers.length} proposers, each from ${known.length} starting points`,
+    state: {},
+    calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
+    judge: (outcomes) => {
+      const owners = new Map<string, NodeId>();
+      for (const [i, { result }] of outcomes.entries()) {
+        const { id } = inputs[i] as (typeof inputs)[number];
+        const owner = owners.get(canonicalText(result)) ?? id;
+        if (owner !== id)
+          return mismatch('ballot-collision', `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`);
+        owners.set(canonicalText(result), id);
+      }
+      return undefined;
+    },
+    because: 'Two proposers must never create the same ballot, or one ballot could have two values.',
+  };
+}
+
+export const start: Call = { call: 'startPrepare', mayWait: true };
+
+export interface SentPrepares {
+  readonly to: readonly NodeId[];
+  readonly n: Ballot | undefined;
+  readonly isWritten: boolean;
+}
+
+/** Returns the recipients and ballot of a call's prepares, and whether a write preceded the first send. */
+export function preparesSentBy({ effects }: Outcome): SentPrepares {
+  const prepares = effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.type === 'prepare'
+      ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
+      : [],
+  );
+  const [write, first] = [
+    effects.findIndex(({ kind }) => kind === 'persist'),
+    effects.findIndex(({ kind }) => kind === 'send'),
+  ];
+  return {
+    to: [...new Set(prepares.map(({ to }) => to))],
+    n: prepares.at(-1)?.n,
+    isWritten: write >= 0 && write < first,
+  };
+}
+
+export const prepare = (n: Ballot | undefined): Call => ({ call: 'onPrepare', with: { type: 'prepare', n } });
+
+export const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null): Partial<AcceptorState> => ({
+  acceptedN: acceptedN ?? null,
+  acceptedV,
+});
+
+export const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
+  Array.isArray(result) ? (result as Promised[]) : undefined;

@@ -1,0 +1,154 @@
+import {
+  ballotText,
+  canonicalText,
+  checkAcceptor,
+  drawCluster,
+  drawCounter,
+  drawList,
+  drawRisingBallot,
+  edgeValues,
+  isBelowBallot,
+  judgeCallByCall,
+  orderOf,
+  paxosRules,
+  paxosSpace,
+  swarm,
+  table,
+  type Call,
+  type FuzzTarget,
+  type JudgedCall,
+  type Random,
+} from '#harness/suite';
+import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
+import { drawAttemptsRow } from './attempts.ts';
+import { accepted, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';
+
+/** Returns a ballot of `id` from about this round, in the solution's format. */
+async function ballotNear(round: number, id: NodeId): Promise<Ballot> {
+  const first = await makeBallot(null, id);
+  if (round === 1) return first;
+  if (typeof first !== 'number')
+    return makeBallot(Array.isArray(first) ? [round - 1, id] : { ...first, round: round - 1 }, id);
+  const stride = Number(await makeBallot(first, id)) - first;
+  // The limit keeps any encoding within the exact integers.
+  return makeBallot(first + stride * Math.min(round - 2, Math.floor(2 ** 40 / stride)), id);
+}
+
+/** Returns the sign of `compareBallots(a, b)`, or undefined if it depends on whether C11 comes before C2. */
+function requiredOrder(a: Ballot, b: Ballot): number | undefined {
+  const [left, right] = [ballotText(a), ballotText(b)];
+  const order = Math.sign(orderOf(a, b));
+  const isSameRound = typeof a !== 'number' && parseInt(left, 10) === parseInt(right, 10);
+  return isSameRound && Math.sign(right.length - left.length) === order && order !== 0 ? undefined : order;
+}
+
+type RoundGenerator = (random: Random) => number;
+
+const anyRound: RoundGenerator = (random) =>
+  random.chance(0.3) ? random.pick([9, 99, 255, 999]) : drawCounter(random, 1);
+/** Graded tests stay below the rounds at which 32-bit arithmetic overflows. */
+export const moderateRound: RoundGenerator = (random) => Math.min(anyRound(random), 70_000);
+
+/** Checks the result of comparing `a` with `b`. `opposite` is the result for `b` and `a`, if known. */
+function checkOrder(a: Ballot, b: Ballot, result: unknown, opposite?: unknown): string | undefined {
+  const order = requiredOrder(a, b) ?? (opposite === undefined ? undefined : -Math.sign(opposite as number));
+  const sign = Math.sign(result as number);
+  if (order === undefined ? Math.abs(sign) === 1 : sign === order) return undefined;
+  const expected =
+    order === undefined ? 'a number other than 0' : ['a negative number', '0', 'a positive number'][order + 1];
+  return `comparing ${ballotText(a)} with ${ballotText(b)} gave ${canonicalText(result)}; expected ${expected}`;
+}
+
+const callCompare = (a: Ballot, b: Ballot): Call => ({ call: 'compareBallots', stateless: true, args: [a, b] });
+
+/** Two proposers make a ballot each: both are above the one they know, and they differ and are ordered. */
+export const ballots = (drawRound: RoundGenerator): FuzzTarget => ({
+  weight: 6,
+  check: async (random) => {
+    const prefix = random.pick(['C', 'S']);
+    const drawId = (): NodeId => `${prefix}${random.between(1, random.pick([3, 12, 99]))}`;
+    const [one, other] = [drawId(), drawId()];
+    const known = await ballotNear(drawRound(random), drawId());
+    const a = await makeBallot(known, one);
+    const b = await makeBallot(random.chance(0.3) ? await ballotNear(drawRound(random), one) : known, other);
+    const steps: JudgedCall<ProposerState>[] = [
+      {
+        call: callCompare(known, a),
+        check: ({ result }) =>
+          (result as number) < 0
+            ? undefined
+            : `${ballotText(a)}, which nextBallot made for ${one}, is not above ${ballotText(known)}`,
+      },
+      { call: callCompare(a, b), check: ({ result }) => checkOrder(a, b, result) },
+      { call: callCompare(b, a), check: ({ result }, earlier) => checkOrder(b, a, result, earlier.at(-1)?.result) },
+    ];
+    const row = {
+      name: `ballots of ${one} and ${other}, after ${ballotText(known)}`,
+      state: {},
+      because:
+        'A new ballot is above the known one, and any two ballots are ordered: by round and then by name, or as numbers.',
+      ...judgeCallByCall(steps),
+    };
+    const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [one, other];
+    await table({
+      rule: paxosRules.ballots,
+      rows: [row, uniqueBallotsRow([random.pick([known, null])], ids)],
+      once: true,
+    });
+  },
+});
+
+async function drawAscendingBallots(random: Random): Promise<readonly Ballot[]> {
+  const found = [await ballotNear(moderateRound(random), 'C1')];
+  while (found.length < 6) found.push(await makeBallot(random.pick(found.slice(-2)), `C${random.between(1, 4)}`));
+  return found.sort(orderOf);
+}
+
+/** An acceptor receives prepares in any order, and accepts values between them. */
+export const acceptor: FuzzTarget = {
+  weight: 4,
+  check: async (random) => {
+    const { servers, self } = drawCluster(random);
+    const ascending = await drawAscendingBallots(random);
+    let promised: Ballot | null = null;
+    let vote = accepted(null);
+    const drawStep = (i: number): JudgedCall<AcceptorState> => {
+      const voted = drawRisingBallot(random, ascending, i);
+      const isAcceptable = orderOf(voted, promised ?? voted) >= 0 && isBelowBallot(vote.acceptedN ?? null, voted);
+      const accepts = random.chance(0.3) && isAcceptable;
+      if (accepts) [promised, vote] = [voted, accepted(voted, random.pick(edgeValues))];
+      const n = drawRisingBallot(random, ascending, i + 2);
+      const call = { ...prepare(n), ...(accepts && { sets: { promised, ...vote } }) };
+      const isRepeat = !isBelowBallot(promised, n);
+      const expected = { promised, reply: { type: 'promise', n, ...vote }, isRepeat, leaves: vote } as const;
+      if (!isRepeat) promised = n;
+      return { call, check: (outcome) => checkAcceptor(outcome, expected) };
+    };
+    const row = {
+      name: 'a series of prepares',
+      servers,
+      self,
+      state: {},
+      because:
+        'An acceptor refuses ballots below its promise. It promises a higher one, writes that to disk, and reports what it has accepted.',
+      ...judgeCallByCall([drawStep(0), ...drawList(random, 10, drawStep)]),
+    };
+    await table({ rule: paxosRules.promise, rows: [row], once: true });
+  },
+};
+
+/** A proposer makes several attempts, and receives late and duplicated replies to all of them. */
+export const proposer: FuzzTarget = {
+  weight: 4,
+  check: async (random) => {
+    const lastBallot = random.chance(0.7) ? await ballotNear(moderateRound(random), 'C5') : null;
+    await table({ rule: paxosRules.majorityPromised, rows: [await drawAttemptsRow(random, lastBallot)], once: true });
+  },
+};
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(paxosSpace), weight: 5 },
+  ballots(anyRound),
+  acceptor,
+  proposer,
+];

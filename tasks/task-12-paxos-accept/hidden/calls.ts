@@ -1,0 +1,28 @@
+import type { Call, CallOutcome } from '#harness/suite';
+import type { Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
+
+export type Outcome = CallOutcome<ProposerState>;
+
+export interface ReportedVote {
+  readonly from?: NodeId;
+  readonly n?: Ballot;
+  readonly v?: Plain;
+}
+
+export const toPromises = (reported: readonly ReportedVote[]): readonly Promised[] =>
+  reported.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
+
+export interface Proposed {
+  readonly to: NodeId;
+  readonly n: Ballot;
+  readonly v: Plain;
+}
+
+export const proposedBy = ({ effects }: Outcome): readonly Proposed[] =>
+  effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.type === 'accept'
+      ? [{ to: effect.to, ...(effect.message as unknown as Omit<Proposed, 'to'>) }]
+      : [],
+  );
+
+export const accept = (n: Ballot, v: Plain = 'a'): Call => ({ call: 'onAccept', with: { type: 'accept', n, v } });

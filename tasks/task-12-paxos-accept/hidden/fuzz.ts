@@ -1,0 +1,252 @@
+import {
+  ballotText,
+  canonicalText,
+  checkAcceptor,
+  drawCluster,
+  drawCounter,
+  drawList,
+  drawPromisers,
+  drawRisingBallot,
+  edgeValues,
+  highestVote,
+  isBelowBallot,
+  judgeCallByCall,
+  orderOf,
+  paxosRules,
+  paxosSpace,
+  property,
+  results,
+  shuffled,
+  swarm,
+  table,
+  type FuzzTarget,
+  type JudgedCall,
+  type Random,
+} from '#harness/suite';
+import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
+import { accept, proposedBy, toPromises, type Outcome } from './calls.ts';
+
+/** Builds the ballot of a round and a proposer's number. */
+type BallotFormat = (round: number, proposer: number) => Ballot;
+
+/** The three formats that task 11 allows. */
+export const formats: readonly BallotFormat[] = [
+  (round, proposer) => ({ round, id: `C${proposer}` }),
+  (round, proposer) => [round, `C${proposer}`],
+  (round, proposer) => 100 * round + proposer,
+];
+/** Whole numbers may start at 0. Graded tests don't use this format. */
+const fromZero: BallotFormat = (round, proposer) => 3 * (round - 1) + proposer - 1;
+
+interface Proposal {
+  readonly n: Ballot;
+  readonly v: Plain;
+}
+
+/** One ballot of a correct run. */
+interface PastBallot extends Proposal {
+  readonly proposer: NodeId;
+  readonly ownValue: Plain;
+  readonly promises: readonly Promised[];
+  readonly voters: readonly NodeId[];
+}
+
+/** Draws at least two ballots in ascending order. Few acceptors vote in most, so that several values compete. */
+function drawRun(random: Random, acceptors: readonly NodeId[], format: BallotFormat): readonly PastBallot[] {
+  const votes = new Map<NodeId, Proposal>();
+  const firstValue = random.between(0, edgeValues.length - 3);
+  let position = 3 * drawCounter(random, 1) - 1;
+  const drawBallot = (isLast: boolean): PastBallot => {
+    position += random.between(1, 3);
+    const proposer = (position % 3) + 1;
+    const n = format(Math.floor(position / 3), proposer);
+    const promisers = random.chance(0.15) ? shuffled(acceptors, random) : drawPromisers(random, acceptors);
+    const promises = toPromises(promisers.map((from) => ({ from, ...votes.get(from) })));
+    const ownValue = edgeValues[firstValue + random.between(0, 2)];
+    const { v } = highestVote(promisers.map((from) => votes.get(from))) ?? { v: ownValue };
+    const count = isLast ? acceptors.length : random.between(0, random.chance(0.3) ? acceptors.length : 1);
+    const voters = shuffled(acceptors, random).slice(0, count);
+    for (const from of voters) votes.set(from, { n, v });
+    return { n, v, proposer: `C${proposer}`, ownValue, promises, voters };
+  };
+  return [drawBallot(false), ...drawList(random, 10, () => drawBallot(false)), drawBallot(true)];
+}
+
+/** The proposer adopts the value of the highest reported ballot. */
+export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
+  property<ProposerState>({
+    rule: paxosRules.choice,
+    weight: 6,
+    row: (random) => {
+      const { servers } = drawCluster(random);
+      const { n, v, proposer, ownValue, promises } = drawRun(random, servers, random.pick(allowed)).at(
+        -1,
+      ) as PastBallot;
+      return {
+        name: `the promises for ballot ${ballotText(n)}`,
+        servers,
+        self: proposer,
+        state: { proposal: { v: ownValue }, ballot: n, lastBallot: n },
+        calls: [{ call: 'chooseValue', with: promises }],
+        judge: ([outcome]) =>
+          isSame(outcome?.result, v)
+            ? undefined
+            : `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
+        because:
+          'Use the value of the highest reported ballot, or your own if every acceptedN is null. A ballot may be a number, a list or an object, so use ctx.compare.',
+      };
+    },
+  });
+
+const isSame = (a: unknown, b: unknown): boolean => canonicalText(a) === canonicalText(b);
+
+/** An acceptor receives accept requests in any order, and makes promises between them. */
+export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
+  property<AcceptorState>({
+    rule: paxosRules.acceptance,
+    weight: 4,
+    row: (random) => {
+      const { servers, self } = drawCluster(random);
+      const run = drawRun(random, servers, random.pick(allowed));
+      const ballots = run.map(({ n }) => n);
+      let promised: Ballot | null = null;
+      let leaves: Partial<AcceptorState> = { acceptedN: null, acceptedV: null };
+      const drawStep = (i: number): JudgedCall<AcceptorState> => {
+        const prepared = drawRisingBallot(random, ballots, 2 * i);
+        const promises = random.chance(0.3) && isBelowBallot(promised, prepared);
+        if (promises) promised = prepared;
+        const { n, v } = run[ballots.indexOf(drawRisingBallot(random, ballots, 2 * i))] as PastBallot;
+        const call = { ...accept(n, v), ...(promises && { sets: { promised } }) };
+        const before = { promised, isRepeat: leaves.acceptedN === n };
+        if (orderOf(n, promised ?? n) >= 0) [promised, leaves] = [n, { acceptedN: n, acceptedV: v }];
+        const expected = { reply: { type: 'accepted', n, v }, leaves, ...before } as const;
+        return { call, check: (outcome) => checkAcceptor(outcome, expected) };
+      };
+      return {
+        name: 'a series of accept requests',
+        servers,
+        self,
+        state: {},
+        because:
+          'An acceptor refuses ballots that ctx.compare puts below its promise. It accepts and promises any other, and writes that to disk before it replies.',
+        ...judgeCallByCall([drawStep(0), ...drawList(random, 10, drawStep)]),
+      };
+    },
+  });
+
+type Acceptance = Proposal & { readonly from: NodeId };
+
+/** Returns one of the acceptances by which a majority chose a value. */
+function findChoice(votes: readonly Acceptance[], acceptors: readonly NodeId[]): Acceptance | undefined {
+  return votes.find(
+    ({ n }) => 2 * new Set(votes.filter((vote) => vote.n === n).map(({ from }) => from)).size > acceptors.length,
+  );
+}
+
+const decisionsIn = (outcomes: readonly Outcome[]): readonly unknown[] =>
+  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])));
+
+/** A learner may report any choice that it can prove, and must report that of its current ballot. */
+function checkLearner(
+  outcomes: readonly Outcome[],
+  provable: Proposal | undefined,
+  isDue: boolean,
+): string | undefined {
+  const decided = decisionsIn(outcomes);
+  const chosen = outcomes.at(-1)?.state.chosen ?? null;
+  if (decided.length === 0 && chosen === null && !isDue) return undefined;
+  if (!provable) return 'it took a value for chosen, but it knows of no ballot that a majority has accepted';
+  const { v } = provable;
+  if (chosen === null || !isSame(chosen.v, v))
+    return `state.chosen is ${canonicalText(chosen)}; expected ${canonicalText({ v })}`;
+  return isSame(decided, [v])
+    ? undefined
+    : `its calls of ctx.decide so far reported ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`;
+}
+
+function proposalStep(
+  { n, v, ownValue, promises }: PastBallot,
+  lastBallot: Ballot,
+  acceptors: readonly NodeId[],
+): JudgedCall<ProposerState> {
+  return {
+    call: {
+      call: 'startAccept',
+      sets: { ballot: n, lastBallot, proposal: { v: ownValue } },
+      with: promises,
+      mayWait: true,
+    },
+    check: (outcome) => {
+      const sent = proposedBy(outcome).filter((one) => isSame(one.n, n));
+      const wrong = sent.find((one) => !isSame(one.v, v));
+      if (wrong) return `it proposed ${canonicalText(wrong.v)}; expected ${canonicalText(v)}`;
+      const isEnough = outcome.state.chosen !== null || 2 * new Set(sent.map(({ to }) => to)).size > acceptors.length;
+      return isEnough ? undefined : `it did not ask a majority to accept under its ballot, ${ballotText(n)}`;
+    },
+  };
+}
+
+/** A proposer runs phase 2 of several ballots, and receives late and duplicated acceptances of all of them. */
+export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
+  weight: 4,
+  check: async (random) => {
+    const { servers } = drawCluster(random);
+    const run = drawRun(random, servers, random.pick(allowed));
+    const setup = { servers, self: (run.at(-1) as PastBallot).proposer, state: {} };
+    const steps: JudgedCall<ProposerState>[] = [];
+    const cast: Acceptance[] = [];
+    const known: Acceptance[] = [];
+    for (const [i, ballot] of run.entries()) {
+      if (ballot.proposer !== setup.self || findChoice(known, servers)) continue;
+      const { n, v, voters, promises } = ballot;
+      // A nack may have raised lastBallot while this ballot still got its majority.
+      const rival = run.slice(i, i + 2).find(({ proposer }) => proposer !== setup.self);
+      steps.push(proposalStep(ballot, rival && random.chance(0.3) ? rival.n : n, servers));
+      const outcomes = await results<ProposerState>({
+        rule: paxosRules.learning,
+        calls: steps.map(({ call }) => call),
+        ...setup,
+      });
+      const asked = proposedBy(outcomes.at(-1) as Outcome)
+        .filter((one) => isSame(one.n, n))
+        .map(({ to }) => to);
+      const fresh = voters.filter((from) => asked.includes(from)).map((from) => ({ from, n, v }));
+      cast.push(...fresh);
+      known.push(
+        ...promises.flatMap(({ from, acceptedN, acceptedV }) =>
+          acceptedN === null ? [] : [{ from, n: acceptedN, v: acceptedV }],
+        ),
+      );
+      const repeated = drawList(random, Math.min(6, 2 * cast.length), () => random.pick(cast));
+      // Task 11's code may abandon the ballot after a nack.
+      const isAbandoned = random.chance(0.15);
+      for (const vote of shuffled([...fresh.slice(random.between(0, 1)), ...repeated], random)) {
+        known.push(vote);
+        const provable = findChoice(known, servers);
+        const isDue =
+          !isAbandoned &&
+          findChoice(
+            known.filter((one) => one.n === n),
+            servers,
+          ) !== undefined;
+        steps.push({
+          call: { call: 'onAccepted', with: vote, mayWait: true, ...(isAbandoned && { sets: { ballot: null } }) },
+          check: (outcome, earlier) => checkLearner([...earlier, outcome], provable, isDue),
+        });
+      }
+    }
+    const row = {
+      name: `phase 2 at ${setup.self}, which asks ${servers.join(', ')}`,
+      because:
+        'Each ballot proposes the value that its promises require. A value is chosen when a majority has accepted it under one ballot, and is reported once.',
+      ...setup,
+      ...judgeCallByCall(steps),
+    };
+    await table({ rule: paxosRules.learning, rows: [row], once: true });
+  },
+});
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(paxosSpace), weight: 4 },
+  ...[choice, acceptor, learner].map((target) => target([...formats, fromZero])),
+];

@@ -1,0 +1,76 @@
+import { canonicalText, historyShown, type Row } from '#harness/suite';
+import type {
+  BallotNumber,
+  NodeId,
+  PaxosTrace,
+  PromiseGiven,
+  Value,
+  ValueProposed,
+  VoteCast,
+} from '#tasks/task-13-paxos-safety';
+
+export const promise = (from: NodeId, n: BallotNumber, reported?: readonly [BallotNumber, Value]): PromiseGiven => ({
+  type: 'promise',
+  from,
+  n,
+  acceptedN: reported?.[0] ?? null,
+  acceptedV: reported?.[1] ?? null,
+});
+
+export const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'accept', n, v });
+
+export const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
+
+export interface Forced {
+  readonly n: BallotNumber;
+  readonly by: readonly NodeId[];
+}
+
+export function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[], because: string): Row {
+  const ballots = (all: readonly Pick<Forced, 'n'>[]): string => all.map(({ n }) => n).join(', ') || 'none';
+  const formatAcceptors = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
+  const steps = expected.map(({ n }) => trace.events.findIndex((event) => event.type === 'accept' && event.n === n));
+  return {
+    name,
+    shown: historyShown('explain', trace),
+    calls: [{ call: 'explain', args: [trace] }],
+    judge: (outcomes) => {
+      const result = outcomes.at(-1)?.result;
+      if (!Array.isArray(result) || !result.every(isExplanation))
+        return `explain returned ${canonicalText(result)}; expected an array of explanations`;
+      const explained = result as readonly {
+        readonly step: number;
+        readonly n: number;
+        readonly v: Value;
+        readonly forcedBy: readonly NodeId[];
+      }[];
+      if (ballots(explained) !== ballots(expected))
+        return `ballots explained: ${ballots(explained)}; expected those that proposed a value, in order: ${ballots(expected)}`;
+      for (const [i, { n, by }] of expected.entries()) {
+        const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
+        if (actual !== formatAcceptors(by))
+          return `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`;
+      }
+      const wrong = explained.find(
+        ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
+      );
+      return (
+        wrong &&
+        `the explanation of ballot ${wrong.n} has step ${wrong.step} and value ${canonicalText(wrong.v)}; expected the step and value of that ballot’s first proposal`
+      );
+    },
+    because,
+  };
+}
+
+function isExplanation(value: unknown): boolean {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'forcedBy' in value &&
+    Array.isArray(value.forcedBy) &&
+    'n' in value &&
+    'step' in value &&
+    'v' in value
+  );
+}

@@ -1,0 +1,149 @@
+import { canonicalText, mismatch, type Call, type CallOutcome, type Row } from '#harness/suite';
+import type {
+  AcceptSlot,
+  Ballot,
+  Command,
+  Decide,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#tasks/task-14-multi-paxos';
+
+export type ReplicaRow = Row<ReplicaState>;
+
+export type Outcome = CallOutcome<ReplicaState>;
+
+export const threeServers: readonly NodeId[] = ['S1', 'S2', 'S3'];
+
+export const threeServerDefaults = { servers: threeServers, state: {} } as const;
+
+export interface Sent<M> {
+  readonly to: NodeId;
+  readonly message: M;
+}
+
+const sentBy = <M>(type: string, outcomes: readonly Outcome[]): readonly Sent<M>[] =>
+  outcomes.flatMap(({ effects }) =>
+    effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.message.type === type
+        ? [{ to: effect.to, message: effect.message as unknown as M }]
+        : [],
+    ),
+  );
+
+export const preparesOf = (outcomes: readonly Outcome[]): readonly Sent<PrepareSlots>[] => sentBy('prepare', outcomes);
+
+export const acceptsOf = (outcomes: readonly Outcome[]): readonly Sent<AcceptSlot>[] => sentBy('accept', outcomes);
+
+export const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sentBy('decide', outcomes);
+
+const appliedIn = (outcomes: readonly Outcome[]): readonly { index: Slot; entry: unknown; result: unknown }[] =>
+  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
+
+export const begin: Call = { call: 'startPrepare', mayWait: true };
+
+export const learns = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
+
+export const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
+
+export const proposes = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
+
+export const seesBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
+
+export const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({
+  call: 'onPrepare',
+  with: { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) },
+  mayWait: true,
+});
+
+export const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
+  call: 'onAccept',
+  with: { type: 'accept', n, slot, v },
+  mayWait: true,
+});
+
+/** A starting state, with the ballot and prepares that `startPrepare` produced from it. */
+export interface BallotAttempt {
+  readonly state: Partial<ReplicaState>;
+  readonly servers: readonly NodeId[];
+  /** Calls made before `startPrepare`, usually to learn chosen slots. */
+  readonly known: readonly Call[];
+  readonly n: Ballot;
+  /** The first slot whose value isn't known to be chosen. */
+  readonly first: Slot;
+  /** The prepares sent to each peer, in order. */
+  readonly asked: readonly PrepareSlots[];
+}
+
+/** Delivers a promise from `from` for every prepare, reporting the `votes` in its slot range. */
+export function promises(
+  { asked, n }: Pick<BallotAttempt, 'asked' | 'n'>,
+  from: NodeId,
+  votes: readonly SlotVote[] = [],
+): readonly Call[] {
+  return asked.map(({ fromSlot, toSlot }) => {
+    const accepted = votes.filter(({ slot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
+    const request: PrepareSlots = { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) };
+    return {
+      call: 'onPromise',
+      with: { from, request, reply: { type: 'promise', n, accepted } satisfies PromiseSlots },
+      mayWait: true,
+    };
+  });
+}
+
+export const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call => ({
+  call: 'onAccepted',
+  with: { from, request: { type: 'accept', n, slot, v }, reply: { type: 'accepted', n, slot } },
+  mayWait: true,
+});
+
+export const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean =>
+  asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
+
+interface ExecutionExample {
+  readonly name: string;
+  readonly calls: readonly Call[];
+  /** The results that must be reported, from slot 1 on; undefined where any result will do. */
+  readonly results: readonly unknown[];
+  readonly because: string;
+}
+
+export const ok = (value: unknown = null): unknown => ({ ok: true, value });
+
+export function executedRow({ name, calls, results: expected, because }: ExecutionExample): ReplicaRow {
+  return {
+    ...threeServerDefaults,
+    name,
+    calls,
+    leaves: { lastApplied: expected.length },
+    judge: (outcomes) => {
+      const applied = appliedIn(outcomes);
+      const slots = applied.map(({ index }) => index).join(', ');
+      if (slots !== expected.map((_, i) => i + 1).join(', '))
+        return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`;
+      const wrong = applied.find(
+        ({ result }, i) =>
+          expected[i] !== undefined &&
+          canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
+      );
+      return (
+        wrong &&
+        mismatch(
+          'wrong-result',
+          `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
+        )
+      );
+    },
+    because,
+  };
+}
+
+/** Normalizes a result: drops the error message and treats a missing value as null. */
+function normalizeResult(result: unknown): unknown {
+  const { ok: isOk, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
+  return isOk === true ? { ok: true, value: value ?? null } : { ok: isOk };
+}

@@ -1,0 +1,182 @@
+import {
+  ballotText,
+  canonicalText,
+  checkAcceptor,
+  drawCluster,
+  drawCounter,
+  drawList,
+  drawRisingBallot,
+  edgeValues,
+  judgeCallByCall,
+  multiPaxosRules,
+  multiPaxosSpace,
+  noop,
+  orderOf,
+  property,
+  read,
+  roundOf,
+  shuffled,
+  swap,
+  swarm,
+  table,
+  write,
+  type FuzzTarget,
+  type JudgedCall,
+  type Random,
+} from '#harness/suite';
+import type { Ballot, Command, PrepareSlots, PromiseSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
+import { accept, covers, executedRow, learns, ok, prepare, seesBallot, type Outcome } from './calls.ts';
+import { drawLeaderRow } from './leader-rows.ts';
+import { commandIn, drawLogLength, learnsUpTo, slotVotesOf, votesUpTo } from './logs.ts';
+
+/** Checks that a promise reports every vote in the prepare's range, and nothing that wasn't accepted. */
+function checkReported(
+  { result }: Outcome,
+  votes: ReplicaState['accepted'],
+  request: PrepareSlots,
+): string | undefined {
+  const reply = result as PromiseSlots | undefined;
+  if (reply?.type !== 'promise') return undefined;
+  if (!Array.isArray(reply.accepted)) return 'its promise has no list of accepted values';
+  const reported = reply.accepted.map(canonicalText);
+  const all = slotVotesOf(votes);
+  const missing = all.find((one) => covers([request], one.slot) && !reported.includes(canonicalText(one)));
+  if (missing) return `its promise omits ${canonicalText(missing)}`;
+  const texts = new Set(all.map(canonicalText));
+  const invented = reported.find((text) => !texts.has(text));
+  return invented && `its promise reports ${invented}, which is not what it accepted last in that slot`;
+}
+
+/** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */
+export const acceptor: FuzzTarget = property<ReplicaState>({
+  rule: multiPaxosRules.acceptance,
+  row: (random) => {
+    const { servers, self, peers } = drawCluster(random, 2);
+    const round = drawCounter(random, 1);
+    const ballots = Array.from({ length: 8 }, (_, i) => roundOf(round + (i >> 1), random.pick(peers))).sort(orderOf);
+    const executed = drawLogLength(random);
+    let promised = ballots[0] as Ballot;
+    let votes = votesUpTo(executed, promised);
+    const state = { promised, accepted: votes };
+    const drawSlot = (): Slot =>
+      Math.max(1, random.pick([executed, executed, 1, executed + 100]) + random.between(-1, 3));
+    const drawPrepare = (n: Ballot): JudgedCall<ReplicaState> => {
+      const fromSlot = drawSlot();
+      const call = prepare(n, fromSlot, random.chance(0.3) ? fromSlot + random.between(9, 11) : undefined);
+      const held = votes;
+      const expected = {
+        promised,
+        reply: { type: 'promise', n },
+        isRepeat: orderOf(n, promised) === 0,
+        leaves: {},
+      } as const;
+      return {
+        call,
+        check: (outcome) => checkAcceptor(outcome, expected) ?? checkReported(outcome, held, call.with as PrepareSlots),
+      };
+    };
+    const drawAccept = (n: Ballot): JudgedCall<ReplicaState> => {
+      const slot = drawSlot();
+      // In every second open slot, each ballot proposes a different value.
+      const v = slot <= executed || slot % 2 === 0 ? commandIn(slot) : write(slot, `c${ballotText(n)}`, slot);
+      const isRepeat = canonicalText(votes[slot]?.n) === canonicalText(n);
+      const expected = { promised, reply: { type: 'accepted', n, slot }, isRepeat, leaves: {} } as const;
+      if (orderOf(n, promised) >= 0) votes = { ...votes, [slot]: { n, v } };
+      return { call: accept(n, slot, v), check: (outcome) => checkAcceptor(outcome, expected) };
+    };
+    const steps = drawList(random, 14, (i) => {
+      const n = drawRisingBallot(random, ballots, i);
+      const step = random.chance(0.3) ? drawPrepare(n) : drawAccept(n);
+      if (orderOf(n, promised) > 0) promised = n;
+      return step;
+    });
+    return {
+      name: 'a series of prepares and accept requests',
+      servers,
+      self,
+      state,
+      because:
+        'An acceptor refuses ballots below its one promise, writes before it replies, and reports its last vote in every slot that a prepare covers.',
+      ...judgeCallByCall([
+        ...learnsUpTo(executed).map((call) => ({ call })),
+        ...steps,
+        drawPrepare(roundOf(round + 4, random.pick(peers))),
+      ]),
+    };
+  },
+});
+
+/** A slot's command, and its result unless any will do. */
+interface Executed {
+  readonly command: Command;
+  readonly result?: unknown;
+}
+
+/** Draws a log in which requests recur. The first copies of each client's requests are in order. */
+function drawLog(random: Random, clients: readonly string[], firstSeq: number): readonly Executed[] {
+  const values = edgeValues.slice(random.between(0, edgeValues.length - 3)).slice(0, 3);
+  const latest = new Map<string | undefined, Executed>();
+  const requests: Executed[] = [];
+  let stored = values[0];
+  const drawRequest = (clientId: string): Executed => {
+    const seq = (latest.get(clientId)?.command.seq ?? firstSeq - 1) + random.pick([1, 1, 1, 3]);
+    const [op, expected, value] = [random.pick(['get', 'put', 'cas']), random.pick(values), random.pick(values)];
+    if (op === 'get') return { command: read(clientId, seq), result: ok(stored) };
+    const command = op === 'put' ? write(value, clientId, seq) : swap(expected, value, clientId, seq);
+    if (op === 'cas' && expected !== stored) return { command, result: { ok: false } };
+    stored = value;
+    return { command, result: ok() };
+  };
+  const drawSlot = (i: number): Executed => {
+    if (random.chance(0.1)) return { command: noop };
+    if (random.chance(0.3) && requests.length > 0) {
+      const retry = random.pick(requests);
+      return latest.get(retry.command.clientId) === retry ? retry : { command: retry.command };
+    }
+    const request = drawRequest(clients.length === 0 ? `c${i}` : random.pick(clients));
+    latest.set(request.command.clientId, request);
+    requests.push(request);
+    return request;
+  };
+  return [
+    { command: write(stored, 'first'), result: ok() },
+    ...drawList(random, random.pick([12, 12, 12, 30, 30, 250]), drawSlot),
+  ];
+}
+
+/** Groups of client ids. With the empty one, each request comes from a new client. */
+export const ordinaryClients: readonly (readonly string[])[] = [['c1'], ['c1', 'c11', 'c2'], []];
+
+/** A replica learns a log in any order, with repetitions, and hears of new ballots meanwhile. */
+export const execution = (clients: typeof ordinaryClients, seqMin: number): FuzzTarget =>
+  property<ReplicaState>({
+    rule: multiPaxosRules.once,
+    weight: 6,
+    row: (random) => {
+      const log = drawLog(random, random.pick(clients), drawCounter(random, seqMin));
+      const inOrder = log.map(({ command }, i) => learns(i + 1, command));
+      const calls = (random.chance(0.4) ? shuffled(inOrder, random) : inOrder).flatMap((call, i) =>
+        random.chance(0.1) ? [call, random.pick([random.pick(inOrder), seesBallot(roundOf(i + 1, 'S2'))])] : [call],
+      );
+      return executedRow({
+        name: 'a log with repeated requests',
+        calls,
+        results: log.map(({ result }) => result),
+        because:
+          'Slots are executed in order. A request is executed in its first slot only, and has the same result in later ones.',
+      });
+    },
+  });
+
+/** A server leads several times, while other leaders leave values and holes in between. */
+export const leader: FuzzTarget = {
+  weight: 3,
+  check: async (random) => table({ rule: multiPaxosRules.slotChoice, rows: [await drawLeaderRow(random)], once: true }),
+};
+
+export const targets: readonly FuzzTarget[] = [
+  { ...swarm(multiPaxosSpace), weight: 4 },
+  acceptor,
+  execution([...ordinaryClients, ['constructor', 'toString', '1', '01']], 0),
+  leader,
+];

@@ -1,0 +1,153 @@
+import { ballotText, canonicalText, highestVote, noop, orderOf, type Call } from '#harness/suite';
+import type {
+  AcceptedSlot,
+  Ballot,
+  Command,
+  From,
+  NodeId,
+  PromiseSlots,
+  Slot,
+  SlotVote,
+} from '#tasks/task-14-multi-paxos';
+import { acceptsOf, decidesOf, preparesOf, type Outcome } from './calls.ts';
+import { slotsBetween, slotVotesOf } from './logs.ts';
+
+/** What a server knows about its latest ballot. */
+interface Leadership {
+  readonly n: Ballot;
+  readonly fromSlot: Slot;
+  /** With batches, the slot of a new command depends on how far phase 1 has come. */
+  readonly isBatched: boolean;
+  readonly promisers: Set<NodeId>;
+  readonly reported: SlotVote[];
+  readonly commands: Command[];
+  readonly voters: Map<Slot, Set<NodeId>>;
+  readonly proposed: Map<Slot, Command>;
+}
+
+const isSame = (a: unknown, b: unknown): boolean => canonicalText(a) === canonicalText(b);
+
+/** Follows the calls of a server that tries to lead, and checks what it proposes and announces. */
+export class LeaderJudge {
+  readonly #majority: number;
+  /** The peers that are known to have accepted, by slot and ballot. Replies to any ballot can prove a choice. */
+  readonly #knownVoters = new Map<string, Set<NodeId>>();
+  readonly #provable = new Set<Slot>();
+  #leadership: Leadership | undefined;
+
+  constructor(servers: number) {
+    this.#majority = Math.floor(servers / 2) + 1;
+  }
+
+  check(call: Call, outcome: Outcome): string | undefined {
+    if (call.call === 'startPrepare') return this.#begin(outcome);
+    // The generator calls onBallot only with a higher ballot.
+    if (call.call === 'onBallot') this.#leadership = undefined;
+    const leadership = this.#leadership;
+    if (!leadership)
+      return outcome.state.role === 'leader' ? 'it leads, although it knows of a higher ballot' : undefined;
+    this.#record(leadership, call);
+    if (!this.#isMajority(leadership.promisers))
+      return outcome.state.role === 'leader' ? 'it leads without promises from a majority' : undefined;
+    return (
+      checkPhase1IsOver(leadership, outcome) ??
+      checkProposals(leadership, outcome) ??
+      this.#checkChoices(leadership, outcome)
+    );
+  }
+
+  /** Counts the server itself in addition to its peers. */
+  #isMajority(peers: ReadonlySet<NodeId> | undefined): boolean {
+    return (peers?.size ?? 0) + 1 >= this.#majority;
+  }
+
+  #begin(outcome: Outcome): string | undefined {
+    const [first] = preparesOf([outcome]);
+    if (!first) return 'it sent no prepare';
+    const { n, fromSlot, toSlot = Infinity } = first.message;
+    const { role, accepted: votes, lastApplied } = outcome.state;
+    if (role !== 'candidate') return `its role is ${role}; expected candidate`;
+    if (fromSlot !== lastApplied + 1)
+      return `its prepare has fromSlot ${fromSlot}; the first slot that it doesn’t know to be chosen is ${lastApplied + 1}`;
+    if (toSlot < fromSlot + 9) return `its prepare covers slots ${fromSlot} to ${toSlot}; a batch has at least ten`;
+    this.#leadership = {
+      n,
+      fromSlot,
+      isBatched: toSlot !== Infinity,
+      promisers: new Set(),
+      reported: [...slotVotesOf(votes)],
+      commands: [],
+      voters: new Map(),
+      proposed: new Map(),
+    };
+    return undefined;
+  }
+
+  #record({ n, isBatched, promisers, reported, commands, voters }: Leadership, call: Call): void {
+    if (call.call === 'propose') commands.push(call.with as Command);
+    if (call.call !== 'onPromise' && call.call !== 'onAccepted') return;
+    const { from, reply } = call.with as From<unknown, PromiseSlots | AcceptedSlot>;
+    for (const vote of reply.type === 'accepted' ? [reply] : reply.accepted) this.#recordVote(from, vote);
+    if (!isSame(reply.n, n)) return;
+    if (reply.type === 'accepted') voters.set(reply.slot, new Set(voters.get(reply.slot)).add(from));
+    else if (isBatched || !this.#isMajority(promisers)) {
+      promisers.add(from);
+      reported.push(...reply.accepted);
+    }
+  }
+
+  #recordVote(from: NodeId, { slot, n }: Pick<SlotVote, 'slot' | 'n'>): void {
+    const key = `${slot} ${ballotText(n)}`;
+    this.#knownVoters.set(key, new Set(this.#knownVoters.get(key)).add(from));
+    if (this.#isMajority(this.#knownVoters.get(key))) this.#provable.add(slot);
+  }
+
+  #checkChoices({ n, fromSlot, voters, proposed }: Leadership, outcome: Outcome): string | undefined {
+    const missed = [...proposed].find(
+      ([slot, v]) => this.#isMajority(voters.get(slot)) && !isSame(outcome.state.chosen[slot], v),
+    );
+    if (missed)
+      return `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`;
+    const early = decidesOf([outcome])
+      .filter(({ message }) => isSame(message.n, n))
+      .flatMap(({ message }) =>
+        'slot' in message ? [message.slot] : slotsBetween(fromSlot, Math.min(message.chosenUpTo, fromSlot + 1000)),
+      )
+      .concat(Object.keys(outcome.state.chosen).map(Number))
+      .find((slot) => slot >= fromSlot && !this.#provable.has(slot));
+    return early === undefined
+      ? undefined
+      : `it took slot ${early} for chosen, but it knows of no ballot that a majority has accepted there`;
+  }
+}
+
+function checkPhase1IsOver({ n, isBatched }: Leadership, outcome: Outcome): string | undefined {
+  if (isBatched) return undefined;
+  if (outcome.state.role !== 'leader')
+    return `it does not lead, although a majority has promised ${ballotText(n)} and it knows of no higher ballot`;
+  return preparesOf([outcome]).some(({ message }) => orderOf(message.n, n) > 0)
+    ? 'it began another ballot; a leader skips phase 1'
+    : undefined;
+}
+
+function checkProposals(leadership: Leadership, outcome: Outcome): string | undefined {
+  for (const {
+    message: { n, slot, v },
+  } of acceptsOf([outcome])) {
+    if (!isSame(n, leadership.n) || slot < leadership.fromSlot) continue;
+    const allowed = allowedIn(leadership, slot);
+    if (!allowed.some((one) => isSame(one, v)))
+      return `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`;
+    leadership.proposed.set(slot, v);
+  }
+  return undefined;
+}
+
+function allowedIn({ fromSlot, isBatched, reported, commands, proposed }: Leadership, slot: Slot): readonly Command[] {
+  const required = proposed.get(slot) ?? highestVote(reported.filter((one) => one.slot === slot))?.v;
+  if (required) return [required];
+  if (isBatched) return [noop, ...commands];
+  const lastReported = Math.max(fromSlot - 1, ...reported.map((one) => one.slot));
+  if (slot <= lastReported) return [noop];
+  return slot <= lastReported + commands.length ? commands : [];
+}

@@ -1,0 +1,107 @@
+import {
+  compare,
+  comparisonRules,
+  drawCluster,
+  entriesRow,
+  measureRow,
+  messageClassifiers,
+  property,
+  shuffled,
+  type FuzzTarget,
+  type Row,
+} from '#harness/suite';
+import type { Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
+import { attemptRow, changeMetrics, kindRow, steadyMetrics } from './rows.ts';
+import { drawTrace, drawTraffic } from './traces.ts';
+
+const stacks: readonly Stack[] = ['raft', 'multi-paxos'];
+
+/** Builds rows that compare the solution's reading of a message with the grader's. */
+const readingRows = {
+  kind: (stack: Stack, sent: Sent): Row =>
+    kindRow(
+      exportOf(stack),
+      'a generated message',
+      sent,
+      messageClassifiers[stack].kindOf(sent),
+      'The table in contract.ts gives the kind of each request. A reply has the kind of its request.',
+    ),
+  entries: (stack: Stack, sent: Sent): Row =>
+    entriesRow({
+      name: 'a generated message',
+      call: `${exportOf(stack)}.entriesIn`,
+      sent,
+      entries: messageClassifiers[stack].entriesIn(sent),
+      because: 'Each entry in the message itself counts, with its own position and stamp.',
+    }),
+  attempt: (stack: Stack, sent: Sent): Row =>
+    attemptRow(
+      exportOf(stack),
+      'a generated message',
+      sent,
+      messageClassifiers[stack].attemptIn(sent),
+      'A prepare is an attempt, whatever the form of its ballot, and so is a RequestVote unless preVote is true. Nothing else is.',
+    ),
+};
+
+const exportOf = (stack: Stack): 'raft' | 'multiPaxos' => (stack === 'raft' ? 'raft' : 'multiPaxos');
+
+export const reading = (aspects: readonly (keyof typeof readingRows)[], of: readonly Stack[] = stacks): FuzzTarget =>
+  property({
+    rule: comparisonRules.reading,
+    weight: 40,
+    row: (random) => {
+      const stack = random.pick(of);
+      const sent = random.pick(drawTraffic(random, stack)(['S1', 'S2', 'S3']));
+      return readingRows[random.pick(aspects)](stack, sent);
+    },
+  });
+
+export const steady: FuzzTarget = property({
+  rule: comparisonRules.steady,
+  weight: 15,
+  row: (random) =>
+    measureRow({
+      name: 'a generated trace',
+      trace: drawTrace(random),
+      metrics: steadyMetrics,
+      because:
+        'The steady stretch is the part of the trace from the first `asked` to `deafened`. contract.ts defines its numbers.',
+    }),
+});
+
+export const change: FuzzTarget = property({
+  rule: comparisonRules.change,
+  weight: 25,
+  row: (random) =>
+    measureRow({
+      name: 'a generated trace',
+      trace: drawTrace(random),
+      metrics: changeMetrics,
+      because:
+        'The change is the part of the trace from `crashed` to the first commit of an entry asked for after it. contract.ts defines its numbers.',
+    }),
+});
+
+/** A whole comparison: either a few large runs or many small ones. */
+const comparison: FuzzTarget = {
+  weight: 1,
+  check: (random) => {
+    const hasManyRuns = random.chance(0.15);
+    const seeds = random.between(1, hasManyRuns ? 24 : 3);
+    const uncommitted = random.between(0, hasManyRuns ? 2 : random.pick([2, 20]));
+    return compare({
+      name: 'a generated comparison',
+      rule: comparisonRules.summary,
+      looksAt: ['runs', 'steady', 'change', 'figures', 'proxies', 'claims'],
+      n: [hasManyRuns ? 3 : drawCluster(random, 3, 9).servers.length],
+      workload: { entries: random.between(1, hasManyRuns ? 2 : 12), everyMs: random.pick([40, 10, 100, 250]) },
+      loss: random.pick([0, 0.05, 0.1, 0.2]),
+      uncommitted: [uncommitted, uncommitted],
+      seeds,
+      seedOffsets: shuffled([...Array(30).keys()], random).slice(0, seeds),
+    });
+  },
+};
+
+export const targets: readonly FuzzTarget[] = [reading(['kind', 'entries', 'attempt']), steady, change, comparison];
