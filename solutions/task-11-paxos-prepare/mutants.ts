@@ -643,4 +643,30 @@ export const mutants = [
       { find: '  state.lastBallot = n;', replace: '  await ctx.persist();\n  state.lastBallot = n;' },
     ],
   },
+  {
+    about: 'waits for a fixed time before it tries again',
+    edits: [{ find: '100 + Math.floor(ctx.random() * 200)', replace: '200' }],
+  },
+  {
+    about: 'compares only the first digit of a name',
+    edits: [
+      {
+        find: 'one.id < other.id ? -1 : one.id > other.id ? 1 : 0',
+        replace: 'one.id.charCodeAt(1) - other.id.charCodeAt(1)',
+      },
+    ],
+  },
+  {
+    about: 'asks at most five acceptors',
+    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 5))' }],
+  },
+  {
+    about: 'reports an accepted list as an object',
+    edits: [
+      {
+        find: 'acceptedV: state.acceptedV }',
+        replace: 'acceptedV: Array.isArray(state.acceptedV) ? { ...state.acceptedV } : state.acceptedV }',
+      },
+    ],
+  },
 ];

@@ -532,4 +532,23 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'reports the chosen value again with every later vote',
+    edits: [{ find: 'if (state.chosen !== null) return;', replace: '' }],
+  },
+  {
+    about: 'assumes that a ballot has the fields round and id',
+    edits: [
+      {
+        find: 'ctx.compare(ballot, n) === 0',
+        replace: 'Object(ballot).round === Object(n).round && Object(ballot).id === Object(n).id',
+      },
+    ],
+  },
+  {
+    about: 'keeps the old value if the new one has the same text',
+    edits: [
+      { find: 'state.acceptedV = v;', replace: 'if (String(state.acceptedV) !== String(v)) state.acceptedV = v;' },
+    ],
+  },
 ];

@@ -507,4 +507,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'compares chosen values as text',
+    edits: [{ find: 'v !== mine.v', replace: 'String(v) !== String(mine.v)' }],
+  },
+  {
+    about: 'stops searching after twenty events',
+    edits: [{ find: 'queue.add(visit);', replace: 'if (visit.past.length < 20) queue.add(visit);' }],
+  },
+  {
+    about: 'explains a ballot again if another one proposed in between',
+    edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
+  },
 ];

@@ -684,4 +684,23 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'forgets all sessions when there are more than 32',
+    edits: [
+      {
+        find: '  if (seq !== undefined) state.sessions[key]',
+        replace:
+          '  if (Object.keys(state.sessions).length > 32) state.sessions = {};\n  if (seq !== undefined) state.sessions[key]',
+      },
+    ],
+  },
+  {
+    about: 'discards votes fifty slots behind the last executed one',
+    edits: [
+      {
+        find: 'state.lastApplied++;',
+        replace: 'state.lastApplied++;\n    delete state.accepted[state.lastApplied - 50];',
+      },
+    ],
+  },
 ];

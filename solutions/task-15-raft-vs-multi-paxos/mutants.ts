@@ -433,4 +433,30 @@ export const mutants = [
     design: 'one-pass',
     edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
   },
+  {
+    about: 'assumes that the seeds are consecutive',
+    edits: [
+      {
+        find: 'seeds.map((seed) => lab.run({ ...conditions, stack, seed }))',
+        replace: 'seeds.map((_, i) => lab.run({ ...conditions, stack, seed: (seeds[0] ?? 0) + i }))',
+      },
+    ],
+  },
+  {
+    about: 'takes preVote: false for a pre-vote',
+    edits: [{ find: 'preVote !== true', replace: 'preVote === undefined' }],
+  },
+  {
+    about: 'finds the start of the change by its time',
+    edits: [
+      {
+        find: 'const after = events.slice(crashed);',
+        replace: 'const after = events.filter(({ at }) => at >= (events[crashed]?.at ?? 0));',
+      },
+    ],
+  },
+  {
+    about: 'overlooks commits between deafened and crashed',
+    edits: [{ find: 'committedIn(before).length', replace: 'committed.length' }],
+  },
 ];

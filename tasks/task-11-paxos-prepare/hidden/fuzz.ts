@@ -28,7 +28,7 @@ async function ballotNear(round: number, id: NodeId): Promise<Ballot> {
   const first = await makeBallot(null, id);
   if (round === 1) return first;
   if (typeof first !== 'number')
-    return makeBallot(Array.isArray(first) ? [round - 1, id] : { ...first, round: round - 1 }, id);
+    return makeBallot(Array.isArray(first) ? [round - 1, id] : { round: round - 1, id }, id);
   const stride = Number(await makeBallot(first, id)) - first;
   // The limit keeps any encoding within the exact integers.
   return makeBallot(first + stride * Math.min(round - 2, Math.floor(2 ** 40 / stride)), id);

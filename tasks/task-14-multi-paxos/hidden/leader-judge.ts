@@ -18,6 +18,8 @@ interface Leadership {
   readonly fromSlot: Slot;
   /** With batches, the slot of a new command depends on how far phase 1 has come. */
   readonly isBatched: boolean;
+  /** A candidate with a majority may still wait a moment for more promises. */
+  hasLed: boolean;
   readonly promisers: Set<NodeId>;
   readonly reported: SlotVote[];
   readonly commands: Command[];
@@ -47,12 +49,15 @@ export class LeaderJudge {
     if (!leadership)
       return outcome.state.role === 'leader' ? 'it leads, although it knows of a higher ballot' : undefined;
     this.#record(leadership, call);
+    leadership.hasLed ||= outcome.state.role === 'leader';
     if (!this.#isMajority(leadership.promisers))
       return outcome.state.role === 'leader' ? 'it leads without promises from a majority' : undefined;
     return (
       checkPhase1IsOver(leadership, outcome) ??
       checkProposals(leadership, outcome) ??
-      this.#checkChoices(leadership, outcome)
+      this.#checkNothingEarly(leadership, outcome) ??
+      // A solution that polls its votes has had time to do so by the next heartbeat.
+      (call.call === 'onHeartbeat' ? this.#checkNothingMissed(leadership, outcome) : undefined)
     );
   }
 
@@ -74,6 +79,7 @@ export class LeaderJudge {
       n,
       fromSlot,
       isBatched: toSlot !== Infinity,
+      hasLed: false,
       promisers: new Set(),
       reported: [...slotVotesOf(votes)],
       commands: [],
@@ -83,14 +89,14 @@ export class LeaderJudge {
     return undefined;
   }
 
-  #record({ n, isBatched, promisers, reported, commands, voters }: Leadership, call: Call): void {
+  #record({ n, isBatched, hasLed, promisers, reported, commands, voters }: Leadership, call: Call): void {
     if (call.call === 'propose') commands.push(call.with as Command);
     if (call.call !== 'onPromise' && call.call !== 'onAccepted') return;
     const { from, reply } = call.with as From<unknown, PromiseSlots | AcceptedSlot>;
     for (const vote of reply.type === 'accepted' ? [reply] : reply.accepted) this.#recordVote(from, vote);
     if (!isSame(reply.n, n)) return;
     if (reply.type === 'accepted') voters.set(reply.slot, new Set(voters.get(reply.slot)).add(from));
-    else if (isBatched || !this.#isMajority(promisers)) {
+    else if (isBatched || !hasLed) {
       promisers.add(from);
       reported.push(...reply.accepted);
     }
@@ -102,12 +108,17 @@ export class LeaderJudge {
     if (this.#isMajority(this.#knownVoters.get(key))) this.#provable.add(slot);
   }
 
-  #checkChoices({ n, fromSlot, voters, proposed }: Leadership, outcome: Outcome): string | undefined {
+  #checkNothingMissed({ voters, proposed }: Leadership, outcome: Outcome): string | undefined {
     const missed = [...proposed].find(
       ([slot, v]) => this.#isMajority(voters.get(slot)) && !isSame(outcome.state.chosen[slot], v),
     );
-    if (missed)
-      return `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`;
+    return (
+      missed &&
+      `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`
+    );
+  }
+
+  #checkNothingEarly({ n, fromSlot }: Leadership, outcome: Outcome): string | undefined {
     const early = decidesOf([outcome])
       .filter(({ message }) => isSame(message.n, n))
       .flatMap(({ message }) =>
@@ -121,10 +132,10 @@ export class LeaderJudge {
   }
 }
 
-function checkPhase1IsOver({ n, isBatched }: Leadership, outcome: Outcome): string | undefined {
-  if (isBatched) return undefined;
+function checkPhase1IsOver({ n, isBatched, hasLed }: Leadership, outcome: Outcome): string | undefined {
+  if (isBatched || !hasLed) return undefined;
   if (outcome.state.role !== 'leader')
-    return `it does not lead, although a majority has promised ${ballotText(n)} and it knows of no higher ballot`;
+    return `it stopped leading, although it knows of no ballot above ${ballotText(n)}`;
   return preparesOf([outcome]).some(({ message }) => orderOf(message.n, n) > 0)
     ? 'it began another ballot; a leader skips phase 1'
     : undefined;

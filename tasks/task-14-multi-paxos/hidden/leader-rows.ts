@@ -37,6 +37,10 @@ import { drawLogLength, learnsUpTo, slotVotesOf, votesUpTo } from './logs.ts';
 
 type Disk = ReplicaState['accepted'];
 
+/** Limits the timers that fire in each call, because a solution's retry loops would otherwise run all the time. */
+const withTimerLimits = (calls: readonly Call[]): readonly Call[] =>
+  calls.map((call) => ({ timers: call === heartbeat || call === begin ? 60 : 1, ...call }));
+
 /** Plays the peers of one server. It runs the calls so far to see which requests there are to answer. */
 class Peers {
   readonly setup: Required<Pick<ReplicaRow, 'servers' | 'self' | 'state'>>;
@@ -85,7 +89,11 @@ class Peers {
     const promisers = shuffled(this.#peers, random).slice(0, this.setup.servers.length >> 1);
     for (let left = random.between(2, 4); left >= 0; left--) {
       const outcomes = (
-        await results<ReplicaState>({ rule: multiPaxosRules.phase1Once, calls: this.calls, ...this.setup })
+        await results<ReplicaState>({
+          rule: multiPaxosRules.phase1Once,
+          calls: withTimerLimits(this.calls),
+          ...this.setup,
+        })
       ).slice(begunAt);
       const { role, ballot, accepted: votes } = (outcomes.at(-1) as Outcome).state;
       for (const one of slotVotesOf(votes)) this.#vote(this.setup.self, one);
@@ -103,7 +111,7 @@ class Peers {
         role === 'leader' ? drawList(random, 3, (i) => proposes(write(i, `c${this.calls.length}.${i}`))) : [];
       const replies = requests.flatMap((request) => this.#answer(request));
       this.calls.push(...shuffled([...replies, ...repeated, ...commands], random));
-      if (role === 'leader' && random.chance(0.4)) this.calls.push(heartbeat);
+      if (role === 'leader' && (left === 1 || random.chance(0.2))) this.calls.push(heartbeat);
     }
   }
 
@@ -140,7 +148,7 @@ export async function drawLeaderRow(random: Random): Promise<ReplicaRow> {
   const { setup, calls } = peers;
   return {
     name: `${setup.self} takes over among ${setup.servers.length} servers`,
-    calls,
+    calls: withTimerLimits(calls),
     judge: (outcomes) => {
       const judge = new LeaderJudge(setup.servers.length);
       return judgeCallByCall<ReplicaState>(
