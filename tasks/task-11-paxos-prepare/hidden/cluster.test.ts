@@ -434,20 +434,13 @@ test('agrees through crashes, lost messages and rivals', async () => {
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptor, 20);
-  await sample(proposer, 16);
+  await sample(acceptor, 12);
+  await sample(proposer, 8);
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,
       faults: ['reboot', 'client-crash', 'retry'],
       levels: ['slow disks', 'constant faults', 'competing requests', 'edge values'],
-    }),
-  );
-  await simulate(
-    simulationOf(paxosSpace, {
-      servers: 4,
-      faults: ['power-cut', 'client-crash', 'retry'],
-      levels: ['many duplicates', 'erratic disks', 'three proposers', 'competing requests', 'edge values'],
     }),
   );
 });

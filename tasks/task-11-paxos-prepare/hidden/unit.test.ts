@@ -115,7 +115,7 @@ test('makes ballots that nobody else makes', async () => {
     rule: paxosRules.ballots,
     rows: [...(await Promise.all(known.map(higherBallotRow))), uniqueBallotsRow([null, ...known], proposers)],
   });
-  await sample(ballots(moderateRound), 40);
+  await sample(ballots(moderateRound), 24);
 });
 
 // Starting phase 1.

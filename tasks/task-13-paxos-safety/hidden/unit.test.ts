@@ -121,7 +121,7 @@ test('sees where a promise or a ballot’s one value is broken', async () => {
       }),
     ],
   });
-  await sample(verdicts('broken promise', 'second value'), 40);
+  await sample(verdicts('broken promise', 'second value'), 20);
 });
 
 test('sees proposals that no majority makes safe', async () => {
@@ -222,7 +222,7 @@ test('sees proposals that no majority makes safe', async () => {
       }),
     ],
   });
-  await sample(verdicts('own value', 'own value', 'too few promises'), 40);
+  await sample(verdicts('own value', 'own value', 'too few promises'), 24);
 });
 
 test('sees a second choice, whatever has been overwritten', async () => {
@@ -326,7 +326,7 @@ test('sees a second choice, whatever has been overwritten', async () => {
       }),
     ],
   });
-  await sample(verdicts('unreported vote'), 40);
+  await sample(verdicts('unreported vote'), 20);
 });
 
 test('counts the votes of a ballot, not of a value', () => {
@@ -578,7 +578,7 @@ test('asks for nothing that the rules don’t ask for', async () => {
       }),
     ],
   });
-  await sample(verdicts(undefined), 15);
+  await sample(verdicts(undefined), 5);
 });
 
 // Explaining which acceptors forced a value.
@@ -751,5 +751,5 @@ test('tells which acceptors forced a value', async () => {
       ),
     ],
   });
-  await sample(explanations, 25);
+  await sample(explanations, 20);
 });

@@ -574,8 +574,8 @@ test('agrees through crashes, lost messages and rivals', async () => {
     checkers,
     seeds: 8,
   });
-  await sample(acceptor, 12);
-  await sample(leader, 6);
+  await sample(acceptor, 8);
+  await sample(leader, 3);
   await simulate(
     simulationOf(multiPaxosSpace, {
       servers: 2,

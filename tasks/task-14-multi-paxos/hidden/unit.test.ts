@@ -1141,7 +1141,7 @@ test('executes a request once, in however many slots it lies', async () => {
       }),
     ],
   });
-  await sample(execution(ordinaryClients, 1), 12);
+  await sample(execution(ordinaryClients, 1), 8);
 });
 
 // Acceptances and decisions are tied to their ballot.

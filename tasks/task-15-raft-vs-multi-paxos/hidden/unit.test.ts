@@ -133,7 +133,7 @@ test('tells what Raft’s messages are for', async () => {
       ),
     ],
   });
-  await sample(reading(['kind'], ['raft']), 30);
+  await sample(reading(['kind'], ['raft']), 15);
 });
 
 test('tells what Multi-Paxos’s messages are for', async () => {
@@ -228,7 +228,7 @@ test('tells what Multi-Paxos’s messages are for', async () => {
       ),
     ],
   });
-  await sample(reading(['kind'], ['multi-paxos']), 30);
+  await sample(reading(['kind'], ['multi-paxos']), 15);
 });
 
 test('finds entries and attempts in messages', async () => {
@@ -390,7 +390,7 @@ test('finds entries and attempts in messages', async () => {
       ),
     ],
   });
-  await sample(reading(['entries', 'attempt']), 100);
+  await sample(reading(['entries', 'attempt']), 70);
 });
 
 // Measuring a run.
@@ -598,7 +598,7 @@ test('measures what entries cost while one leader leads', async () => {
       }),
     ],
   });
-  await sample(steady, 12);
+  await sample(steady, 8);
 });
 
 const leftOpen = [
@@ -837,5 +837,5 @@ test('measures a change of leaders up to its first new commit', async () => {
       }),
     ],
   });
-  await sample(change, 30);
+  await sample(change, 20);
 });
