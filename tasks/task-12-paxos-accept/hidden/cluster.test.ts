@@ -501,8 +501,8 @@ test('agrees through crashes, lost messages and rivals', async () => {
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptor(formats), 25);
-  await sample(learner(formats), 24);
+  await sample(acceptor(formats), 40);
+  await sample(learner(formats), 30);
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

@@ -210,7 +210,7 @@ test('finds what it takes three ballots to break', async () => {
       ] satisfies readonly Example[]
     ).map((example) => row('broken', threeBallots, example)),
   );
-  await sample(searches(...flaws), 12);
+  await sample(searches(...flaws), 16);
 });
 
 // Models with a single possible run. Their violations and their number of states with a chosen value do not depend on
