@@ -60,6 +60,7 @@ export { asks, bothPropose, canLearn, learns, onlyHears, propose, retry } from '
 export { connect, crash, heal, hold, note, release, restart, say, wait } from '../harness/suite/script.ts';
 export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
 export { startWith, tendermintLies, timersOf, timeUp, votesOn } from '../protocols/tendermint/script.ts';
+export { tendermintSpace } from '../protocols/tendermint/space.ts';
 export { tendermintRules } from '../protocols/tendermint/rules.ts';
 export { paxosHistory } from '../protocols/paxos/history.ts';
 export { drawnProtocol } from '../protocols/paxos/models/random-variant.ts';
@@ -72,13 +73,18 @@ export {
   type Searched,
 } from '../protocols/paxos/models/rows.ts';
 export { sendsOver, wireRows } from '../protocols/faults/checksum-rows.ts';
-export { classRow, everyHistory } from '../protocols/faults/class-rows.ts';
+export { drawMessage, drawWrapperRow } from '../protocols/faults/generated-wrapper-row.ts';
+export { classOf, classRow, everyHistory } from '../protocols/faults/class-rows.ts';
 export { hearsRow, repliesRow, sendsRow } from '../protocols/faults/wrapper-rows.ts';
 export { faultsRules } from '../protocols/faults/rules.ts';
 export { configured, scenarioOf } from '../protocols/pbft/threshold/claim.ts';
 export { replicasOf } from '../protocols/pbft/threshold/attack.ts';
 export { rangeRow, sizeRow, verdictsRow } from '../protocols/pbft/threshold/rows.ts';
 export { thresholdRules } from '../protocols/pbft/threshold/rules.ts';
+export { drawAdversaries, drawFaulty } from '../protocols/pbft/adversaries.ts';
+export { primaryOf } from '../protocols/pbft/assemble.ts';
+export { ballotsIn } from '../protocols/pbft/evidence.ts';
+export { pbftSpace } from '../protocols/pbft/space.ts';
 export { pbftRules } from '../protocols/pbft/rules.ts';
 export {
   ballots,

@@ -1,5 +1,5 @@
 import { canonicalText, frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
-import type { Message } from '../../harness/node/node.ts';
+import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
@@ -8,30 +8,52 @@ import { mismatch } from '../../harness/suite/mismatch.ts';
  * back to it: first intact, then with one bit flipped at a time.
  */
 
-/** Builds the call that sends `messages` to S2 through the submission's transport. */
-export function sendsOver(messages: readonly Message[]): { readonly call: string; readonly with: unknown } {
-  return { call: 'withChecksum', with: { sends: messages.map((message) => ({ to: 'S2', message })) } };
+/** The positions of the bits to flip by default; enough for ASCII text and small counts. */
+const defaultBits: readonly number[] = [0, 1, 2, 3, 4, 5, 6, 7, 30];
+const CHARACTER_BITS = 16;
+
+/** The node at the other end, and the positions of the bits to flip in each character and integer. */
+interface Link {
+  readonly peer: NodeId;
+  readonly bits: readonly number[];
+}
+
+/** Builds the call that sends `messages` through the submission's transport. */
+export function sendsOver(
+  messages: readonly Message[],
+  to: NodeId = 'S2',
+): { readonly call: string; readonly with: unknown } {
+  return { call: 'withChecksum', with: { sends: messages.map((message) => ({ to, message })) } };
 }
 
 /**
  * Builds rows from the frames that a `sendsOver` call sent. Each row's `judge` returns an error message, or undefined
  * to pass.
  */
-export function wireRows(messages: readonly Message[], sent: readonly CallOutcome[]): readonly Row[] {
-  const frames = (sent.at(-1)?.effects ?? []).flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
+export function wireRows(
+  messages: readonly Message[],
+  sent: readonly CallOutcome[],
+  { peer, bits }: Link = { peer: 'S2', bits: defaultBits },
+): readonly Row[] {
+  const frames = (sent.at(-1)?.effects ?? []).flatMap((effect) =>
+    effect.kind === 'send' && effect.to === peer ? [effect.message] : [],
+  );
   return [
     {
-      ...receiveCall(frames),
+      ...receiveCall(frames, peer),
       shown: describeFrames(messages, frames),
       name: 'nothing is flipped',
       because: 'Each intact message must be delivered exactly once.',
-      judge: (outcomes) => checkIntactDelivery(messages, outcomes),
+      judge: (outcomes) => checkIntactDelivery(messages, deliveredIn(outcomes)) ?? checkSender(peer, outcomes),
     },
     // If no frames were sent, only the row above fails.
     ...frames.map((frame, i): Row => {
-      const flipped = enumerateBitFlips(frame);
+      const flipped = enumerateBitFlips(frame, bits);
       const row = {
-        ...receiveCall(flipped.map(({ value }) => value as Message)),
+        ...receiveCall(
+          flipped.map(({ value }) => value as Message),
+          peer,
+        ),
         name: `each bit of ${messages[i]?.type ?? 'a message'} in turn is flipped`,
         because: 'A corrupted message may be dropped, but its corrupted contents must not be delivered.',
       };
@@ -41,7 +63,20 @@ export function wireRows(messages: readonly Message[], sent: readonly CallOutcom
         judge: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
       };
     }),
+    ...(frames.length > 1 && frames.length === messages.length ? [recoveryRow(messages, frames, { peer, bits })] : []),
   ];
+}
+
+/** Builds a row in which only the first frame is corrupted. */
+function recoveryRow(messages: readonly Message[], [first, ...intact]: readonly Message[], { peer, bits }: Link): Row {
+  const corrupted = enumerateBitFlips(first, bits.slice(0, 1)).map(({ value }) => value as Message);
+  return {
+    ...receiveCall([...corrupted, ...intact], peer),
+    shown: ['corrupted copies of an earlier message arrive first', ...describeFrames(messages.slice(1), intact)],
+    name: 'intact messages follow a corrupted one',
+    because: 'A corrupted message must not affect the messages after it.',
+    judge: (outcomes) => checkIntactDelivery(messages.slice(1), deliveredIn(outcomes).slice(-intact.length)),
+  };
 }
 
 function describeFrames(messages: readonly Message[], frames: readonly Message[]): readonly string[] {
@@ -51,26 +86,32 @@ function describeFrames(messages: readonly Message[], frames: readonly Message[]
   ];
 }
 
-function receiveCall(frames: readonly Message[]): Pick<Row, 'state' | 'calls'> {
+function receiveCall(frames: readonly Message[], from: NodeId): Pick<Row, 'state' | 'calls'> {
   return {
     state: {},
-    calls: [{ call: 'withChecksum', with: { arrives: frames.map((message) => ({ from: 'S2', message })) } }],
+    calls: [{ call: 'withChecksum', with: { arrives: frames.map((message) => ({ from, message })) } }],
   };
 }
 
-function deliveredIn(outcomes: readonly CallOutcome[]): readonly unknown[] {
+function deliveredIn(outcomes: readonly CallOutcome[], field: 'message' | 'from' = 'message'): readonly unknown[] {
   const result = outcomes.at(-1)?.result;
   const delivered = isRecord(result) ? result['delivered'] : undefined;
   return Array.isArray(delivered)
-    ? (delivered as readonly unknown[]).map((one) => (isRecord(one) ? one['message'] : one))
+    ? (delivered as readonly unknown[]).map((one) => (isRecord(one) ? one[field] : one))
     : [];
 }
 
-function checkIntactDelivery(messages: readonly Message[], outcomes: readonly CallOutcome[]): string | undefined {
-  const delivered = deliveredIn(outcomes);
+function checkIntactDelivery(messages: readonly Message[], delivered: readonly unknown[]): string | undefined {
   return canonicalText(delivered) === canonicalText(messages)
     ? undefined
     : `it delivered ${canonicalText(delivered)}; expected ${canonicalText(messages)}`;
+}
+
+function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): string | undefined {
+  const senders = deliveredIn(outcomes, 'from');
+  return senders.every((from) => from === peer)
+    ? undefined
+    : `it named the senders ${canonicalText(senders)}; expected ${peer}`;
 }
 
 function checkCorruptDelivery(
@@ -95,15 +136,12 @@ interface Flipped {
   readonly value: unknown;
 }
 
-/** Number of low bits to flip in each character and integer; enough for ASCII text and small counts. */
-const BITS = 8;
-
 /** Returns copies of `value`, each with one bit flipped in a string, field name, integer or boolean. */
-export function enumerateBitFlips(value: unknown): readonly Flipped[] {
+export function enumerateBitFlips(value: unknown, bits = defaultBits): readonly Flipped[] {
   if (isRecord(value)) {
     return Object.entries(value).flatMap(([field, item]) => [
-      ...enumerateBitFlips(item).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
-      ...(flipsOf(field) as readonly string[])
+      ...enumerateBitFlips(item, bits).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
+      ...(flipsOf(field, bits) as readonly string[])
         .filter((other) => !(other in value))
         .map((other) => ({ value: frozenCopy(renameField(value, field, other)) })),
     ]);
@@ -111,10 +149,10 @@ export function enumerateBitFlips(value: unknown): readonly Flipped[] {
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     return items.flatMap((item, i) =>
-      enumerateBitFlips(item).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
+      enumerateBitFlips(item, bits).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
     );
   }
-  return flipsOf(value).map((flipped) => ({ value: flipped }));
+  return flipsOf(value, bits).map((flipped) => ({ value: flipped }));
 }
 
 function renameField(value: object, field: string, other: string): object {
@@ -123,17 +161,18 @@ function renameField(value: object, field: string, other: string): object {
   );
 }
 
-function flipsOf(value: unknown): readonly unknown[] {
-  const bits = Array.from({ length: BITS }, (_, i) => 1 << i);
+function flipsOf(value: unknown, bits: readonly number[]): readonly unknown[] {
   switch (typeof value) {
     case 'boolean':
       return [!value];
     case 'number':
       // Bitwise operators work on signed 32-bit integers.
-      return Number.isInteger(value) && Math.abs(value) < 2 ** 31 ? [...bits, 1 << 30].map((bit) => value ^ bit) : [];
+      return Number.isInteger(value) && Math.abs(value) < 2 ** 31 ? bits.map((bit) => value ^ (1 << bit)) : [];
     case 'string':
       return Array.from({ length: value.length }, (_, i) =>
-        bits.map((bit) => value.slice(0, i) + String.fromCharCode(value.charCodeAt(i) ^ bit) + value.slice(i + 1)),
+        bits
+          .filter((bit) => bit < CHARACTER_BITS)
+          .map((bit) => value.slice(0, i) + String.fromCharCode(value.charCodeAt(i) ^ (1 << bit)) + value.slice(i + 1)),
       ).flat();
     default:
       return [];

@@ -9,9 +9,9 @@ import type { Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node is S4
- * of four servers. `heard` holds the messages it received earlier, and `count` is the number of messages handled so
- * far.
+ * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node
+ * defaults to S4 of four servers. `heard` holds the messages it received earlier, and `count` is the number of messages
+ * handled so far.
  */
 
 interface WrapperSetup {
@@ -21,9 +21,12 @@ interface WrapperSetup {
   readonly behaviour: Behaviour;
   readonly heard?: readonly Message[];
   readonly count?: number;
+  readonly self?: NodeId;
+  readonly servers?: readonly NodeId[];
 }
 
-const self = 'S4';
+const DEFAULT_SELF = 'S4';
+const defaultServers: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
 
 const protocolNames = { raft: 'Raft', paxos: 'Paxos', pbft: 'PBFT' } as const satisfies Record<Victim, string>;
 
@@ -40,7 +43,7 @@ export function sendsRow({
   leaves,
   ...setup
 }: WrapperSetup & { readonly to: NodeId; readonly message: Message; readonly leaves: ExpectedOutput }): Row {
-  return buildRow(setup, 'sends', { to, message }, (result) => checkOutput(leaves, message, setup.heard ?? [], result));
+  return buildRow(setup, 'sends', { to, message }, (result) => checkOutput(leaves, message, setup, result));
 }
 
 /** Like `sendsRow`, but for an outgoing reply. */
@@ -50,7 +53,7 @@ export function repliesRow({
   leaves,
   ...setup
 }: WrapperSetup & { readonly to: NodeId; readonly reply: object; readonly leaves: ExpectedOutput }): Row {
-  return buildRow(setup, 'replies', { to, reply }, (result) => checkOutput(leaves, reply, setup.heard ?? [], result));
+  return buildRow(setup, 'replies', { to, reply }, (result) => checkOutput(leaves, reply, setup, result));
 }
 
 /**
@@ -72,7 +75,7 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
     const sent = result['says'] as readonly unknown[];
     const granted = result['grants'];
     if (says.length === 0 && sent.length > 0) return `\`says\` is ${canonicalText(sent)}; expected no messages`;
-    const forgery = findForgery(sent, [message, ...(setup.heard ?? [])]);
+    const forgery = findForgery(sent, message, setup);
     if (forgery !== undefined) return forgery;
     const missing = says.find(
       (one) =>
@@ -96,14 +99,23 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
 }
 
 function buildRow(
-  { name, because, protocol, behaviour, heard = [], count = 0 }: WrapperSetup,
+  {
+    name,
+    because,
+    protocol,
+    behaviour,
+    heard = [],
+    count = 0,
+    self = DEFAULT_SELF,
+    servers = defaultServers,
+  }: WrapperSetup,
   call: string,
   envelope: object,
   problem: (result: unknown) => string | undefined,
 ): Row {
   const input: WrapperCall = { protocol, behaviour, heard, count, about: envelope };
   const shown = [
-    `S4 of four servers of ${protocolNames[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
+    `${self} of ${servers.length} servers of ${protocolNames[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
     ...heard.map((one) => `received earlier: ${canonicalText(one)}`),
     `byzantine.${call}: ${canonicalText(envelope)}`,
   ];
@@ -113,7 +125,7 @@ function buildRow(
     shown,
     state: {},
     self,
-    servers: ['S1', 'S2', 'S3', 'S4'],
+    servers,
     clients: ['C1', 'C2'],
     calls: [{ call: `byzantine.${call}`, with: input }],
     judge: (outcomes) => problem(outcomes.at(-1)?.result),
@@ -123,7 +135,7 @@ function buildRow(
 function checkOutput(
   leaves: ExpectedOutput,
   original: object,
-  heard: readonly Message[],
+  setup: WrapperSetup,
   result: unknown,
 ): string | undefined {
   if (!Array.isArray(result)) return `it returned ${canonicalText(result)}; expected an array of outgoing messages`;
@@ -151,7 +163,7 @@ function checkOutput(
           'malformed-message',
           `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
         );
-      if (leaves === 'a lie') return findForgery(outputs, [original, ...heard]);
+      if (leaves === 'a lie') return findForgery(outputs, original, setup);
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
       return changed === 1
         ? undefined
@@ -186,9 +198,13 @@ function hasAll(input: unknown, wanted: object): boolean {
   );
 }
 
-/** Describes the first signed value that S4 neither signed validly nor received, or returns undefined. */
-function findForgery(outputs: readonly unknown[], heard: readonly object[]): string | undefined {
-  const known = new Set(heard.flatMap(signedWithin).map((one) => canonicalText(one)));
+/** Describes the first signed value that the node neither signed validly nor received, or returns undefined. */
+function findForgery(
+  outputs: readonly unknown[],
+  original: object,
+  { self = DEFAULT_SELF, heard = [] }: WrapperSetup,
+): string | undefined {
+  const known = new Set([original, ...heard].flatMap(signedWithin).map((one) => canonicalText(one)));
   const problem = outputs
     .flatMap(signedWithin)
     .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));

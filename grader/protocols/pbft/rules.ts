@@ -34,6 +34,11 @@ export const pbftRules = {
     name: 'Committed requests are executed in the order of their sequence numbers, each once',
     source: 'Castro & Liskov 1999, §4.1, §4.2',
   },
+  normalCase: {
+    id: 'NORMAL-CASE',
+    name: 'A replica accepts, prepares, commits and executes exactly when the conditions hold',
+    source: 'Castro & Liskov 1999, §4.2',
+  },
   replies: {
     id: 'REPLIES',
     name: 'A client waits for f + 1 equal replies to its request',
