@@ -366,4 +366,24 @@ export const mutants = [
       { find: 'peers.filter((peer) => peer !== from).map(', replace: 'peers.toSpliced(peers.indexOf(from), 1).map(' },
     ],
   },
+  {
+    about: 'lies only to the first recipient',
+    edits: [{ find: '[behaviour.to.includes(to) ? (lies', replace: '[behaviour.to[0] === to ? (lies' }],
+  },
+  {
+    about: 'drops the replies of a slow server',
+    edits: [
+      {
+        find: '      default:\n        return [reply];',
+        replace: "      default:\n        return behaviour.do === 'delay' ? [] : [reply];",
+      },
+    ],
+  },
+  {
+    about: 'the checksum covers only the start of a message',
+    edits: [
+      { find: 'checksum: digest(message)', replace: 'checksum: digest(JSON.stringify(message).slice(0, 200))' },
+      { find: 'digest(message) === checksum', replace: 'digest(JSON.stringify(message).slice(0, 200)) === checksum' },
+    ],
+  },
 ];

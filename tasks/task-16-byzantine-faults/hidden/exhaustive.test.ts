@@ -1,7 +1,8 @@
-import { everyHistory, faultsRules, table, test } from '#harness/suite';
+import { everyHistory, faultsRules, sample, table, test } from '#harness/suite';
+import { histories } from './fuzz.ts';
 
-test('classifies every short history', () =>
-  table({
+test('classifies every short history', async () => {
+  await table({
     rule: faultsRules.weakest,
     rows: everyHistory(
       [
@@ -18,4 +19,6 @@ test('classifies every short history', () =>
       3,
       'Return the weakest fault class that explains the observations.',
     ),
-  }));
+  });
+  await sample(histories, 150);
+});

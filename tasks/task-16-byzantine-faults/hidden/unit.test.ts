@@ -5,9 +5,11 @@ import {
   faultsRules,
   hearsRow,
   putOp,
+  replicasOf,
   repliesRow,
   requestOf,
   results,
+  sample,
   sendsOver,
   sendsRow,
   table,
@@ -17,6 +19,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
+import { bounds, checksums, wrappers } from './fuzz.ts';
 
 // Observations about S1.
 
@@ -338,8 +341,8 @@ function boundRow(name: string, system: System, faulty: Adversaries, isTolerated
 const raft = (n: number, checksum = false): System => ({ protocol: 'raft', n, checksum });
 const pbft = (n: number, checksum = false): System => ({ protocol: 'pbft', n, checksum });
 
-test('says what a protocol is made for', () =>
-  table({
+test('says what a protocol is made for', async () => {
+  await table({
     rule: faultsRules.bound,
     rows: [
       tagged(
@@ -556,7 +559,9 @@ test('says what a protocol is made for', () =>
         'Nine replicas can’t tolerate three faults: 9 < 3 · 3 + 1.',
       ),
     ],
-  }));
+  });
+  await sample(bounds, 80);
+});
 
 // The output of the Byzantine wrappers.
 
@@ -611,8 +616,8 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
   };
 }
 
-test('lets out what each behaviour says', () =>
-  table({
+test('lets out what each behaviour says', async () => {
+  await table({
     rule: faultsRules.shells,
     rows: [
       sendsRow({
@@ -879,8 +884,20 @@ test('lets out what each behaviour says', () =>
         says: ['S1', 'S2', 'S3'].map((to) => ({ to, with: x.prePrepare().request })),
         because: 'The sender is not a peer, so the message is forwarded to all peers.',
       }),
+      sendsRow({
+        name: 'selective: sends nothing to S1 if it talks to S10',
+        protocol: 'raft',
+        servers: replicasOf(10),
+        behaviour: { do: 'selective', to: ['S10'] },
+        to: 'S1',
+        message: append,
+        leaves: 'nothing',
+        because: 'S1 must not receive it.',
+      }),
     ],
-  }));
+  });
+  await sample(wrappers, 150);
+});
 
 // Checksums.
 
@@ -895,4 +912,5 @@ const onTheWire: readonly Message[] = [
 test('makes a lost message of a flipped bit', async () => {
   const sends = await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(onTheWire)] });
   await table({ rule: faultsRules.checksum, rows: wireRows(onTheWire, sends) });
+  await sample(checksums, 6);
 });
