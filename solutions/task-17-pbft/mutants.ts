@@ -792,4 +792,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'replies always name view 0',
+    edits: [{ find: "'reply' as const, view: state.view", replace: "'reply' as const, view: 0" }],
+  },
+  {
+    about: 'replaces a falsy result with null',
+    edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
+  },
+  {
+    about: 'takes a vote of S1 for a duplicate if S10 has voted',
+    edits: [{ find: 'holders.includes(replica)', replace: 'holders.join().includes(replica)' }],
+  },
 ];

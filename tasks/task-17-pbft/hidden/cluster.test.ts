@@ -5,12 +5,16 @@ import {
   hold,
   note,
   pbftRules,
+  pbftSpace,
   putOp,
   release,
   requestOf,
+  sample,
   say,
   signedBy,
+  simulate,
   simulateAll,
+  simulationOf,
   stepsWithin,
   test,
   wait,
@@ -19,6 +23,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
+import { replicaInputs } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -106,8 +111,8 @@ const lastSequenceNumber: Scenario = {
 
 // Progress.
 
-test('serves its clients, and all replicas come to the same', () =>
-  runScenarios(
+test('serves its clients, and all replicas come to the same', async () => {
+  await runScenarios(
     [
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
       { ...underLoad, ...mustComplete, name: 'seven replicas, one client', servers: 7, clients: 1 },
@@ -123,7 +128,14 @@ test('serves its clients, and all replicas come to the same', () =>
       lastSequenceNumber,
     ],
     2,
-  ));
+  );
+  await simulate(
+    simulationOf(pbftSpace, {
+      servers: 4,
+      levels: ['identical writes', 'sequence numbers from 9', 'f silent backups'],
+    }),
+  );
+});
 
 test('goes on while a backup is silent or slow', () =>
   runScenarios(
@@ -261,6 +273,7 @@ test('agrees, whatever the primary tells whom', () =>
 
 // Execution order.
 
+/** Despite its title, this sends one request, whose votes reach S3 late. `reversedDelivery` reorders two requests. */
 const commitsHeld: Scenario = {
   name: 'at S3 number 2 is committed before number 1',
   servers: 4,
@@ -316,8 +329,8 @@ const askedAgain: Scenario = {
   ...mustComplete,
 };
 
-test('executes in the same order everywhere, however late the messages come', () =>
-  runScenarios(
+test('executes in the same order everywhere, however late the messages come', async () => {
+  await runScenarios(
     [
       commitsHeld,
       reversedDelivery,
@@ -333,7 +346,9 @@ test('executes in the same order everywhere, however late the messages come', ()
       },
     ],
     3,
-  ));
+  );
+  await sample(replicaInputs, 14);
+});
 
 // The client.
 

@@ -7,6 +7,7 @@ import {
   pbftRules,
   putOp,
   requestOf,
+  sample,
   signedBy,
   table,
   tagged,
@@ -24,6 +25,7 @@ import type {
   PrePrepare,
   Signed,
 } from '#tasks/task-17-pbft';
+import { clientInputs } from './fuzz.ts';
 
 type Outcome = CallOutcome<PbftState>;
 type ReplicaRow = Row<PbftState>;
@@ -1397,8 +1399,8 @@ const tamperedReply: Call = {
   with: { ...(reply({ by: 'S2', result: 'no' }).with as object), result: 'ok' },
 };
 
-test('waits for f + 1 equal replies', () =>
-  table({
+test('waits for f + 1 equal replies', async () => {
+  await table({
     rule: pbftRules.replies,
     rows: [
       tagged(
@@ -1566,5 +1568,16 @@ test('waits for f + 1 equal replies', () =>
         'With f = 10, ten matching replies may all come from Byzantine replicas.',
         thirtyOneReplicas,
       ),
+      clientRow(
+        'results that look alike',
+        [
+          { by: 'S1', result: 1 },
+          { by: 'S4', result: '1' },
+        ],
+        undefined,
+        'A number and a string are different results.',
+      ),
     ],
-  }));
+  });
+  await sample(clientInputs, 20);
+});

@@ -1,0 +1,146 @@
+import { canonicalText, digest, isSignedBy, type CallOutcome } from '#harness/suite';
+import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
+
+export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;
+type Outcome = CallOutcome<PbftState>;
+
+const ballotTypes: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
+
+/** The replica under test and its cluster. Everything up to `low` has been executed. */
+export interface Replica extends Pick<PbftState, 'view' | 'low' | 'high'> {
+  readonly self: NodeId;
+  readonly servers: readonly NodeId[];
+  readonly primary: NodeId;
+  readonly f: number;
+  readonly liars: readonly NodeId[];
+}
+
+/** Designs differ in which of a liar's votes they count, and in whether they wait for a prepare from the primary. */
+type Bound = 'may' | 'must';
+
+/** Everything that the replica has received and done so far. */
+interface History extends Replica {
+  /** Only messages with a valid signature. */
+  readonly received: Incoming[];
+  readonly accepted: Map<number, PrePrepare>;
+  readonly sent: { readonly to: NodeId; readonly message: Readonly<Record<string, unknown>> }[];
+  readonly executed: { readonly index: number; readonly entry: PbftRequest; readonly result: unknown }[];
+}
+
+/** Checks after each message that the replica has done all that the protocol requires, and nothing that it forbids. */
+export function judgeReplica(
+  replica: Replica,
+  messages: readonly Incoming[],
+  outcomes: readonly Outcome[],
+): string | undefined {
+  const history: History = { ...replica, received: [], accepted: new Map(), sent: [], executed: [] };
+  for (const [i, { effects, state }] of outcomes.entries()) {
+    receive(history, messages[i] as Incoming);
+    for (const effect of effects) {
+      if (effect.kind === 'send') history.sent.push({ to: effect.to, message: { ...effect.message } });
+      if (effect.kind === 'apply') history.executed.push(effect as unknown as History['executed'][number]);
+    }
+    const problem = checkBallots(history) ?? checkExecution(history, state.lastExecuted) ?? checkReplies(history);
+    if (problem !== undefined) return `after call ${i + 1} of ${outcomes.length}, ${problem}`;
+  }
+  return undefined;
+}
+
+/** Assumes that a primary gets each request once, after it has executed the previous one. */
+function receive({ self, primary, view, low, high, received, accepted }: History, message: Incoming): void {
+  if (!isSignedBy(message.signer, message)) return;
+  received.push(message);
+  const accept = (seq: number, request: Signed<PbftRequest>): void => {
+    if (seq > low && seq <= high && !accepted.has(seq) && isSignedBy(request.client, request))
+      accepted.set(seq, { type: 'pre-prepare', view, seq, digest: digest(request), request });
+  };
+  if (message.type === 'request' && self === primary) accept(low + accepted.size + 1, message);
+  if (message.type !== 'pre-prepare' || message.signer !== primary || message.view !== view) return;
+  if (message.digest === digest(message.request)) accept(message.seq, message.request);
+}
+
+/** Returns the replicas with a matching vote, including this one. */
+function votersFor(history: History, type: 'prepare' | 'commit', slot: PrePrepare, bound: Bound): readonly NodeId[] {
+  const signers = history.received
+    .filter(
+      (vote) => vote.type === type && vote.seq === slot.seq && vote.view === slot.view && vote.digest === slot.digest,
+    )
+    .map(({ signer }) => signer)
+    .filter((id) => bound === 'may' || !history.liars.includes(id));
+  return history.servers.filter((id) => id === history.self || signers.includes(id));
+}
+
+function isPrepared(history: History, slot: PrePrepare, bound: Bound): boolean {
+  const { primary, f } = history;
+  const voters = votersFor(history, 'prepare', slot, bound);
+  return bound === 'may' ? voters.filter((id) => id !== primary).length >= 2 * f : voters.length > 2 * f;
+}
+
+function checkBallots(history: History): string | undefined {
+  const { self, primary, servers, accepted, sent } = history;
+  const ownBallots = sent.filter(({ message }) => ballotTypes.includes(message['type']) && message['signer'] === self);
+  for (const { message } of ownBallots) {
+    const slot = accepted.get(Number(message['seq']));
+    if (!slot || slot.digest !== message['digest'] || slot.view !== message['view'])
+      return `it has sent a ${String(message['type'])} for number ${String(message['seq'])} of view ${String(message['view'])}, but must not accept that request there`;
+  }
+  for (const slot of accepted.values()) {
+    const lacking = (type: string): readonly NodeId[] => {
+      const copies = ownBallots.filter(({ message }) => message['type'] === type && message['seq'] === slot.seq);
+      return servers.filter((id) => id !== self && !copies.some(({ to }) => to === id));
+    };
+    const first = self === primary ? 'pre-prepare' : 'prepare';
+    if (lacking(first).length > 0)
+      return `it has a valid request for number ${slot.seq}, but has sent no ${first} to ${lacking(first).join(', ')}`;
+    const uninformed = lacking('commit');
+    if (uninformed.length > 0 && isPrepared(history, slot, 'must'))
+      return `number ${slot.seq} is prepared, but it has sent no commit to ${uninformed.join(', ')}`;
+    if (uninformed.length < servers.length - 1 && !isPrepared(history, slot, 'may'))
+      return `it has sent a commit for number ${slot.seq} without matching prepares from ${2 * history.f} backups`;
+  }
+  return undefined;
+}
+
+/** Returns the committed slots before the first gap. */
+function committedPrefix(history: History, bound: Bound): readonly PrePrepare[] {
+  const slots: PrePrepare[] = [];
+  for (let slot = history.accepted.get(history.low + 1); slot; slot = history.accepted.get(slot.seq + 1)) {
+    if (!isPrepared(history, slot, bound) || votersFor(history, 'commit', slot, bound).length <= 2 * history.f) break;
+    slots.push(slot);
+  }
+  return slots;
+}
+
+function checkExecution(history: History, lastExecuted: number): string | undefined {
+  const { low, executed } = history;
+  const [required, allowed] = [committedPrefix(history, 'must'), committedPrefix(history, 'may')];
+  if (lastExecuted < low + required.length)
+    return `lastExecuted is ${lastExecuted}, although all numbers up to ${low + required.length} are committed`;
+  if (lastExecuted > low + allowed.length)
+    return `lastExecuted is ${lastExecuted}, although number ${low + allowed.length + 1} is not committed`;
+  const isNew = ({ request: { client, timestamp } }: PrePrepare, i: number): boolean =>
+    !allowed.slice(0, i).some(({ request }) => request.client === client && request.timestamp >= timestamp);
+  const describe = (seq: number, { client, timestamp }: PbftRequest): string =>
+    `${client}'s request ${timestamp} at number ${seq}`;
+  const expected = allowed
+    .slice(0, lastExecuted - low)
+    .filter(isNew)
+    .map(({ seq, request }) => describe(seq, request))
+    .join(', ');
+  const got = executed.map(({ index, entry }) => describe(index, entry)).join(', ');
+  return got === expected ? undefined : `it has executed ${got || 'nothing'}; expected ${expected || 'nothing'}`;
+}
+
+function checkReplies({ self, view, sent, executed }: History): string | undefined {
+  const replies = sent.filter(({ message }) => message['type'] === 'reply');
+  const describe = (to: NodeId, fields: Readonly<Record<string, unknown>>): string =>
+    `${to} a reply with ${['view', 'timestamp', 'client', 'replica', 'result'].map((name) => `${name} ${canonicalText(fields[name])}`).join(', ')}`;
+  const got = replies.map(({ to, message }) => describe(to, message));
+  const expected = executed.map(({ entry, result }) =>
+    describe(entry.client, { view, replica: self, result, ...entry }),
+  );
+  const missing = expected.find((reply) => !got.includes(reply));
+  if (missing !== undefined) return `it should have sent ${missing}`;
+  const surplus = got.find((reply) => !expected.includes(reply));
+  return surplus && `it has sent ${surplus}, which matches no execution`;
+}
