@@ -580,4 +580,20 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'forgets all ballots once it has many',
+    edits: [
+      {
+        find: '  const heard = (poolOf',
+        replace:
+          '  if (Object.keys(poolOf(state).heard ?? {}).length > 40) poolOf(state).heard = {};\n  const heard = (poolOf',
+      },
+    ],
+  },
+  {
+    about: 'embeds only the pre-prepares of S1',
+    edits: [
+      { find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && accepted.signer === 'S1' ?" },
+    ],
+  },
 ];

@@ -7,30 +7,17 @@ import {
   putOp,
   release,
   requestOf,
+  sample,
   say,
   signedBy,
   simulateAll,
-  stepsWithin,
   test,
   wait,
   type Scenario,
   type ScriptStep,
-  type Simulated,
 } from '#harness/suite';
 import type { NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
-
-/** The task allows a timer of up to five seconds, which may delay evidence at each replica in turn. */
-const AUDIT_MS_MAX = 5000;
-const { until } = stepsWithin(8 * AUDIT_MS_MAX);
-
-const checkers = [
-  'NO-EQUIV',
-  'ACCURACY',
-  'PREP-AGREE',
-  'BFT-AGREE',
-  'EXECUTION',
-  'BFT-RESULT',
-] as const satisfies Simulated['checkers'];
+import { checkers, detections, reports, until } from './fuzz.ts';
 
 type Behaviour = NonNullable<Scenario['adversaries']>[NodeId];
 
@@ -123,8 +110,8 @@ const equivocatingPrimary = (
     haveEvidence(['S2', 'S3', 'S4'], 'S1'),
   ]);
 
-test('brings both halves together when the primary tells two stories', () =>
-  runScenarios(
+test('brings both halves together when the primary tells two stories', async () => {
+  await runScenarios(
     [
       equivocatingPrimary('the primary proposes one request to S2 and S3, another to S4', {
         x: ['S2', 'S3'],
@@ -184,7 +171,9 @@ test('brings both halves together when the primary tells two stories', () =>
       ]),
     ],
     2,
-  ));
+  );
+  await sample(detections, 3);
+});
 
 const evidenceSpreads = (
   culprit: NodeId,
@@ -235,8 +224,8 @@ const secondCulprit: Scenario = {
   ],
 };
 
-test('tells everybody what one replica has found out', () =>
-  runScenarios(
+test('tells everybody what one replica has found out', async () => {
+  await runScenarios(
     [
       evidenceSpreads('S4', 'S4 prepares two requests, and S2 hears of both', ['S2'], x.prepare('S4'), y.prepare('S4')),
       evidenceSpreads(
@@ -258,7 +247,9 @@ test('tells everybody what one replica has found out', () =>
       secondCulprit,
     ],
     2,
-  ));
+  );
+  await sample(reports, 6);
+});
 
 // Attempts to frame correct replicas.
 

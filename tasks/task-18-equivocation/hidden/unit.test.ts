@@ -1,10 +1,10 @@
 import {
   ballots,
   canonicalText,
-  isSignedBy,
   mismatch,
   pbftRules,
   requestOf,
+  sample,
   signedBy,
   table,
   tagged,
@@ -14,6 +14,8 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Candidate, Evidence, EvidenceState, NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
+import { flawIn, reordered } from './evidence.ts';
+import { certificates, observations, pairs } from './fuzz.ts';
 
 type Outcome = CallOutcome<EvidenceState>;
 type ReplicaRow = Row<EvidenceState>;
@@ -29,40 +31,6 @@ const [a, b, c] = [ballots(requestA), ballots(requestB), ballots(requestOf('C3',
 const requestBAt = (position: { readonly view?: number; readonly seq?: number }) => ballots(requestB, position);
 
 const observed = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
-
-/** Returns an equal value with its object keys reversed, as a relayed copy might have them. */
-function reordered<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return (value as readonly unknown[]).map(reordered) as T;
-  return Object.fromEntries(
-    Object.entries(value)
-      .reverse()
-      .map(([key, inner]) => [key, reordered(inner as unknown)]),
-  ) as T;
-}
-
-/** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
-function flawIn(result: unknown, culprit: NodeId): string | undefined {
-  const { first, second } = (result ?? {}) as Partial<Evidence>;
-  if (!first || !second)
-    return mismatch(
-      result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
-      `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
-    );
-  const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
-  if (wrong)
-    return mismatch(
-      'invalid-evidence',
-      `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
-    );
-  const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
-  return isSamePosition && first.digest !== second.digest
-    ? undefined
-    : mismatch(
-        'invalid-evidence',
-        `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
-      );
-}
 
 const results = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
 
@@ -305,8 +273,8 @@ test('believes signatures, and nothing else', () =>
     ],
   }));
 
-test('keeps the first ballot, whatever comes after it', () =>
-  table({
+test('keeps the first ballot, whatever comes after it', async () => {
+  await table({
     rule: pbftRules.evidence,
     rows: [
       detectsRow(
@@ -352,7 +320,9 @@ test('keeps the first ballot, whatever comes after it', () =>
         'S4’s first vote for number 1 must still be stored.',
       ),
     ],
-  }));
+  });
+  await sample(observations, 10);
+});
 
 /** Calls `verifyEvidence` without any replica state. */
 const verifyRow = (
@@ -367,8 +337,8 @@ const verifyRow = (
 
 const pair = (first: unknown, second: unknown) => ({ first, second });
 
-test('judges evidence by itself', () =>
-  table({
+test('judges evidence by itself', async () => {
+  await table({
     rule: pbftRules.evidence,
     rows: [
       verifyRow('two prepares', pair(a.prepare('S4'), b.prepare('S4')), true, 'S4 has signed both.'),
@@ -481,7 +451,9 @@ test('judges evidence by itself', () =>
         ),
       ),
     ],
-  }));
+  });
+  await sample(pairs, 40);
+});
 
 // Certificates.
 
@@ -596,8 +568,8 @@ const exposeCulprit = (id: NodeId): readonly Call[] => [
   deliver({ type: 'evidence', evidence: { first: a.prepare(id), second: b.prepare(id) } }),
 ];
 
-test('counts as before when somebody is accused', () =>
-  table({
+test('counts as before when somebody is accused', async () => {
+  await table({
     rule: pbftRules.certificate,
     rows: [
       certificateRow(false, {
@@ -648,4 +620,6 @@ test('counts as before when somebody is accused', () =>
         because: 'The replica has the required 2f + 1 = 5 commits.',
       }),
     ],
-  }));
+  });
+  await sample(certificates, 12);
+});

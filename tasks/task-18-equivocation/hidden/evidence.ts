@@ -1,0 +1,36 @@
+import { canonicalText, isSignedBy, mismatch } from '#harness/suite';
+import type { Evidence, NodeId } from '#tasks/task-18-equivocation';
+
+/** Returns an equal value with its object keys reversed, as a relayed copy might have them. */
+export function reordered<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return (value as readonly unknown[]).map(reordered) as T;
+  return Object.fromEntries(
+    Object.entries(value)
+      .reverse()
+      .map(([key, inner]) => [key, reordered(inner as unknown)]),
+  ) as T;
+}
+
+/** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
+export function flawIn(result: unknown, culprit: NodeId): string | undefined {
+  const { first, second } = (result ?? {}) as Partial<Evidence>;
+  if (!first || !second)
+    return mismatch(
+      result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
+      `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
+    );
+  const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
+  if (wrong)
+    return mismatch(
+      'invalid-evidence',
+      `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
+    );
+  const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
+  return isSamePosition && first.digest !== second.digest
+    ? undefined
+    : mismatch(
+        'invalid-evidence',
+        `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
+      );
+}

@@ -1,0 +1,306 @@
+import {
+  ballots,
+  ballotsIn,
+  canonicalText,
+  drawList,
+  isSignedBy,
+  pbftRules,
+  pbftSpace,
+  primaryOf,
+  property,
+  replicasOf,
+  requestOf,
+  say,
+  shuffled,
+  signedBy,
+  simulate,
+  stepsWithin,
+  swarm,
+  wait,
+  type Call,
+  type CallOutcome,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type {
+  Candidate,
+  Evidence,
+  EvidenceState,
+  Gossip,
+  NodeId,
+  PbftBallot,
+  Signed,
+} from '#tasks/task-18-equivocation';
+import { flawIn, reordered } from './evidence.ts';
+
+type Ballot = Signed<PbftBallot>;
+type Replica = ReturnType<typeof drawReplica>;
+
+export const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'] as const;
+
+/** The task allows a timer of up to five seconds, which may delay evidence at each replica in turn. */
+const AUDIT_MS_MAX = 5000;
+export const { until } = stepsWithin(8 * AUDIT_MS_MAX);
+
+const requests = [requestOf('C1', 1), requestOf('C2', 1), requestOf('C1', 2)] as const;
+const kinds = ['prepare', 'commit', 'prePrepare'] as const;
+
+function drawReplica(random: Random) {
+  const f = random.pick([1, 1, 2, 3, 4]);
+  const servers = replicasOf(3 * f + 1);
+  const [self = 'S1', ...peers] = shuffled(servers, random);
+  const low = random.pick([0, 0, 8, 98, 250]);
+  const state = {
+    view: random.pick([0, 0, 1, 11]),
+    low,
+    high: low + 100,
+    lastExecuted: low + random.pick([0, 0, 2, 90]),
+  };
+  return { f, peers, liars: peers.slice(0, f), node: { self, servers, state } };
+}
+
+/** Stays between the watermarks and out of future views, because a solution may limit what a liar makes it store. */
+function drawPlace(random: Random, { node: { state } }: Replica): Pick<Ballot, 'view' | 'seq'> {
+  const view = Math.min(state.view, random.pick([11, 11, 1, 0]));
+  return { view, seq: state.low + random.pick([1, 2, 11, 100, random.between(1, 100)]) };
+}
+
+/** Draws two ballots that conflict, or that miss a conflict in one respect. Only liars sign two digests for a place. */
+function drawPair(random: Random, replica: Replica): readonly [Ballot, Ballot] {
+  const [place, kind] = [drawPlace(random, replica), random.pick(kinds)];
+  const [liar, peer] = [random.pick(replica.liars), random.pick(replica.peers)];
+  const [usual, rival] = [ballots(requests[0], place), ballots(random.pick(requests.slice(1)), place)];
+  const [own, others] = [usual[kind](liar), usual[kind](peer)];
+  return random.pick<() => readonly [Ballot, Ballot]>([
+    () => [own, rival[kind](liar)],
+    () => [own, signedBy(liar, rival[kind](peer))],
+    () => [own, signedBy(liar, { ...own, digest: random.pick([rival.digest, '', `${own.digest.slice(0, -1)}x`]) })],
+    () => [own, signedBy(liar, { ...rival[kind](peer), digest: own.digest })],
+    () => [own, rival[random.pick(kinds)](liar)],
+    () => [own, ballots(requests[1], drawPlace(random, replica))[kind](liar)],
+    () => [others, reordered(others)],
+    () => [others, signedBy(liar, rival[kind](peer))],
+    () => [others, { ...others, digest: rival.digest }],
+    () => [others, { ...others, signature: rival[kind](liar).signature }],
+  ])();
+}
+
+function drawBallots(random: Random, replica: Replica, pairsMax: number): readonly Ballot[] {
+  const more = drawList(random, random.pick([3, 10, pairsMax]), () => drawPair(random, replica));
+  return shuffled([...drawPair(random, replica), ...more.flat()], random);
+}
+
+const keyOf = ({ signer, type, view, seq }: Ballot): string =>
+  `${type}s of ${signer} for number ${seq} of view ${view}`;
+
+/** Maps each conflict among the ballots to the position of the ballot that completes it. */
+function conflictsIn(received: readonly Ballot[]): ReadonlyMap<string, number> {
+  const [digests, conflicts] = [new Map<string, string>(), new Map<string, number>()];
+  for (const [i, ballot] of received.entries()) {
+    const key = keyOf(ballot);
+    if (conflicts.has(key) || !isSignedBy(ballot.signer, ballot)) continue;
+    if ((digests.get(key) ?? ballot.digest) !== ballot.digest) conflicts.set(key, i);
+    digests.set(key, ballot.digest);
+  }
+  return conflicts;
+}
+
+const culpritsIn = (received: readonly Ballot[]): readonly NodeId[] =>
+  [...conflictsIn(received).values()].map((i) => (received[i] as Ballot).signer);
+
+function drawObserveRow(random: Random): Row<EvidenceState> {
+  const replica = drawReplica(random);
+  const received = drawBallots(random, replica, 90);
+  const conflicts = conflictsIn(received);
+  const judgeCall = ({ result }: CallOutcome<EvidenceState>, i: number): string | undefined => {
+    const ballot = received[i] as Ballot;
+    const conflictAt = conflicts.get(keyOf(ballot)) ?? Infinity;
+    if (i !== conflictAt && (result ?? null) === null) return undefined;
+    if (i < conflictAt) return `call ${i + 1} returned ${canonicalText(result)}; expected null`;
+    return (
+      flawIn(result, ballot.signer) &&
+      `call ${i + 1} returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`
+    );
+  };
+  return {
+    ...replica.node,
+    name: 'generated ballots',
+    calls: received.map((ballot) => ({ call: 'observe', with: ballot })),
+    judge: (outcomes) => outcomes.map(judgeCall).find((problem) => problem !== undefined),
+    because: 'There is evidence as soon as one replica has validly signed two digests for one kind, view and number.',
+  };
+}
+
+function drawVerifyRow(random: Random): Row<EvidenceState> {
+  const replica = drawReplica(random);
+  const pair = shuffled(drawPair(random, replica), random);
+  return {
+    ...replica.node,
+    name: 'a generated pair of ballots',
+    state: {},
+    calls: [{ call: 'verifyEvidence', with: { first: pair[0], second: pair[1] }, stateless: true }],
+    returns: conflictsIn(pair).size > 0,
+    because: 'Evidence needs one signer, kind, view and number, two valid signatures, two digests, and nothing else.',
+  };
+}
+
+const deliver = (message: unknown): readonly Call[] => [{ call: 'onMessage', with: message }, { call: 'report' }];
+
+/** A design may ignore ways of relaying that it doesn't use, so only ballots that arrive directly must be noticed. */
+function drawReportRow(random: Random): Row<EvidenceState> {
+  const replica = drawReplica(random);
+  const direct = drawBallots(random, replica, 20);
+  const relayed = drawList(random, 3, () => {
+    const [first, second] = drawPair(random, replica);
+    const liar = random.pick(replica.liars);
+    const carrier = signedBy(liar, { ...ballots(requests[0], first).prepare(liar), embeds: [first, second] });
+    return random.pick([
+      { type: 'evidence', evidence: { first, second } },
+      { type: 'gossip', ballots: [first, second] },
+      carrier,
+      requests[0],
+    ]);
+  });
+  return {
+    ...replica.node,
+    name: 'generated messages',
+    calls: shuffled([...direct, ...relayed], random).flatMap(deliver),
+    judge: (outcomes) => judgeReport(culpritsIn(direct), replica.liars, outcomes),
+    because: 'A replica keeps, reports and passes on evidence against every equivocator, and accuses nobody else.',
+  };
+}
+
+function judgeReport(
+  culprits: readonly NodeId[],
+  liars: readonly NodeId[],
+  outcomes: readonly CallOutcome<EvidenceState>[],
+): string | undefined {
+  const report = outcomes.at(-1)?.result;
+  if (!Array.isArray(report)) return `report returned ${canonicalText(report)}; expected a list`;
+  const accused = report.map((evidence: Evidence) => liars.find((id) => flawIn(evidence, id) === undefined));
+  if (accused.includes(undefined))
+    return `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`;
+  const unreported = culprits.find((id) => !accused.includes(id));
+  if (unreported !== undefined) return `its report has no evidence against ${unreported}`;
+  const effects = outcomes.flatMap((outcome) => outcome.effects);
+  const exposed = culpritsIn(
+    effects.flatMap((effect) => (effect.kind === 'send' ? ballotsIn(effect.message as Gossip) : [])),
+  );
+  const concealed = culprits.find((id) => !exposed.includes(id));
+  return concealed && `it has not passed on evidence against ${concealed}`;
+}
+
+/** Draws votes near the quorum, with the same verdict whether or not the votes of the `accused` count. */
+function drawCandidate(
+  random: Random,
+  { f, node }: Replica,
+  accused: readonly NodeId[],
+  at: Pick<Candidate, 'phase' | 'seq'>,
+) {
+  const place = { view: node.state.view, seq: at.seq };
+  const [usual, rival] = [ballots(requests[0], place), ballots(requests[1], place)];
+  const primary = primaryOf(place.view, node.servers.length);
+  const order = [
+    ...new Set([...(at.phase === 'prepared' ? [primary] : []), node.self, ...shuffled(node.servers, random)]),
+  ];
+  const isCertified = random.chance(0.5);
+  const decisive = order.filter((id) => !accused.includes(id))[2 * f] as NodeId;
+  const supporters = order.slice(0, isCertified ? order.indexOf(decisive) + random.between(1, 2) : 2 * f);
+  const dissenters = order.filter(
+    (id) => id !== primary && (accused.includes(id) || !supporters.includes(id)) && random.chance(0.5),
+  );
+  const kindOf = (id: NodeId): (typeof kinds)[number] =>
+    at.phase === 'committed' ? 'commit' : id === primary ? 'prePrepare' : 'prepare';
+  const [first, ...rest] = [
+    ...supporters.map((id) => usual[kindOf(id)](id)),
+    ...dissenters.map((id) => rival[kindOf(id)](id)),
+  ];
+  const votes = at.phase === 'prepared' ? [first, ...shuffled(rest, random)] : shuffled([first, ...rest], random);
+  return { isCertified, support: supporters.length, candidate: { ...at, ...place, digest: usual.digest, votes } };
+}
+
+function drawCertificateRow(random: Random): Row<EvidenceState> {
+  const replica = drawReplica(random);
+  const { view, lastExecuted } = replica.node.state;
+  const accused = replica.liars.slice(0, random.between(0, replica.f));
+  const lies = accused.flatMap((id) =>
+    requests.slice(1).map((request) => ballots(request, { view, seq: lastExecuted + 3 }).commit(id)),
+  );
+  const cases = [lastExecuted + 1, lastExecuted + 2].flatMap((seq) => {
+    const prepared = drawCandidate(random, replica, accused, { phase: 'prepared', seq });
+    return prepared.isCertified
+      ? [prepared, drawCandidate(random, replica, accused, { phase: 'committed', seq })]
+      : [prepared];
+  });
+  const config = { n: 3 * replica.f + 1, f: replica.f, quorum: 2 * replica.f + 1 };
+  return {
+    ...replica.node,
+    name: `generated votes of ${config.n} replicas`,
+    calls: [
+      ...lies.map((lie) => ({ call: 'onMessage', with: lie })),
+      ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate })),
+    ],
+    leaves: { config },
+    judge: (outcomes) => {
+      const wrong = cases.find(({ isCertified }, i) => outcomes[lies.length + i]?.result !== isCertified);
+      return (
+        wrong &&
+        `it did not return ${wrong.isCertified} for phase "${wrong.candidate.phase}" of number ${wrong.candidate.seq}, with ${wrong.support} votes for the digest`
+      );
+    },
+    because: `A certificate takes votes for one digest from ${config.quorum} different replicas, whoever is accused.`,
+  };
+}
+
+/** After some honest proposals, the primary tells two groups different things. Other faulty replicas stay silent. */
+function checkDetection(random: Random): Promise<void> {
+  const f = random.pick([1, 1, 1, 2, 3]);
+  const servers = replicasOf(3 * f + 1);
+  const [view, low] = [random.pick([0, 1, 2, 10]), random.pick([0, 8, 98])];
+  const primary = primaryOf(view, servers.length);
+  const correct = shuffled(
+    servers.filter((id) => id !== primary),
+    random,
+  ).slice(f - 1);
+  const propose = (to: readonly NodeId[], client: NodeId, seq: number) => [
+    ...say(primary, to, ballots(requestOf(client, seq), { view, seq }).prePrepare(primary)),
+    wait(random.pick([0, 5, 100, 6000])),
+  ];
+  const honest = drawList(random, 4 - f, (i) => propose(correct, 'C1', low + i + 1));
+  const seq = low + honest.length + random.pick([1, 2, 50]);
+  const split = random.between(1, correct.length - 1);
+  const script = [
+    ...honest.flat(),
+    ...propose(correct.slice(0, split), 'C1', seq),
+    ...propose(correct.slice(split, random.between(split + 1, correct.length)), 'C2', seq),
+    until(
+      correct.map((node) => ({ node, field: 'reported.0.first.signer', is: primary })),
+      `Not all correct replicas have evidence against ${primary} in the end`,
+      pbftRules.detection,
+    ),
+  ];
+  const scenario = {
+    name: `${servers.length} replicas; ${primary} proposes two requests for number ${seq} of view ${view}`,
+    servers: servers.length,
+    clients: 2,
+    start: Object.fromEntries(servers.map((id) => [id, { view, low, high: low + 100, lastExecuted: low }])),
+    adversaries: Object.fromEntries(
+      servers.filter((id) => !correct.includes(id)).map((id) => [id, { do: 'puppet' } as const]),
+    ),
+    messageLimitFactor: f ** 2,
+    script,
+  };
+  return simulate({ scenario, checkers, seeds: 1 });
+}
+
+export const observations = property({ rule: pbftRules.evidence, row: drawObserveRow });
+export const pairs = property({ rule: pbftRules.evidence, row: drawVerifyRow });
+export const reports = property({ rule: pbftRules.evidence, row: drawReportRow, weight: 6 });
+export const certificates = property({ rule: pbftRules.certificate, row: drawCertificateRow });
+export const detections: FuzzTarget = { weight: 3, check: checkDetection };
+
+/** Gossiping every vote takes n³ messages per request, so clusters stay small. */
+const clusters = swarm({ ...pbftSpace, servers: [4, 4, 4, 7], base: { ...pbftSpace.base, checkers } });
+
+export const targets: readonly FuzzTarget[] = [clusters, detections, observations, pairs, reports, certificates];
