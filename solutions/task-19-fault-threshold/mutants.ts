@@ -183,4 +183,10 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'tells x to as many correct replicas as there are faulty ones, plus one',
+    edits: [
+      { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
+    ],
+  },
 ];

@@ -56,6 +56,8 @@ test('splits those whose quorums are too small', () =>
       ),
       sizes(5, 2, 1, 'Each replica is a quorum by itself.'),
       sizes(12, 9, 3, 'Nine Byzantine replicas and any one correct replica are more than a quorum.'),
+      sizes(9, 1, 5, 'The primary forms a quorum with each half of the eight correct replicas.'),
+      sizes(3, 1, 1, 'Each of the two correct replicas is a quorum by itself.'),
     ],
   }));
 

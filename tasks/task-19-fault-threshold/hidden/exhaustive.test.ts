@@ -7,6 +7,7 @@ import {
   rangeRow,
   requestOf,
   results,
+  sample,
   sizeRow,
   table,
   test,
@@ -14,11 +15,12 @@ import {
   verdictsRow,
 } from '#harness/suite';
 import type { QuorumRange } from '#tasks/task-19-fault-threshold';
+import { ranges } from './fuzz.ts';
 
 const upTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
 
-test('is right about all sizes up to 13', () =>
-  table({
+test('is right about all sizes up to 13', async () => {
+  await table({
     rule: thresholdRules.threshold,
     rows: upTo(13).flatMap((n) =>
       [0, 1, 2, 3]
@@ -27,7 +29,9 @@ test('is right about all sizes up to 13', () =>
           rangeRow({ n, f, because: 'Two quorums share at least f + 1 replicas, and n - f replicas are a quorum.' }),
         ),
     ),
-  }));
+  });
+  await sample(ranges, 80);
+});
 
 test('is right about every quorum of up to eight', () =>
   table({

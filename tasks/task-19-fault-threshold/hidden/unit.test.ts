@@ -1,4 +1,5 @@
-import { rangeRow, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
+import { rangeRow, sample, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
+import { faultCounts, livenessVerdicts, safetyVerdicts } from './fuzz.ts';
 
 const maxFaultsRow = (n: number, f: number, because: string): Row => ({
   name: `n = ${n}`,
@@ -8,8 +9,8 @@ const maxFaultsRow = (n: number, f: number, because: string): Row => ({
   because,
 });
 
-test('tells how many faults so many replicas bear', () =>
-  table({
+test('tells how many faults so many replicas bear', async () => {
+  await table({
     rule: thresholdRules.threshold,
     rows: [
       maxFaultsRow(1, 0, 'A single replica tolerates no faults.'),
@@ -23,7 +24,9 @@ test('tells how many faults so many replicas bear', () =>
       maxFaultsRow(12, 3, 'Tolerating four faults requires 3f + 1 = 13 replicas, so twelve tolerate three.'),
       maxFaultsRow(13, 4, 'Thirteen replicas tolerate four faults: 13 = 3 · 4 + 1.'),
     ],
-  }));
+  });
+  await sample(faultCounts, 40);
+});
 
 const quorumRangeRow = (n: number, f: number, because: string): Row => rangeRow({ n, f, because });
 
@@ -100,9 +103,9 @@ const verdict =
   (n: number, f: number, quorum: number, because: string): Row =>
     verdictsRow({ n, f, quorums: [quorum], looksAt, because });
 
-test('sees which quorums are safe, and shows why others aren’t', () => {
+test('sees which quorums are safe, and shows why others aren’t', async () => {
   const row = verdict('safe');
-  return table({
+  await table({
     rule: thresholdRules.overlap,
     rows: [
       row(4, 1, 3, 'Two quorums of 3 share at least two replicas, and at most one is Byzantine.'),
@@ -122,11 +125,12 @@ test('sees which quorums are safe, and shows why others aren’t', () => {
       row(10, 2, 10, 'All ten are in each quorum: eight of them are correct.'),
     ],
   });
+  await sample(safetyVerdicts, 20);
 });
 
-test('sees which quorums are live, and shows who stops others', () => {
+test('sees which quorums are live, and shows who stops others', async () => {
   const row = verdict('live');
-  return table({
+  await table({
     rule: thresholdRules.availability,
     rows: [
       row(4, 1, 3, 'Three replicas remain if any one is silent.'),
@@ -142,6 +146,7 @@ test('sees which quorums are live, and shows who stops others', () => {
       row(11, 1, 9, 'Ten are left when one is silent.'),
     ],
   });
+  await sample(livenessVerdicts, 20);
 });
 
 const modelRow = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({
