@@ -889,4 +889,45 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'keeps the messages that it signed at earlier heights',
+    edits: [{ find: '        signed: {},\n', replace: '' }],
+  },
+  {
+    about: 'skips rounds by counting validators instead of power',
+    edits: [
+      {
+        find: '3 * powerOf(votersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace: '3 * votersIn(roundOf(state, round)).length > ctx.peers.length + 1',
+      },
+    ],
+  },
+  {
+    about: 'does not send its proposal again after a restart',
+    edits: [
+      {
+        find: '    keep(state, message, ctx);\n    ctx.broadcast(message);',
+        replace: "    keep(state, message, ctx);\n    if (message.type !== 'proposal') ctx.broadcast(message);",
+      },
+    ],
+  },
+  {
+    about: 'the precommit timeout does not grow',
+    edits: [
+      {
+        find: 'ctx.schedule({ step, height, round }, timeoutMs(round));',
+        replace: "ctx.schedule({ step, height, round }, timeoutMs(step === 'prevote' ? round : 0));",
+      },
+    ],
+  },
+  {
+    about: 'discards rounds that are long past',
+    edits: [
+      {
+        find: "  Object.assign(state, { round, step: 'propose' });",
+        replace:
+          "  Object.assign(state, { round, step: 'propose' });\n  for (const old of Object.keys(state.log)) if (Number(old) < round - 3) delete state.log[old];",
+      },
+    ],
+  },
 ];

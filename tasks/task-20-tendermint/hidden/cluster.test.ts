@@ -2,11 +2,15 @@ import {
   hold,
   note,
   release,
+  sample,
   say,
+  simulate,
   simulateAll,
+  simulationOf,
   startWith,
   stepsWithin,
   tendermintRules,
+  tendermintSpace,
   test,
   timersOf,
   timeUp,
@@ -17,6 +21,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
+import { validatorInputs } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 /** A generous limit for steps that wait on a timeout, since the solution chooses its duration. */
@@ -59,8 +64,8 @@ const faulty = (node: NodeId, behaviour: Behaviour): Scenario => ({
   adversaries: { [node]: behaviour },
 });
 
-test('decides height after height, whoever is faulty', () =>
-  runScenarios(
+test('decides height after height, whoever is faulty', async () => {
+  await runScenarios(
     [
       ...slowDisks,
       roundEndsDuringWrite,
@@ -83,7 +88,10 @@ test('decides height after height, whoever is faulty', () =>
       },
     ],
     2,
-  ));
+  );
+  await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
+  await sample(validatorInputs, 10);
+});
 
 /** Messages may be lost or delayed arbitrarily until the network stabilizes. */
 const unstableNetwork = (name: string, more: Partial<Scenario>): Scenario => ({
@@ -135,8 +143,30 @@ const puppets: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const splitPrevotes = (node: NodeId, round: number): readonly ScriptStep[] =>
   puppets.flatMap((id, i) => say(id, [node], votesOn(i < 3 ? 'A' : null, round).prevote(id)));
 
-test('decides once the network is calm again', () =>
-  runScenarios(
+const precommitTimeoutGrows: Scenario = {
+  name: 'S6 waits for more precommits in round 0, and S7 in round 21',
+  servers: 7,
+  f: 5,
+  adversaries: Object.fromEntries(puppets.map((id) => [id, { do: 'puppet' }])),
+  script: [
+    ...splitPrevotes('S7', 21),
+    ...puppets.flatMap((id) => [
+      ...say(id, ['S6'], votesOn(null, 0).precommit(id)),
+      ...say(id, ['S7'], votesOn(null, 21).precommit(id)),
+    ]),
+    untilTimeIsUp([{ node: 'S6', field: 'round', is: 1 }], 'S6 never begins round 1', tendermintRules.timeouts),
+    wait(20),
+    {
+      do: 'expect',
+      all: [{ node: 'S7', field: 'round', is: 21 }],
+      otherwise: 'The precommit timeout of S7 in round 21 is no longer than that of S6 in round 0',
+      rule: tendermintRules.patience,
+    },
+  ],
+};
+
+test('decides once the network is calm again', async () => {
+  await runScenarios(
     [
       timeoutGrows('S6 waits for a proposal in round 0, and S7 in round 21', { waits: 'propose', over: 'prevote' }),
       timeoutGrows('S6 waits for more prevotes in round 0, and S7 in round 21', {
@@ -162,7 +192,9 @@ test('decides once the network is calm again', () =>
       },
     ],
     3,
-  ));
+  );
+  await runScenarios([precommitTimeoutGrows], 1);
+});
 
 // Scripted scenarios with manual timers. The puppet, a validator that sends only scripted messages, is usually S2, the
 // proposer of round 1.

@@ -1080,6 +1080,18 @@ test('goes on to the next round, or to where the others are', () =>
         calls: [prevotes('A', 2, 'S1', 'S2', 'S3'), proposal('A', 2)],
         because: 'After skipping to round 2, the validator prevotes in that round.',
       }),
+      inRound(0, {
+        name: 'powers 4, 1, 1, 1: S2 and S3 are in round 2',
+        state: weighted(4, 1, 1, 1),
+        calls: [prevotes(null, 2, 'S2', 'S3')],
+        because: 'Count voting power, not validators: 2 of 7 is not more than a third.',
+      }),
+      inRound(2, {
+        name: 'powers 7, 1, 1, 1: S1 is in round 2',
+        state: weighted(7, 1, 1, 1),
+        calls: [prevotes(null, 2, 'S1')],
+        because: 'Count voting power, not validators: S1 alone holds more than two thirds.',
+      }),
     ],
   }));
 
