@@ -21,7 +21,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
-import { validatorInputs } from './fuzz.ts';
+import { restarts, validatorInputs } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 /** A generous limit for steps that wait on a timeout, since the solution chooses its duration. */
@@ -928,4 +928,5 @@ const earlierRound = amongPuppets('S4', {
 test('says again after a restart what may never have left', async () => {
   await runScenarios([lostPrevote], 3);
   await runScenarios([earlierRound], 1);
+  await sample(restarts, 2);
 });

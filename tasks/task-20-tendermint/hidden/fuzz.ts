@@ -160,7 +160,7 @@ function callOf(input: Input): Call {
   return { call: 'onStart', ...(input.type === 'restart' && { sets: { log: {}, own: {} } }) };
 }
 
-function drawValidatorRow(random: Random): Row<ValidatorState> {
+function drawValidatorRow(random: Random, endsWithRestart = false): Row<ValidatorState> {
   const cluster = drawValidators(random);
   const { self, servers, powers } = cluster;
   const [heightsMax, roundsMax] = random.pick<readonly [number, number]>(
@@ -182,7 +182,7 @@ function drawValidatorRow(random: Random): Row<ValidatorState> {
     { type: 'start' },
     ...decided.flat(),
     ...drawHeight(random, cluster, lastHeight, roundsMax, false),
-    ...(random.chance(0.7) ? [{ type: 'restart' } as const] : []),
+    ...(endsWithRestart ? [{ type: 'restart' } as const] : []),
   ];
   return {
     name: `generated rounds at ${self} of ${servers.length} validators`,
@@ -191,10 +191,17 @@ function drawValidatorRow(random: Random): Row<ValidatorState> {
     state: { config: { powers, lastHeight, gossip: false } },
     calls: inputs.map(callOf),
     judge: (outcomes) => judgeValidator(cluster, inputs, outcomes),
-    because: 'A validator applies each rule as soon as its conditions hold, and signs nothing that no rule allows.',
+    because: endsWithRestart
+      ? 'A validator follows the rules, and after a restart sends again all that it has signed at its height.'
+      : 'A validator applies each rule as soon as its conditions hold, and signs nothing that no rule allows.',
   };
 }
 
-export const validatorInputs = property({ rule: tendermintRules.everyOrder, row: drawValidatorRow, weight: 5 });
+export const validatorInputs = property({ rule: tendermintRules.everyOrder, row: drawValidatorRow, weight: 4 });
+export const restarts = property({
+  rule: tendermintRules.keeping,
+  row: (random) => drawValidatorRow(random, true),
+  weight: 1,
+});
 
-export const targets: readonly FuzzTarget[] = [swarm(tendermintSpace), validatorInputs];
+export const targets: readonly FuzzTarget[] = [swarm(tendermintSpace), validatorInputs, restarts];
