@@ -34,6 +34,17 @@ describe('findHiddenState', () => {
     expect(await detect(() => counting)).toBeUndefined();
   });
 
+  test('accepts code that iterates over an object in insertion order', async () => {
+    const sendsKeys: Step = (state, event, ctx) => {
+      if (event.kind !== 'client') return;
+      const seen = { ...(state['lost'] as object), [event.message as string]: true };
+      state['lost'] = seen;
+      ctx.send('S2', { type: Object.keys(seen).join() });
+    };
+    const may = ['a', 'b', 'c'].map((message) => ({ do: 'ask', nodes: ['S1'], message, times: 1 }) as const);
+    expect(await detect(() => sendsKeys, { ...model, may })).toBeUndefined();
+  });
+
   test('detects a closure counter that affects behaviour', async () => {
     const difference = await detect(() => {
       let calls = 0;

@@ -91,12 +91,12 @@ class Walk {
         if (locals.states.item(local).waiting === null) idsBefore = lastId;
         const run = await locals.runOn(node, state, local, happening, idsBefore);
         lastId = Math.max(lastId, run.lastId);
-        state = run.state;
         const actual = locals.buildMove(local, happening, run, move.to);
         if (!isEqual(outcomeOf(actual), outcomeOf(move))) {
           node.close();
-          return (await this.#dependsOnSeed(local, happening)) ? undefined : this.#difference(actual);
+          return (await this.#isExplained(state, local, happening)) ? undefined : this.#difference(actual);
         }
+        state = run.state;
       }
       if (move.fault) break;
       local = move.to;
@@ -120,6 +120,15 @@ class Walk {
   #difference(actual: Move): HiddenStateEvidence {
     const { nodes, states } = this.#locals;
     return { node: nodes[states.item(actual.from).nodeIndex] as NodeId, explored: this.#explored, now: actual };
+  }
+
+  /** Exploration merges states that differ only in the order of their keys, which correct code may iterate over. */
+  async #isExplained(state: StateCopy, local: number, happening: number): Promise<boolean> {
+    const explored = this.#locals.states.item(local).state;
+    const isReordered =
+      isEqual(state, explored) &&
+      Object.keys(state).some((field) => !isEqual(inIterationOrder(state[field]), inIterationOrder(explored[field])));
+    return isReordered || this.#dependsOnSeed(local, happening);
   }
 
   /** Whether `ctx.random()` explains the difference: the outcome is stable for one seed and varies across seeds. */
@@ -149,4 +158,10 @@ const SEED_SAMPLES = 20;
 function outcomeOf({ to, parcels, events, fault }: Move): readonly unknown[] {
   const effects = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
   return [to, parcels, effects, fault?.summary];
+}
+
+/** Replaces objects, maps and sets with lists of their entries. */
+function inIterationOrder(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  return Array.from(Symbol.iterator in value ? (value as Iterable<unknown>) : Object.entries(value), inIterationOrder);
 }
