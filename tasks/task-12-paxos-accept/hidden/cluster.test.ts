@@ -213,7 +213,8 @@ const acrossBallots = scripted(
     ...acceptedByOne('C2', asks('C2', 'w'), ['S2', 'S3'], 'S3'),
     ...acceptedByOne('C1', retry('C1'), ['S1', 'S2'], 'S2'),
     note('C3 hears S1 and S3'),
-    connectProposers({ C3: ['S1', 'S3'] }),
+    // C1 stays cut off from S3, where a late accept request would rightly replace "w".
+    connectProposers({ C1: ['S1', 'S2'], C3: ['S1', 'S3'] }),
     asks('C3', 'x'),
     learns('C3', 'w'),
     heal,
