@@ -123,8 +123,11 @@ function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): str
   return `${n} servers, ${workload.entries} entries, one every ${workload.everyMs} ms, loss ${faults.loss}, ${faults.uncommitted} submitted while the leader receives no messages, seeds ${seeds.join(', ')}`;
 }
 
-/** Caches traces per session. They depend only on the stacks and the spec, so all tests of a submission share them. */
-const traceCache = new WeakMap<Session, Map<string, Promise<ParsedTrace>>>();
+/**
+ * Traces depend only on the stacks and the spec, so a suite's tests share them. A generated case has a binding of its
+ * own, so fuzzing doesn't accumulate traces.
+ */
+const traceCache = new WeakMap<Session['binding'], Map<string, Promise<ParsedTrace>>>();
 
 /** Runs one comparison: simulates the runs that the submission requests and reports failures. */
 class Comparison {
@@ -187,8 +190,8 @@ class Comparison {
   }
 
   #getTrace(spec: RunSpec): Promise<ParsedTrace> {
-    const cache = traceCache.get(this.#session) ?? new Map<string, Promise<ParsedTrace>>();
-    traceCache.set(this.#session, cache);
+    const cache = traceCache.get(this.#session.binding) ?? new Map<string, Promise<ParsedTrace>>();
+    traceCache.set(this.#session.binding, cache);
     const parsed = cache.get(specKey(spec)) ?? this.#run(spec);
     cache.set(specKey(spec), parsed);
     return parsed;
