@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { mapInBatches } from '../harness/suite/in-batches.ts';
 import { searchForFailure } from '../runner/fuzz.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { realBundle } from '../testing/workbook.ts';
@@ -13,7 +14,7 @@ export const FUZZ_SECONDS = 10;
 /** Each design gets its own range of seeds, none of which was used to develop the targets. */
 const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
 
-/** Fuzzes each correct design of a task on all cores. */
+/** Fuzzes the correct designs of a task, each on one core. */
 export async function measureFuzzing(
   root: string,
   id: string,
@@ -32,13 +33,13 @@ export async function measureFuzzing(
     const toolkit = toolkitIn(realBundle());
     const failed: string[] = [];
     let runs = 0;
-    for (const [i, [name, submission]] of designs.entries()) {
+    await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
       const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
       const { cases, failingSeed, result } = await searchForFailure({
         root,
         toolkit,
         task: withFuzzTest({ ...task, submission }),
-        workers: availableParallelism(),
+        workers: 1,
         firstSeed: SEEDS.first + i * SEEDS.perDesign,
         seeds: null,
         savedSeeds: [],
@@ -47,7 +48,7 @@ export async function measureFuzzing(
       if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
       else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
       runs += cases;
-    }
+    });
     log(`${id}: ${runs} generated cases; failures: ${failed.join(', ') || 'none'}`);
     return { designs: designs.length, tests: designs.length, runs, failed };
   });

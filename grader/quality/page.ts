@@ -125,7 +125,7 @@ function falseFailureSection({ tasks, tallies: { designs, idle, fuzz }, scripts 
       : ` For ${unverified === sweeps.length ? 'all' : unverified} of them the record does not identify the scripts, so a script added during or after the sweep had fewer seeds, or none.`;
   return [
     '## False failures',
-    `The correct designs of a task share ${formatNumber(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.concurrency} gradings at once, an idle one runs one per processor. Fuzzing gives each design ${FUZZ_SECONDS} seconds on all cores, and counts each generated case as a run.`,
+    `The correct designs of a task share ${formatNumber(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.concurrency} gradings at once, an idle one runs one per processor. Fuzzing gives each design ${FUZZ_SECONDS} seconds on one core, and counts each generated case as a run.`,
     table(
       ['Machine', 'Designs', 'Tests', 'Runs', 'False failures'],
       [row('Busy', designs), row('Idle', idle), row('Fuzzing', fuzz)],
