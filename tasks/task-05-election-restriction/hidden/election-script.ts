@@ -124,8 +124,10 @@ export class ElectionScript {
     const [random, state] = [this.#random, this.#state];
     this.#adopt(drawLaterTerm(random, state.currentTerm));
     const entries = drawEntries(random, state.currentTerm, 12);
-    if (entries.length > 0)
-      state.log = [...state.log.slice(0, drawIndex(random, state.commitIndex, state.log.length)), ...entries];
+    const kept = drawIndex(random, state.commitIndex, state.log.length);
+    // The log often changes without changing its length.
+    const lengthMax = kept < state.log.length && random.chance(0.5) ? state.log.length : Infinity;
+    if (entries.length > 0) state.log = [...state.log.slice(0, kept), ...entries].slice(0, lengthMax);
     state.leaderId = random.pick(this.#setup.peers);
     this.#sets = { ...state, heardAtMs: this.#nowMs };
     this.#nowMs += random.pick([TIMEOUT_MS, 160]);

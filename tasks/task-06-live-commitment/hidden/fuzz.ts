@@ -1,5 +1,6 @@
 import {
   commonDimensions,
+  crash,
   drawCluster,
   drawCounter,
   drawList,
@@ -12,6 +13,7 @@ import {
   raftSpace,
   simulate,
   swarm,
+  wait,
   type Call,
   type CallOutcome,
   type ConfigurationSpace,
@@ -47,6 +49,13 @@ export const space: ConfigurationSpace = {
       ...commonDimensions.load,
       // A leader may resend all unconfirmed entries with each command, which is too slow to simulate with many peers.
       'a flood of requests': ({ servers }) => ({ everyMs: 800, forMs: 1200, burst: Math.ceil(110 / servers) }),
+    },
+    outage: {
+      'no long outage': {},
+      'a long outage': ({ servers }, random) => ({
+        script: [wait(500), crash(`S${random.between(1, servers)}`), wait(Math.round(60_000 / servers))],
+        messageLimitFactor: 20,
+      }),
     },
     commands: {
       ...raftSpace.dimensions['commands'],

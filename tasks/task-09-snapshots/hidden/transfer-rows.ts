@@ -69,8 +69,10 @@ function drawReceiver(random: Random, { history, message }: Transfer) {
   const forks = history
     .entries(base + 1, Math.min(lastIndex, message.lastIncludedIndex))
     .flatMap(({ term }, i) => (term > Math.max(1, termOf(base + i)) ? [base + i] : []));
-  const agreed = forks.length > 0 && random.chance(0.4) ? random.pick(forks) : lastIndex;
-  const conflicting: LogEntry = { term: termOf(agreed + 1) - 1, command: { op: 'noop' } };
+  const agreed = forks.length > 0 && random.chance(0.6) ? random.pick([...forks, ...forks.slice(-1)]) : lastIndex;
+  // As in Fig. 8, the entries that lose may have a later term than those that replace them.
+  const isLater = termOf(agreed + 1) < history.currentTerm && random.chance(0.5);
+  const conflicting: LogEntry = { term: termOf(agreed + 1) + (isLater ? 1 : -1), command: { op: 'noop' } };
   const entries = (from: Index, to: Index): LogEntry[] =>
     history.entries(from, to).map((entry, i) => (from + i > agreed ? conflicting : entry));
   const commitIndex = random.chance(0.7) ? random.between(base, agreed) : agreed;

@@ -102,7 +102,8 @@ async function drawAnswers(
   const refusing = random.chance(0.3) ? drawSubset(random, asked) : [];
   const rivals: Ballot[] = [];
   while (refusing.length > 0 && rivals.length < 4) rivals.push(await makeBallot(rivals.at(-1) ?? n, 'C6'));
-  return shuffled(asked, random).map((from): Answer => ({
+  // An acceptor may refuse a duplicated prepare again, having promised more in between.
+  return shuffled([...asked, ...drawSubset(random, refusing)], random).map((from): Answer => ({
     from,
     request: { type: 'prepare', n },
     reply: refusing.includes(from)

@@ -89,11 +89,22 @@ function drawReplicaRow(random: Random): Row<PbftState> {
   const replica = drawReplica(random);
   const { self, servers, primary, view, low, high, f } = replica;
   const firstTimestamp = drawCounter(random, 1);
+  const requests: Signed<PbftRequest>[] = [];
+  const senders = clients.slice(0, random.between(1, clients.length));
   const slots = drawList(random, f === 1 ? random.pick([3, 3, 12]) : 2, (i) => {
     // A backup also gets old and repeated timestamps.
-    const timestamp = firstTimestamp + (self !== primary && random.chance(0.4) ? random.between(0, i) : i);
+    const timestamp = firstTimestamp + (self !== primary && random.chance(0.5) ? random.between(0, i + 3) : i);
     const op = putOp('x', random.chance(0.6) ? random.pick(edgeValues) : 'a');
-    return drawSlot(random, replica, requestOf(random.pick(clients), timestamp, op), low + i + 1);
+    const request = requestOf(random.pick(senders), timestamp, op);
+    const seq = low + i + 1;
+    // A faulty primary copies the signature of a request that the backup has already verified.
+    const forged =
+      self !== primary && i > 0 && random.chance(0.3) ? [{ ...random.pick(requests), timestamp: timestamp + 20 }] : [];
+    requests.push(request);
+    return [
+      ...forged.map((one) => ballots(one, { view, seq }).prePrepare(primary)),
+      ...drawSlot(random, replica, request, seq),
+    ];
   });
   const order = self === primary ? 'ascending' : random.pick(['ascending', 'descending', 'mixed']);
   const inOrder = (order === 'descending' ? slots.toReversed() : slots).flat();
