@@ -1,7 +1,7 @@
-import { canonicalText, shuffled, type Random } from '#harness/suite';
+import { canonicalText, shuffled, withFieldsReversed, type Random } from '#harness/suite';
 import type { Command, Plain } from '#tasks/task-04-state-machine';
 import { cas, done, found, get, noop, refused, remove, set, type Step } from './commands.ts';
-import { drawKeys, drawLookAlike, drawValue, reordered } from './values.ts';
+import { drawKeys, drawLookAlike, drawValue } from './values.ts';
 
 const unknownOperations: readonly string[] = [
   'increment',
@@ -52,7 +52,7 @@ export class ModelStore {
     const shift = this.#random.between(0, 1);
     return [
       ...entries.map(([key]) => remove(key)),
-      ...entries.map(([key], i) => set(key, reordered(entries.at(i - shift)?.[1]))),
+      ...entries.map(([key], i) => set(key, withFieldsReversed(entries.at(i - shift)?.[1]))),
     ];
   }
 
@@ -69,8 +69,8 @@ export class ModelStore {
       () => get(key),
       () => set(key, similar),
       () => remove(key),
-      () => cas(key, reordered(stored), drawValue(random)),
-      () => cas(key, reordered(stored), random.pick([similar, stored, null])),
+      () => cas(key, withFieldsReversed(stored), drawValue(random)),
+      () => cas(key, withFieldsReversed(stored), random.pick([similar, stored, null])),
       () => cas(key, similar, 'new'),
       () => cas(key, similar, random.pick([stored, similar])),
       () => noop,

@@ -39,17 +39,6 @@ export function drawValue(random: Random, depth = 3): Plain {
 
 const fieldsOf = (value: object): [string, Plain][] => Object.entries(value) as [string, Plain][];
 
-/** Returns an equal value with the fields of every object in reverse order. */
-export function reordered(value: Plain): Plain {
-  if (Array.isArray(value)) return value.map(reordered);
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    fieldsOf(value)
-      .toReversed()
-      .map(([key, item]) => [key, reordered(item)]),
-  );
-}
-
 /** Draws a value that differs from this one in at most one detail. */
 export function drawLookAlike(random: Random, value: Plain): Plain {
   if (typeof value !== 'object' || value === null) return random.pick(scalarLookAlikes(value));
