@@ -34,6 +34,7 @@ export function renderQualityPage(stats: QualityPageData): string {
     '# Quality measurements',
     'Most figures here are **regression coverage**: tests and diagnosis rules were tuned until these cases passed, so the figures may overstate accuracy on new code. None comes from real learners. Percentages are rounded down. Totals combine [several commits](#commands-commits-and-hardware).',
     ...mutationSection(stats),
+    ...unexpectedBugSection(),
     ...diagnosisSection(stats),
     ...falseFailureSection(stats),
     ...speedSection(stats),
@@ -69,6 +70,23 @@ function mutationSection({ tasks, tallies: { suites, slips } }: QualityPageData)
     'The adjusted rate excludes survivors that `solutions/<task>/survivors.json` exempts as still correct. These exemptions are **model-labelled**, not proven. At ae7fd97d, 108 of the 784 covered a whole line or function instead of a specific mutation.',
     list(tasks, suites, findings),
     list(tasks, slips, findings),
+  ];
+}
+
+function unexpectedBugSection(): readonly string[] {
+  return [
+    '## Unexpected bugs',
+    'Models that saw the statements but not the tests wrote three deliberately unexpected bugs per task, and confirmed each with a script. The 60 bugs are **model-labelled**, are not in this repository, and were measured once, before any test was tuned to them.',
+    table(
+      ['Found by', 'Bugs'],
+      [
+        ['Grading at 8649c812, without generated cases', countAndShare(30, 60)],
+        ['Grading at 2cf7d3f8', countAndShare(40, 60)],
+        ['That grading, then 30 seconds of `grade fuzz` on two cores', countAndShare(46, 60)],
+      ],
+    ),
+    'The others needed inputs that no generator drew, such as over 100 replicas, or broke a rule that the tests leave open in order to accept other designs.',
+    'Fuzzing is not guided by coverage. In a trial at 945a0e56, half of the cases were mutations of cases that had reached a new branch or hit count. Over ten searches for each of eight bugs, that took 6,405 cases against 3,866 without guidance, and more for every bug. These bugs take under 100 cases on average, so the trial says little about rare ones.',
   ];
 }
 
