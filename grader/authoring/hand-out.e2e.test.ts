@@ -102,6 +102,10 @@ test('gives a learner starters, grading, hints and replays', async () => {
   );
   expect(replayed.code).toBe(0);
   expect(replayed.out).toContain('AppendEntries');
+  writeFileSync(join(out, file), reference);
+  expect((await grade('fuzz', 'task-03', '--seed', '1', '--seeds', '5', '--jobs', '1')).out).toContain(
+    '5 generated cases passed',
+  );
   for (const command of ['class', 'dev', 'handout']) {
     const { code, err } = await grade(command, 'task-03');
     expect(code).toBe(2);
@@ -147,6 +151,7 @@ test('keeps the learner’s code and refreshes untouched starters on update', as
   expect((await grade()).out).toMatch(new RegExp(`task-03 .*of ${points}\\b`));
   expect(read(file)).toBe('mine\n');
   expect(read(untouched)).toContain('As it is in the new version.');
+  expect((await grade('fuzz', 'task-03')).err).toContain('no fuzz targets');
   // Solutions are included only with --solutions.
   expect(await grade('solution', 'task-03')).toMatchObject({
     code: 2,
