@@ -46,6 +46,7 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
   return exitCodes.failed;
 }
 
+/** A cluster test may fail on a table row, which can't be played and so sorts last. */
 function scheduleLength({ failure }: TestResult): number {
-  return failure?.schedule?.length ?? Infinity;
+  return failure?.rows ? Infinity : (failure?.schedule?.length ?? Infinity);
 }

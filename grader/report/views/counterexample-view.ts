@@ -47,7 +47,7 @@ export function counterexampleView(result: TaskResult, root: string): Counterexa
     isExample: failure.rows !== undefined,
     headline: escapeText(headlineOf(test)),
     setting: escapeText(settingOf(test)),
-    steps: stepsOf(failure),
+    steps: stepsOf(failure, test.suite === FUZZ_TEST.suite ? 'replay' : '--details'),
     facts: factsOf(test),
     frame: failure.frame ? frameView(failure.frame, failure, result.file) : locationOnly(result, failure, root),
   };
@@ -84,9 +84,9 @@ function settingOf({
   return `Test: ${name}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }
 
-function stepsOf({ keyEvents, faultyEvent, schedule = [] }: Failure): readonly StepView[] {
+function stepsOf({ keyEvents, faultyEvent, schedule = [] }: Failure, shownBy: string): readonly StepView[] {
   if (!keyEvents)
-    return withoutMiddle(schedule).map((text) => ({
+    return withoutMiddle(schedule, shownBy).map((text) => ({
       number: '',
       text: escapeText(text),
       changes: [],
@@ -100,12 +100,12 @@ function stepsOf({ keyEvents, faultyEvent, schedule = [] }: Failure): readonly S
   }));
 }
 
-function withoutMiddle(lines: readonly string[]): readonly string[] {
+function withoutMiddle(lines: readonly string[], shownBy: string): readonly string[] {
   const { max, start, end } = INPUT_LINES;
   if (lines.length <= max) return lines;
   return [
     ...lines.slice(0, start),
-    `(${lines.length - start - end} more lines, shown by --details)`,
+    `(${lines.length - start - end} more lines, shown by ${shownBy})`,
     ...lines.slice(-end),
   ];
 }

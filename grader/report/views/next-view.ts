@@ -27,7 +27,8 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
   const replay = { command: `npx grade replay ${shortId(task)} --seed ${seed}`, does: 'the same run again' };
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'play it by hand, or another way' };
-  const canPlay = playableTasks().includes(task) && failed.some(({ suite }) => suite !== 'unit');
+  const canPlay =
+    playableTasks().includes(task) && failed.some(({ suite, failure }) => suite !== 'unit' && !failure?.rows);
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
   return {
     sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, cause?.lines?.[0] ?? cause?.line))}.`,
