@@ -45,12 +45,18 @@ function majorityOf({ matchIndex, lastDurableSelf }: QuorumView): { readonly ind
   };
 }
 
+/** Tags a row whose answer would be higher if the leader had written its whole log. */
+function tagsOf(view: QuorumView, lastIndex: number): readonly string[] {
+  return majorityOf({ ...view, lastDurableSelf: lastIndex }).index > majorityOf(view).index ? ['leader-disk-lags'] : [];
+}
+
 function quorumRow(random: Random): Row {
   const lastIndex = random.chance(0.003) ? LARGE_INDEX : random.pick([3, 0, 1, 6, 11, 30, 101, 257, 1001]);
   const view = drawView(random, lastIndex);
   const { index, because } = majorityOf(view);
   return {
     name: `${view.self} leads a cluster of ${view.voters.length}`,
+    tags: tagsOf(view, lastIndex),
     calls: [{ call: 'quorumMatch', with: view, ...(lastIndex > 300 && { hasLargeInput: true }) }],
     returns: index,
     because,
@@ -74,6 +80,7 @@ function commitRow(random: Random): Row {
   const termRule = `Entry ${index} is of ${isCurrent ? 'the current term, so it is committed' : 'an earlier term, so its copies don’t commit it'}.`;
   return {
     name: `${view.self} leads a cluster of ${view.voters.length} in term ${currentTerm}`,
+    tags: tagsOf(view, terms.length - 1),
     calls: [{ call: 'nextCommitIndex', with: view, ...(terms.length > 100 && { hasLargeInput: true }) }],
     returns: isCurrent ? index : commitIndex,
     because: `${because} ${index > commitIndex ? termRule : `So commitIndex stays ${commitIndex}.`}`,

@@ -399,8 +399,8 @@ const s3AsksAgain: readonly ScriptStep[] = [
   ...[1, 2, 3, 4].flatMap((): ScriptStep[] => [wait(30), { do: 'ask', node: 'S2', message: put('x') }]),
 ];
 
-test('stands for election though another keeps asking in vain', () =>
-  simulate({
+test('stands for election though another keeps asking in vain', async () => {
+  await simulate({
     scenario: {
       name: 'S1 is down; S3, whose log is too short, asks S2 again and again',
       servers: 3,
@@ -422,7 +422,9 @@ test('stands for election though another keeps asking in vain', () =>
     },
     checkers: ['ES', 'LC'],
     seeds: 3,
-  }));
+  });
+  await checkTimers(([_grant, ...refusals]) => refusals);
+});
 
 /**
  * S2 votes for S3 before its first election timeout (150 to 300 ms). It must then wait at least 150 ms before
@@ -472,7 +474,6 @@ test('puts its own election off when it has given its vote', async () => {
     checkers: ['ES', 'ONE-VOTE'],
     seeds: 8,
   });
-  await checkTimers();
 });
 
 test('recovers from crashes and flapping partitions with nothing lost', async () => {
@@ -500,5 +501,6 @@ test('recovers from crashes and flapping partitions with nothing lost', async ()
   await simulate(
     simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
   );
+  await checkTimers((all) => all.slice(0, 1));
   await sample(electionCalls, 25);
 });
