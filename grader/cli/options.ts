@@ -19,6 +19,11 @@ export const runOptions = {
   unsafe: { type: 'boolean', describe: 'With --isolated: run without the sandbox' },
 } as const;
 
+export const taskArgument = {
+  type: 'string',
+  describe: 'Task number, name or folder (default: the last task graded)',
+} as const;
+
 export const fuzzOption = { type: 'boolean', describe: 'Use the case that `grade fuzz` found' } as const;
 
 /** The options shared by commands that write a report. */

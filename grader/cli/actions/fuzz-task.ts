@@ -64,7 +64,14 @@ async function searchWithStatus(
   try {
     return await interruptible(async (signal) => {
       const outcome = await searchForFailure({
-        ...{ root, toolkit, task, workers, firstSeed, seeds, savedSeeds, signal },
+        root,
+        toolkit,
+        task,
+        workers,
+        firstSeed,
+        seeds,
+        savedSeeds,
+        signal,
         isTimeUp: () => elapsed() >= (seconds ?? Infinity),
         onProgress: (latest) => (progress = latest),
       });

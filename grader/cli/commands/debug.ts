@@ -15,7 +15,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
-import { fuzzOption, runOptions, suiteOptions, requireInteger } from '../options.ts';
+import { fuzzOption, runOptions, suiteOptions, requireInteger, taskArgument } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -32,10 +32,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
     'Pause in a debugger just before the call that causes a failure',
     (command) =>
       command
-        .positional('task', {
-          type: 'string',
-          describe: 'Task number, name or folder (default: the last task graded)',
-        })
+        .positional('task', taskArgument)
         .option('seed', { ...runOptions.seed, describe: 'Seed to run (default: the seed of the last failure)' })
         .option('fuzz', { ...fuzzOption, conflicts: ['test', 'schedule'] })
         .option('test', {

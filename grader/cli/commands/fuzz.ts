@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fuzzTask } from '../actions/fuzz-task.ts';
 import { resolveTask, withFuzzing } from '../actions/resolve-tasks.ts';
-import { requireInteger, runOptions, suiteOptions } from '../options.ts';
+import { requireInteger, runOptions, suiteOptions, taskArgument } from '../options.ts';
 import type { AddCommand } from '../session.ts';
 
 const SECONDS_DEFAULT = 60;
@@ -14,7 +14,7 @@ export const addFuzz: AddCommand = (yargs, session, finish) =>
     'Search for bugs with generated clusters and inputs; changes no points',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Task number, name or folder (default: the last task graded)' })
+        .positional('task', taskArgument)
         .options({
           time: {
             type: 'number',

@@ -10,7 +10,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
-import { fuzzOption } from '../options.ts';
+import { fuzzOption, taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
@@ -20,10 +20,7 @@ export const addHint: AddCommand = (yargs, session, finish) =>
     'Show the next hint for the last failure',
     (command) =>
       command
-        .positional('task', {
-          type: 'string',
-          describe: 'Task number, name or folder (default: the last task graded)',
-        })
+        .positional('task', taskArgument)
         .option('all', { type: 'boolean', default: false, describe: 'Show all hint levels at once' })
         .option('fuzz', fuzzOption)
         .example([

@@ -21,7 +21,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { fuzzOption, runOptions, suiteOptions, type RunArguments } from '../options.ts';
+import { fuzzOption, runOptions, suiteOptions, type RunArguments, taskArgument } from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -38,10 +38,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
     'Rerun one seed of a task and print its events',
     (command) =>
       command
-        .positional('task', {
-          type: 'string',
-          describe: 'Task number, name or folder (default: the last task graded)',
-        })
+        .positional('task', taskArgument)
         .options({
           seed: { ...runOptions.seed, describe: 'Seed to run (default: the seed of the last failure)' },
           isolated: runOptions.isolated,
