@@ -36,6 +36,7 @@ interface Worker {
 /** Checks generated cases in parallel processes, until one fails. */
 export async function searchForFailure(request: FuzzRequest): Promise<FuzzOutcome> {
   const { task, workers: count, firstSeed, seeds, savedSeeds, signal, isTimeUp, onProgress, ...environment } = request;
+  // Separate objects, because a message's task identifies its worker.
   const tasks = Array.from({ length: count }, () => ({ ...task }));
   const workers = tasks.map((): Worker => ({ passed: 0 }));
   const progress = (): FuzzProgress => ({

@@ -94,7 +94,7 @@ class Walk {
         const actual = locals.buildMove(local, happening, run, move.to);
         if (!isEqual(outcomeOf(actual), outcomeOf(move))) {
           node.close();
-          return (await this.#isExplained(state, local, happening)) ? undefined : this.#difference(actual);
+          return (await this.#dependsOnKeyOrderOrSeed(state, local, happening)) ? undefined : this.#difference(actual);
         }
         state = run.state;
       }
@@ -123,7 +123,7 @@ class Walk {
   }
 
   /** Exploration merges states that differ only in the order of their keys, which correct code may iterate over. */
-  async #isExplained(state: StateCopy, local: number, happening: number): Promise<boolean> {
+  async #dependsOnKeyOrderOrSeed(state: StateCopy, local: number, happening: number): Promise<boolean> {
     const explored = this.#locals.states.item(local).state;
     const isReordered =
       isEqual(state, explored) &&

@@ -75,9 +75,11 @@ export function generateFaults(
     // Episodes may overlap: each starts in its own interval and may last into the next.
     const startMs = fromMs + episode * lengthMs + random.between(0, lengthMs >> 1);
     const endMs = Math.min(toMs, startMs + random.between(lengthMs >> 2, lengthMs + (lengthMs >> 1)));
-    const own = profile.independent ? randomFor(random.next(), 'episode') : random;
-    const kind = profile.independent ? pickByRendezvous(profile.kinds, own.next()) : random.pick(profile.kinds);
-    faults.push(...generateEpisode(kind, { servers, clients }, startMs, endMs, own));
+    const episodeRandom = profile.independent ? randomFor(random.next(), 'episode') : random;
+    const kind = profile.independent
+      ? pickByRendezvous(profile.kinds, episodeRandom.next())
+      : random.pick(profile.kinds);
+    faults.push(...generateEpisode(kind, { servers, clients }, startMs, endMs, episodeRandom));
   }
   faults.push({ atMs: toMs, action: { do: 'heal' } });
   return faults.sort((a, b) => a.atMs - b.atMs);

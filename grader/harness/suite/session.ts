@@ -240,7 +240,10 @@ export class Session {
     this.binding.emit({ kind: 'told', test: this.#test, run });
   }
 
-  /** The number of completed runs in the current test. In a generated case it is the seed, so that the case replays alone. */
+  /**
+   * The number of completed runs in the current test, which selects the runs that are checked for determinism. A
+   * generated case uses its seed instead, so that the selection doesn't depend on earlier cases.
+   */
   get runs(): number {
     return this.#caseSeed ?? this.#stats.runs;
   }

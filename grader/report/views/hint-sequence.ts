@@ -119,7 +119,7 @@ function ruleFor({ name, source, verdict, failure }: FailedTestResult, task: str
 }
 
 function pointerFor(
-  { suite, failure: { frame, location } }: CounterexampleAdvice['test'],
+  { suite, failure: { frame, location } }: FailedTestResult,
   cause: Cause | undefined,
   task: string,
 ): string {

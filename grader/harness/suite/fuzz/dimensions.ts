@@ -1,7 +1,8 @@
 import { serversOf } from '../../cluster/circumstances.ts';
+import { instantDisk } from '../../disk/disk.ts';
 import type { Dimension } from './space.ts';
 
-/** Dimensions that suit most protocols. Levels under which progress is not owed end before liveness is checked. */
+/** Dimensions that suit most protocols. Levels that can prevent progress set `stabilizes`. */
 export const commonDimensions = {
   links: {
     'ordinary links': {},
@@ -15,7 +16,7 @@ export const commonDimensions = {
   },
   disks: {
     'fast disks': {},
-    'instant writes': { disk: { writeMsMin: 0, writeMsMax: 0 } },
+    'instant writes': { disk: instantDisk },
     'slow disks': { disk: { writeMsMin: 5, writeMsMax: 15 }, stabilizes: true },
     'erratic disks': { disk: { writeMsMin: 0, writeMsMax: 60 }, stabilizes: true },
   },

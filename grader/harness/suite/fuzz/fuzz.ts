@@ -38,9 +38,7 @@ export function defineSample(session: Session) {
   return async (target: FuzzTarget, count: number): Promise<void> => {
     if (session.binding.options.onlyScripts) return;
     for (let seed = 1; seed <= count; seed++) {
-      const generated = new GeneratedCase(session, target, seed);
-      const failed = await generated.findFailure();
-      if (failed) await generated.report(failed);
+      await new GeneratedCase(session, target, seed).check();
     }
   };
 }
@@ -52,8 +50,7 @@ export function defineFuzz(session: Session) {
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
     for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
       const generated = new GeneratedCase(session, randomFor(seed, 'fuzz target').pick(weighted), seed);
-      const failed = await generated.findFailure();
-      if (failed) await generated.report(failed);
+      await generated.check();
       if (options.tell === 'whole') await generated.rerun();
     }
   };

@@ -30,19 +30,21 @@ export class GeneratedCase {
   }
 
   /** Runs the case silently. Returns its failure, unless the reference fails it too. */
-  async findFailure(): Promise<TestFailure | undefined> {
+  async #findFailure(): Promise<TestFailure | undefined> {
     const random = recordChoices(randomFor(this.#seed, 'generated case'));
     this.#choices = random.choices;
     const failed = await this.#attempt(random, 'submission');
-    const shared = failed && (await this.#attempt(replayChoices(this.#choices), 'reference'));
-    if (!shared) return failed;
-    const { during = '', summary, got } = shared.failure;
+    const referenceFailure = failed && (await this.#attempt(replayChoices(this.#choices), 'reference'));
+    if (!referenceFailure) return failed;
+    const { during = '', summary, got } = referenceFailure.failure;
     this.#session.disregard({ during, seed: this.#seed, summary: got === undefined ? summary : `${summary} (${got})` });
     return undefined;
   }
 
-  /** Shrinks the case and throws its failure, with the details that reports need. */
-  async report(failed: TestFailure): Promise<never> {
+  /** Runs the case. If it fails, shrinks it and throws the failure with the details that reports need. */
+  async check(): Promise<void> {
+    const failed = await this.#findFailure();
+    if (!failed) return;
     const { untilFailure, tell } = this.#session.binding.options;
     if (untilFailure) throw failed;
     if (tell !== 'whole' && isShrinkable(failed)) await this.#shrink(failed);

@@ -13,7 +13,7 @@ export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload'>
   readonly faults: readonly FaultKind[];
   readonly forMs: Milliseconds;
   readonly faultEveryMs: Milliseconds;
-  /** Skips the liveness check, because progress is not owed. */
+  /** Skips the liveness check, because correct code may stall under these settings. */
   readonly safetyOnly?: boolean;
 }
 
@@ -52,6 +52,7 @@ export function drawConfiguration(space: ConfigurationSpace, random: Random): Co
     levels: Object.values(space.dimensions).flatMap((dimension) => {
       const others = Object.keys(dimension).slice(1);
       const defaultShare = Math.max(2, others.length >> 1);
+      // A negative index selects the default level, which is not listed.
       return others[random.between(-defaultShare, others.length - 1)] ?? [];
     }),
     faults: drawSubset(random, space.faults),
@@ -96,7 +97,7 @@ function settingsOf(
   return settings;
 }
 
-/** Estimates how many times an ordinary run's messages these settings need. */
+/** Estimates the run's number of messages, as a multiple of an ordinary run's. */
 function relativeSize({ servers, forMs, everyMs, burst = 1 }: Settings): number {
   const ratios = [
     (servers / ordinaryRun.servers) ** 2,
