@@ -192,7 +192,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['tasks/*/*.ts', 'solutions/**/*.ts'],
+      files: ['tasks/*/*.ts', 'tasks/electives/*/*.ts', 'solutions/**/*.ts'],
       rules: {
         ...noImport('^([^#]|#harness/|#mistake$)', 'A part imports its contract and #harness, nothing else.'),
         // A starter's bodies are not written yet, and async parts may await nothing.
@@ -201,7 +201,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'],
+      files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'],
       rules: {
         'no-restricted-imports': [
           'error',
@@ -219,7 +219,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['tasks/*/hidden/*.ts'],
+      files: ['tasks/**/hidden/*.ts'],
       rules: noImport(
         '^([^#.]|[.][.]|#harness$|#mistake$)',
         'A hidden suite imports #harness/suite, its contract and the files beside it, nothing else.',

@@ -9,6 +9,8 @@ import { copyTask } from './testing/copy-task.ts';
 import { stubsOf, withStubs } from './testing/partly-written.ts';
 import { nextView } from './report/views/next-view.ts';
 import { emptyWorkbook } from './testing/workbook.ts';
+import { solutionFolder, taskFolder, taskSubpath } from './workbook/task-folders.ts';
+import { isElective } from './workbook/task-id.ts';
 
 const { tasks, broken } = await discover(join(import.meta.dirname, '..'));
 const ids = tasks.map(({ id }) => id);
@@ -17,7 +19,7 @@ const { spawnGrade } = gradeIn(book);
 
 /** One seed per scenario is enough here: `npm run test:suites` uses all the seeds that learners get. */
 async function gradeAll() {
-  const { out, err } = await spawnGrade('all', '--seeds', '1', '--json');
+  const { out, err } = await spawnGrade('all', ...ids.filter(isElective), '--seeds', '1', '--json');
   expect(err).toBe('');
   const { tasks: results } = JSON.parse(out) as RunResult;
   return new Map(results.map((result) => [result.task, result]));
@@ -52,11 +54,11 @@ describe('the first half of the reference', () => {
   let graded: Awaited<ReturnType<typeof gradeAll>>;
   beforeAll(async () => {
     for (const { id, manifest } of divisible) {
-      const read = (folder: string): string => readFileSync(join(book.root, folder, id, manifest.file), 'utf8');
+      const read = (folder: string): string => readFileSync(join(book.root, folder, taskSubpath(id), manifest.file), 'utf8');
       const names = stubsOf(read('tasks'));
       const count = Math.floor(names.length / 2);
       written.set(id, names.slice(0, count));
-      book.write(`tasks/${id}/${manifest.file}`, withStubs(read('solutions'), names.slice(count)));
+      book.write(`${taskFolder(id)}/${manifest.file}`, withStubs(read('solutions'), names.slice(count)));
     }
     graded = await gradeAll();
   }, 600_000);
@@ -72,7 +74,7 @@ describe('the reference', () => {
   let graded: Awaited<ReturnType<typeof gradeAll>>;
   beforeAll(async () => {
     for (const { id, manifest } of tasks) {
-      copyFileSync(join(book.root, 'solutions', id, manifest.file), join(book.root, 'tasks', id, manifest.file));
+      copyFileSync(join(book.root, solutionFolder(id), manifest.file), join(book.root, taskFolder(id), manifest.file));
     }
     graded = await gradeAll();
   }, 600_000);

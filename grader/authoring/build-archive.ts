@@ -7,6 +7,7 @@ import { referencesIn } from '../workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
 import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
+import { TASK_FOLDERS, taskFolder } from '../workbook/task-folders.ts';
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
@@ -20,11 +21,11 @@ export async function buildArchive(
   { solutions, publicOnly }: { readonly solutions: boolean; readonly publicOnly: boolean },
 ): Promise<Omit<WorkbookArchive, 'open'>> {
   const suites = tasks.flatMap(({ id, manifest }) =>
-    manifest.tests.map(({ suite }) => `tasks/${id}/hidden/${suite}.test.ts`),
+    manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`),
   );
   // Fuzz targets would reveal what the withheld suites check.
-  const targets = publicOnly ? [] : tasks.flatMap(({ id }) => globWorkbook(root, `tasks/${id}/${FUZZ_FILE}`));
-  const mistakes = ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
+  const targets = publicOnly ? [] : tasks.flatMap(({ id }) => globWorkbook(root, `${taskFolder(id)}/${FUZZ_FILE}`));
+  const mistakes = [`${TASK_FOLDERS}/mistakes/*.ts`, 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
     globWorkbook(root, pattern),
   );
   const references = [...referencesIn(root).values()].map((file) => archiveKey(root, file));

@@ -1,6 +1,7 @@
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Variant } from './variants.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
@@ -144,7 +145,7 @@ function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
     .flatMap(({ variant, result }) =>
       result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
         truncateProblems([...new Set(suiteProblems)]).map(
-          (problem) => `tasks/${variant.task.id}/hidden/${suite}.test.ts, test “${name}”: ${problem}`,
+          (problem) => `${taskFolder(variant.task.id)}/hidden/${suite}.test.ts, test “${name}”: ${problem}`,
         ),
       ),
     );

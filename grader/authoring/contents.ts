@@ -5,6 +5,7 @@ import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 const POINTS_PER_TASK = 20;
 
@@ -163,6 +164,6 @@ export function unknownMistakeProblems(
     .map(({ mistake }) => mistake)
     .filter((mistake) => !allowed.some(({ id }) => id === mistake));
   return [...new Set(unknownIds)].map(
-    (id) => `solutions/${task}/mutants.ts refers to ${id}, and no file in a mistakes/ folder has that id.`,
+    (id) => `${solutionFolder(task)}/mutants.ts refers to ${id}, and no file in a mistakes/ folder has that id.`,
   );
 }

@@ -15,6 +15,8 @@ import {
 } from './learners-pages.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { buildArchive } from './build-archive.ts';
+import { TASK_FOLDERS, taskFolder } from '../workbook/task-folders.ts';
+import { withoutElectives } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
 
@@ -34,7 +36,7 @@ const LEARNER_FILES: FilePatterns = {
     'tasks/ctx.md',
     'tasks/glossary.md',
     'tasks/comparisons/*.md',
-    'tasks/task-*/{README.md,contract.ts,interview.md}',
+    `${TASK_FOLDERS}/{README.md,contract.ts,interview.md}`,
   ],
   ignore: [...MAINTAINER_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
 };
@@ -81,7 +83,7 @@ export async function writeHandout(
     // Otherwise npm would set the mode on install, and git would show that as a change by the learner.
     if (contents.toString().startsWith('#!')) await chmod(join(folder, file), 0o755);
   }
-  return { files: all.size, points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) };
+  return { files: all.size, ...workbookPoints(tasks, publishedTasks) };
 }
 
 /** A folder that contains only `.git` counts as empty. */
@@ -89,6 +91,10 @@ export async function isOccupied(folder: string): Promise<boolean> {
   if (!existsSync(folder)) return false;
   const names = await readdir(folder).catch(() => ['not a folder']);
   return names.some((name) => name !== '.git');
+}
+
+function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[]): HandoutPoints {
+  return { points: maxPointsOf(withoutElectives(publishedTasks)), allPoints: maxPointsOf(withoutElectives(tasks)) };
 }
 
 function withPublicTests(task: Task): Task {
@@ -119,15 +125,15 @@ async function collectPlainFiles(
   else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text, manifest.workspaces));
   const adaptPage = await createPageAdapter(
     root,
-    { points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) },
+    workbookPoints(tasks, publishedTasks),
     solutions,
   );
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
     await edit(page, adaptPage);
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
-    files.set(`tasks/${id}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
+    files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
     await edit(
-      `tasks/${id}/README.md`,
+      `${taskFolder(id)}/README.md`,
       createStatementAdapter({
         points: maxPointsOf(publishedTasks.slice(i, i + 1)),
         allPoints: maxPointsOf(tasks.slice(i, i + 1)),

@@ -6,6 +6,7 @@ import {
   type SourceFile,
   type VariableDeclaration,
 } from 'ts-morph';
+import { isElective, shortId, taskNumber } from '../workbook/task-id.ts';
 
 const LINE_WIDTH = 120;
 
@@ -44,8 +45,8 @@ export function makeStarter(reference: string, task: { readonly id: string; read
   if (UNWRAPPED_STARTERS.has(task.id)) unwrapSignatures(file);
   importNotWritten(file);
   dropUnusedImports(file);
-  const number = task.id.replace(/^task-0*(\d+)-.*$/, '$1');
-  const header = `// Task ${number}: ${task.title}. The statement is in README.md beside this file; \`npx grade ${task.id.slice(0, 7)}\` grades it.\n\n`;
+  const label = isElective(task.id) ? 'Elective' : `Task ${taskNumber(task.id)}`;
+  const header = `// ${label}: ${task.title}. The statement is in README.md beside this file; \`npx grade ${shortId(task.id)}\` grades it.\n\n`;
   return `${header}${breakLongImport(file.getFullText().trim())}\n`;
 }
 

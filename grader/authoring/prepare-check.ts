@@ -14,6 +14,7 @@ import {
 import { loadStarter } from './starter-of.ts';
 import { buildMixes } from './mixes.ts';
 import { readMutants, buildVariants, type Variant } from './variants.ts';
+import { SOLUTION_FOLDERS } from '../workbook/task-folders.ts';
 
 /** The inputs of `grade dev check`, collected before any test runs. */
 export interface PreparedCheck {
@@ -90,7 +91,7 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
 
 /** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */
 async function readAllMutantLabels(root: string): Promise<readonly MutantLabel[]> {
-  const tasks = new Set(globWorkbook(root, 'solutions/*/*mutants.ts').map((file) => basename(dirname(file))));
+  const tasks = new Set(globWorkbook(root, `${SOLUTION_FOLDERS}/*mutants.ts`).map((file) => basename(dirname(file))));
   const lists = await Promise.all([...tasks].map((task) => readMutants(root, task)));
   return lists.flatMap((mutants) => mutants ?? []).map(({ mistake, second = false }) => ({ mistake, second }));
 }

@@ -6,6 +6,7 @@ import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
 import { applyMutant, type PuzzlePlan } from './mutant.ts';
 import { readMutants } from './variants.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 /** A puzzle without its solution. In a puzzle, a player chooses steps until buggy code violates an invariant. */
 export interface PlannedPuzzle {
@@ -58,7 +59,7 @@ export async function readPlannedPuzzles(root: string, task: string): Promise<re
       if (!puzzle) return [];
       const buildPuzzle = async (): Promise<PlannedPuzzle> => {
         const mutated = await applyMutant(await readFile(designs?.get(design) ?? '', 'utf8'), mutant);
-        if ('problem' in mutated) throw new Error(`solutions/${task}/mutants.ts: ${mutated.problem}.`);
+        if ('problem' in mutated) throw new Error(`${solutionFolder(task)}/mutants.ts: ${mutated.problem}.`);
         return { plan: puzzle, mistake, code: mutated.code };
       };
       return [buildPuzzle()];
@@ -81,5 +82,5 @@ export async function writePuzzleSolutions(root: string, task: string, solutions
 }
 
 function solutionsPath(root: string, task: string): string {
-  return join(root, 'solutions', task, 'puzzles.json');
+  return join(root, solutionFolder(task), 'puzzles.json');
 }

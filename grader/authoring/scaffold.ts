@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isCommand } from '../workbook/command-words.ts';
+import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
 
 const NUMBER_MAX = 99;
 
@@ -27,14 +28,14 @@ interface TemplateValues {
 
 /** Each template and its output path. */
 const outputs = [
-  ['task/README.md', ({ id }) => `tasks/${id}/README.md`],
-  ['task/task.json', ({ id }) => `tasks/${id}/task.json`],
-  ['task/contract.ts', ({ id }) => `tasks/${id}/contract.ts`],
-  ['task/interview.md', ({ id }) => `tasks/${id}/interview.md`],
-  ['task/unit.test.ts', ({ id }) => `tasks/${id}/hidden/unit.test.ts`],
-  ['task/mistake.ts', ({ id, prefix }) => `tasks/${id}/mistakes/${prefix.toLowerCase()}-half.ts`],
-  ['solution/reference.ts', ({ id, slug }) => `solutions/${id}/${slug}.ts`],
-  ['solution/mutants.ts', ({ id }) => `solutions/${id}/mutants.ts`],
+  ['task/README.md', ({ id }) => `${taskFolder(id)}/README.md`],
+  ['task/task.json', ({ id }) => `${taskFolder(id)}/task.json`],
+  ['task/contract.ts', ({ id }) => `${taskFolder(id)}/contract.ts`],
+  ['task/interview.md', ({ id }) => `${taskFolder(id)}/interview.md`],
+  ['task/unit.test.ts', ({ id }) => `${taskFolder(id)}/hidden/unit.test.ts`],
+  ['task/mistake.ts', ({ id, prefix }) => `${taskFolder(id)}/mistakes/${prefix.toLowerCase()}-half.ts`],
+  ['solution/reference.ts', ({ id, slug }) => `${solutionFolder(id)}/${slug}.ts`],
+  ['solution/mutants.ts', ({ id }) => `${solutionFolder(id)}/mutants.ts`],
 ] as const satisfies readonly (readonly [string, (values: TemplateValues) => string])[];
 
 /** Creates the folders of a new task. Returns its id, or a message explaining the failure. */
@@ -133,7 +134,7 @@ async function render(folder: string, values: TemplateValues): Promise<ReadonlyM
   }
   // ts-morph takes half a second to load.
   const { makeStarter } = await import('./make-starter.ts');
-  const reference = files.get(`solutions/${values.id}/${values.slug}.ts`) ?? '';
-  files.set(`tasks/${values.id}/${values.slug}.ts`, makeStarter(reference, values));
+  const reference = files.get(`${solutionFolder(values.id)}/${values.slug}.ts`) ?? '';
+  files.set(`${taskFolder(values.id)}/${values.slug}.ts`, makeStarter(reference, values));
   return files;
 }

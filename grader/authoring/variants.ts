@@ -5,6 +5,7 @@ import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import { mutantName, applyMutant, type Mutant, type UnnamedMutant } from './mutant.ts';
 import { loadStarter } from './starter-of.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 /**
  * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result:
@@ -43,7 +44,7 @@ export async function buildVariants(root: string, { own: _own, ...task }: Task, 
   if (designs === null) {
     return {
       variants: [],
-      problems: [`solutions/${task.id} needs exactly one TypeScript file besides mutants.ts: the reference.`],
+      problems: [`${solutionFolder(task.id)} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
   const starter = join(folder, `${task.id}-starter.ts`);
@@ -69,7 +70,7 @@ async function buildMutantVariants(
   if (definitions === null)
     return {
       variants: [],
-      problems: [`solutions/${task.id}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
+      problems: [`${solutionFolder(task.id)}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
     };
   const problems: string[] = [];
   const built = await Promise.all(
@@ -81,7 +82,7 @@ async function buildMutantVariants(
           ? { problem: `${mutantName(mutant)}: there is no design ${design}` }
           : await applyMutant(await readFile(file, 'utf8'), mutant);
       if ('problem' in mutated) {
-        problems.push(`solutions/${task.id}/mutants.ts: ${mutated.problem}.`);
+        problems.push(`${solutionFolder(task.id)}/mutants.ts: ${mutated.problem}.`);
         return [];
       }
       const submission = join(folder, `${task.id}-mutant-${i + 1}.ts`);
@@ -102,7 +103,7 @@ export async function readMutants(root: string, task: string): Promise<readonly 
 
 /** Reads `mutants.ts` and every `<name>.mutants.ts` of a task. Returns null if none exists. */
 async function readAllMutants(root: string, task: string): Promise<readonly (Mutant | UnnamedMutant)[] | null> {
-  const files = globWorkbook(root, `solutions/${task}/*mutants.ts`);
+  const files = globWorkbook(root, `${solutionFolder(task)}/*mutants.ts`);
   const lists = await Promise.all(files.map((file) => importMutantFile(join(root, file))));
   return files.length === 0 ? null : lists.flat();
 }

@@ -19,6 +19,7 @@ import { plain } from '../report/terminal/paint.ts';
 import { runLines } from '../report/terminal/run-lines.ts';
 import { run } from '../runner/run.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
+import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
 
 /*
  * Measures the time from saving a file to the report of `grade watch`, against a cold run in the same process and
@@ -47,14 +48,14 @@ function makeWorkbook(): string {
     `import { main } from ${cli}; process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(bundleFolder)}, argv: process.argv.slice(2) });`,
   );
   mkdirSync(join(root, 'tasks'));
-  cpSync(join(repository, 'tasks', taskId), join(root, 'tasks', taskId), { recursive: true });
+  cpSync(join(repository, taskFolder(taskId)), join(root, taskFolder(taskId)), { recursive: true });
   return root;
 }
 
 const root = makeWorkbook();
 const [task] = (await discover(root)).tasks;
 if (!task) throw new Error(`There is no task ${taskId}.`);
-const referenceSource = readFileSync(join(repository, 'solutions', taskId, task.manifest.file), 'utf8');
+const referenceSource = readFileSync(join(repository, solutionFolder(taskId), task.manifest.file), 'utf8');
 const mutantSource = referenceSource.replace(' && termAt(candidate) === currentTerm', '');
 let count = 0;
 const save = (source: string): void => writeFileSync(task.submission, `${source}// ${(count += 1)}\n`);

@@ -5,6 +5,7 @@ import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { Task } from '../results/model.ts';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import type { Entrant } from './download.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /** The files that affect the results of every task. Code that only displays results is left out. */
 const SHARED: FilePatterns = {
@@ -18,7 +19,7 @@ const SHARED: FilePatterns = {
 };
 
 function taskFiles(id: string): FilePatterns {
-  return { required: [`tasks/${id}/task.json`], optional: [`tasks/${id}/{contract.ts,hidden/**,mistakes/**}`] };
+  return { required: [`${taskFolder(id)}/task.json`], optional: [`${taskFolder(id)}/{contract.ts,hidden/**,mistakes/**}`] };
 }
 
 /**

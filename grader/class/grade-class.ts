@@ -14,6 +14,7 @@ import type { WorkbookNames } from './find-files.ts';
 import { readSubmission, type Submission, type SubmittedFile } from './read-submission.ts';
 import type { Entrant } from './download.ts';
 import { Stopwatch } from './stopwatch.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 export interface ClassRequest {
   /** The workbook's folder. */
@@ -205,7 +206,7 @@ function sourceMetadata(source: SubmittedSource['source']): Pick<StoredTask, 'co
 function withSources(task: Task, { tasks }: Submission): Task {
   const withSource = (one: Task): Task => {
     const source =
-      tasks.get(one.id)?.source ?? missingFileProblem(`tasks/${one.id}/${one.manifest.file}`, 'was not submitted');
+      tasks.get(one.id)?.source ?? missingFileProblem(`${taskFolder(one.id)}/${one.manifest.file}`, 'was not submitted');
     return { ...one, handedIn: { source, ignored: [] } };
   };
   return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };

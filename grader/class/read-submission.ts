@@ -11,6 +11,7 @@ import { findFiles, isClutter, sortAndTruncate, type FoundFile, type WorkbookNam
 import { folderTree } from './folder-tree.ts';
 import type { SubmissionTree } from './tree.ts';
 import { zipTree } from './zip-tree.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /** The file to grade for a task, with its submission time and lateness if known. */
 export interface SubmittedFile extends SubmittedSource {
@@ -177,9 +178,9 @@ async function readFile(
   const folder = path.slice(0, -1);
   // `names` returns null if the path goes through a link.
   const names = await tree.names(folder);
-  if (!names) return { source: missingFileProblem(`tasks/${id}`, 'is empty or not a folder'), ignored: [] };
+  if (!names) return { source: missingFileProblem(taskFolder(id), 'is empty or not a folder'), ignored: [] };
   const ignored = folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isClutter(name)) : [];
-  return { source: await tree.read(path, `tasks/${id}/${file}`), ignored: sortAndTruncate([...ignored, ...inCopies]) };
+  return { source: await tree.read(path, `${taskFolder(id)}/${file}`), ignored: sortAndTruncate([...ignored, ...inCopies]) };
 }
 
 /** Chooses the latest copy within one folder. Chooses none if the files differ and their order is unclear. */

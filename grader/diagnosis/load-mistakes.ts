@@ -3,6 +3,7 @@ import type { BuildFailure } from 'esbuild';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
+import { TASK_FOLDERS, taskIdOf } from '../workbook/task-folders.ts';
 
 /** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
 export interface LoadedMistake extends Mistake {
@@ -20,7 +21,7 @@ const CANNOT_READ = "The mistake definitions can't be loaded.";
  * every invalid file.
  */
 export async function loadMistakes(root: string): Promise<readonly LoadedMistake[]> {
-  const files = ['tasks/*/mistakes/*.ts', `tasks/${SHARED}/*.ts`]
+  const files = [`${TASK_FOLDERS}/mistakes/*.ts`, `tasks/${SHARED}/*.ts`]
     .flatMap((pattern) => globWorkbook(root, pattern))
     .sort();
   const modules = await importAll(root, files);
@@ -31,7 +32,7 @@ export async function loadMistakes(root: string): Promise<readonly LoadedMistake
 }
 
 function locationOf(file: string): { readonly task: string | null; readonly file: string } {
-  const [, folder = ''] = file.split('/');
+  const folder = taskIdOf(file);
   return { task: folder === SHARED ? null : folder, file };
 }
 

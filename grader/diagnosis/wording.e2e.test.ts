@@ -11,6 +11,7 @@ import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 import { diagnose } from './diagnose.ts';
 import { loadMistakes } from './load-mistakes.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 const root = join(import.meta.dirname, '../..');
 const mistakes = await loadMistakes(root);
@@ -58,7 +59,7 @@ test('every kind that a shipped mistake selects occurs in its suites or in the g
   const readAll = (pattern: string): string => glob.sync(pattern, { cwd: root }).map(read).join('\n');
   const grader = readAll('grader/{harness,protocols}/**/!(*.test).ts');
   const unknown = shipped.flatMap(({ task, file }) => {
-    const suites = task === null ? '' : readAll(`tasks/${task}/hidden/*.ts`);
+    const suites = task === null ? '' : readAll(`${taskFolder(task)}/hidden/*.ts`);
     const kinds = [...read(file).matchAll(/[kK]inds?(?::| [=!]==| =) ('[^']*'|\[[^\]]*\])/g)].flatMap(
       ([selection]) => selection.match(/'(?!test'|rule'|trace'|code')[\w-]+'/g) ?? [],
     );

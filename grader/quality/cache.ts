@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
+import { SOLUTION_FOLDERS, solutionFolder, taskFolder, taskSubpath } from '../workbook/task-folders.ts';
 
 /**
  * Returns the cached result for these inputs, or measures and stores it. A lookup-only cache returns undefined on a
@@ -41,17 +42,18 @@ export function gradingInputs(root: string, task: string): Promise<string> {
     required: [
       GRADING_SOURCES,
       'package-lock.json',
-      'solutions/*/*.ts',
-      `tasks/${task}/{task.json,contract.ts,hidden/**}`,
+      `${solutionFolder(task)}/*.ts`,
+      `${taskFolder(task)}/{task.json,contract.ts,hidden/**}`,
     ],
-    ignore: ['solutions/*/*mutants.ts'],
+    optional: [`${SOLUTION_FOLDERS}/*.ts`],
+    ignore: [`${SOLUTION_FOLDERS}/*mutants.ts`],
   });
 }
 
 /** Returns the inputs of a task's verdicts and of the diagnoses of its mutants. */
 export async function diagnosisInputs(root: string, task: string): Promise<string> {
   const diagnosis = await readInputs(root, {
-    required: ['grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts', `{solutions,tasks}/${task}/**/*.ts`],
+    required: ['grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts', `{solutions,tasks}/${taskSubpath(task)}/**/*.ts`],
     optional: ['tasks/shared-mistakes/**/*.ts'],
   });
   return (await gradingInputs(root, task)) + diagnosis;
@@ -62,7 +64,7 @@ export async function diagnosisInputs(root: string, task: string): Promise<strin
  * tasks are checked in combination with others.
  */
 export async function checkInputs(root: string, task: string): Promise<string> {
-  const alternativeSolutions = await readInputs(root, { required: ['solutions/*/accepted/*.ts'] });
+  const alternativeSolutions = await readInputs(root, { required: ['solutions/**/accepted/*.ts'] });
   return process.version + (await diagnosisInputs(root, task)) + alternativeSolutions;
 }
 

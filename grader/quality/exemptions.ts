@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DesignMutation, MutationResults } from './suites.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 /**
  * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
@@ -66,7 +67,7 @@ function covers({ design, in: name, at, change }: Exemption, candidate: DesignMu
 }
 
 function readExemptions(root: string, task: string): readonly Exemption[] {
-  const file = join(root, 'solutions', task, 'survivors.json');
+  const file = join(root, solutionFolder(task), 'survivors.json');
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as readonly Exemption[];
   } catch (error) {

@@ -1,15 +1,17 @@
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { openMeasurementCache, checkInputs } from './cache.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from '../cli/testing/grade-in.ts';
+import { discover } from '../workbook/discover.ts';
 
 const TIMEOUT_MS = 90 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const tasks = readdirSync(join(root, 'tasks')).filter((name) => name.startsWith('task-'));
+const discovery = await discover(root);
+const tasks = [...discovery.tasks, ...discovery.broken].map(({ id }) => id);
 
 const resolveTrue = () => Promise.resolve(true);
 /** Tasks whose inputs are unchanged since their last proof on this machine are skipped, except under CI. */
@@ -29,7 +31,7 @@ test('in every task, correct designs pass and mutants are killed and diagnosed',
   const { spawnGrade } = gradeIn(book);
   cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
   // Replace any learner code with the starters.
-  expect((await spawnGrade('dev', 'starters', 'all')).code).toBe(0);
+  expect((await spawnGrade('dev', 'starters')).code).toBe(0);
   // Without --brief, the check runs every mutant of each mistake and takes four times as long.
   const { code, out } = await spawnGrade('dev', 'check', ...pending.map(({ task }) => task), '--brief');
   expect(out).not.toContain('✗');

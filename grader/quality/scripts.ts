@@ -6,6 +6,7 @@ import type { Variant } from '../testing/harness/variants.ts';
 import { readInputs } from './cache.ts';
 import { correctDesigns, describeFalseFailures, gradeDesigns, type DesignTest } from './designs.ts';
 import type { Provenance } from './provenance.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /**
  * Seeds with which the reference solution runs each script, a cluster scenario with handwritten steps. The task's other
@@ -37,7 +38,7 @@ export async function readSweepStart(
   task: string,
   designs: readonly Variant[],
 ): Promise<{ readonly fingerprint: string; readonly completed: number }> {
-  const suites = await readInputs(root, { required: [`tasks/${task}/{task.json,hidden/**}`] });
+  const suites = await readInputs(root, { required: [`${taskFolder(task)}/{task.json,hidden/**}`] });
   const fingerprint = createHash('sha256')
     .update(JSON.stringify([suites, designs]))
     .digest('hex');

@@ -5,6 +5,7 @@ import { runVariants } from '../testing/harness/variants.ts';
 import { gradingInputs, type MeasurementCache } from './cache.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
 import { humanErrorMutations } from './human-errors.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 /** A mutation, without the mutated source. `design` names the correct solution that it applies to. */
 export interface DesignMutation extends Omit<Mutation, 'code'> {
@@ -68,7 +69,7 @@ function createMeasurement(mutate: Mutator) {
   ): Promise<MutationResults | undefined> => {
     const designs = readDesigns(root, task);
     const reference = designs.find(({ name }) => name === REFERENCE);
-    if (!reference) throw new Error(`solutions/${task} has no reference.`);
+    if (!reference) throw new Error(`${solutionFolder(task)} has no reference.`);
     const mutations = await mutateDesigns(designs, mutate);
     const inputs = await gradingInputs(root, task);
     const found: DesignMutation[] = [];

@@ -3,6 +3,7 @@ import type { GlossaryEntry } from '../study/glossary.ts';
 import type { ReviewLookup } from '../study/next-question.ts';
 import type { Question } from '../study/questions.ts';
 import type { NextTaskAdvice } from './terminal/next-lines.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /** Serializes interview questions with their answers and review state. `due` is null for a question never asked. */
 export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewLookup): string {
@@ -14,7 +15,7 @@ export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewLo
       slug,
       question,
       answer,
-      statement: `tasks/${task.id}/README.md`,
+      statement: `${taskFolder(task.id)}/README.md`,
       due: review?.due ?? null,
       review,
     };
@@ -42,8 +43,8 @@ export function jsonNext({ next, missing, changed, due }: NextTaskAdvice): strin
     max: next.max,
     needs: next.task.manifest.needs,
     missing,
-    statement: `tasks/${next.task.id}/README.md`,
-    file: `tasks/${next.task.id}/${next.task.manifest.file}`,
+    statement: `${taskFolder(next.task.id)}/README.md`,
+    file: `${taskFolder(next.task.id)}/${next.task.manifest.file}`,
   };
   return documentOf('next', { next: task, changed, questionsDue: due });
 }

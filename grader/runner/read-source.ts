@@ -1,6 +1,8 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { decodeText } from '../support/decode-text.ts';
 import type { LoadProblem } from '../results/model.ts';
+import { shortId } from '../workbook/task-id.ts';
+import { taskIdOf } from '../workbook/task-folders.ts';
 
 export const SOURCE_BYTES_MAX = 1024 * 1024;
 /** The file signatures of zip (including Word documents), PDF and RTF. */
@@ -36,9 +38,10 @@ export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
 }
 
 export function missingFileProblem(displayPath: string, reason: string): LoadProblem {
+  const task = shortId(taskIdOf(displayPath) ?? 'all');
   return {
     kind: 'missing',
-    message: `${displayPath} ${reason}. Write your solution in that file, or restore the starter with \`npx grade reset ${/task-\d+/.exec(displayPath)?.[0] ?? 'all'}\`.`,
+    message: `${displayPath} ${reason}. Write your solution in that file, or restore the starter with \`npx grade reset ${task}\`.`,
   };
 }
 

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { discover } from '../workbook/discover.ts';
 import { searchGlossary, parseGlossary, entryNames, readGlossary } from './glossary.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const page = `# Glossary
@@ -86,7 +87,7 @@ test('every entry has two to four sentences, a source, existing tasks and unique
     expect(source, term).not.toBe('');
     expect(tasks.length, term).toBeGreaterThan(0);
     expect(
-      tasks.filter((id) => !existsSync(join(root, 'tasks', id, 'README.md'))),
+      tasks.filter((id) => !existsSync(join(root, taskFolder(id), 'README.md'))),
       term,
     ).toEqual([]);
   }

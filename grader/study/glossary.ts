@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { nearest } from '../harness/kernel/nearest.ts';
 import { splitSections } from './sections.ts';
 import { mentions, wordsOf } from './words.ts';
+import { taskIdOf } from '../workbook/task-folders.ts';
 
 /** An entry of `tasks/glossary.md`. */
 export interface GlossaryEntry {
@@ -33,7 +34,7 @@ export function parseGlossary(markdown: string): readonly GlossaryEntry[] {
         .filter((synonym) => synonym !== ''),
       text: body.replace(/^- [A-Z][a-z]*: .*$\n?/gm, '').trim(),
       source: valueOf('Source'),
-      tasks: [...valueOf('Tasks').matchAll(/\]\((task-[\w-]+)\//g)].map(([, task = '']) => task),
+      tasks: [...valueOf('Tasks').matchAll(/\]\(([\w/-]+)\//g)].flatMap(([, folder = '']) => taskIdOf(`tasks/${folder}`) ?? []),
     };
   });
 }

@@ -4,6 +4,7 @@ import { makeStarter } from '../authoring/make-starter.ts';
 import type { Task } from '../results/model.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import type { FixtureWorkbook } from './workbook.ts';
+import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
 
 const repository = join(import.meta.dirname, '../..');
 
@@ -12,14 +13,14 @@ const repository = join(import.meta.dirname, '../..');
  * `only`, the task keeps just the hidden tests whose names match, which makes grading it cheap.
  */
 export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: RegExp): void {
-  const folder = `tasks/${id}`;
+  const folder = taskFolder(id);
   const read = (path: string): string => readFileSync(join(repository, path), 'utf8');
   cpSync(join(repository, folder), join(root, folder), { recursive: true });
   // Statements link to this page.
   write('tasks/ctx.md', read('tasks/ctx.md'));
   const manifest = JSON.parse(read(`${folder}/task.json`)) as Task['manifest'];
   const { file, title } = manifest;
-  write(`${folder}/${file}`, makeStarter(read(`solutions/${id}/${file}`), { id, title }));
+  write(`${folder}/${file}`, makeStarter(read(`${solutionFolder(id)}/${file}`), { id, title }));
   if (!only) return;
 
   const tests = manifest.tests.filter(({ name }) => only.test(name));

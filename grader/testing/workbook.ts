@@ -5,6 +5,7 @@ import { pathToFileURL, fileURLToPath } from 'node:url';
 import type { ManifestTest } from '../results/model.ts';
 import { toolkitIn, type Toolkit } from '../runner/toolkit.ts';
 import { scratchFolder } from './scratch.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -83,10 +84,10 @@ function writeTask(task: FixtureTask, write: FixtureWorkbook['write']): void {
     exports: task.exports ?? ['part'],
     tests,
   };
-  write(`tasks/${task.id}/task.json`, JSON.stringify(manifest));
-  write(`tasks/${task.id}/part.ts`, task.submission);
+  write(`${taskFolder(task.id)}/task.json`, JSON.stringify(manifest));
+  write(`${taskFolder(task.id)}/part.ts`, task.submission);
   write(
-    `tasks/${task.id}/hidden/unit.test.ts`,
+    `${taskFolder(task.id)}/hidden/unit.test.ts`,
     `import { test, silent, submission } from '#harness/suite';\n${task.suite}`,
   );
 }

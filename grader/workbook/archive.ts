@@ -65,10 +65,11 @@ export function unpackArchive(packed: Buffer): WorkbookArchive | null {
 
 /**
  * Returns the sorted, workbook-relative paths that match a pattern, on disk or in the archive. `*` matches within one
- * path segment.
+ * path segment, and braces list alternatives.
  */
 export function globWorkbook(root: string, pattern: string): readonly string[] {
-  const matcher = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`);
+  const alternatives = glob.generateTasks(pattern).flatMap(({ positive }) => positive);
+  const matcher = new RegExp(`^(?:${alternatives.join('|').replaceAll('.', '\\.').replaceAll('*', '[^/]*')})$`);
   const archive = loadArchive(root);
   const archived = Object.keys({ ...archive?.code, ...archive?.designs }).filter((path) => matcher.test(path));
   return [...new Set([...glob.sync(pattern, { cwd: root }), ...archived])].sort();

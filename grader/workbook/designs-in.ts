@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { referenceIn } from './reference-in.ts';
 import { globWorkbook, archiveKey, loadArchive } from './archive.ts';
+import { solutionFolder } from './task-folders.ts';
 
 /** The name of the reference solution among a task's designs (its correct solutions). */
 export const REFERENCE = 'reference';
@@ -10,7 +11,7 @@ export const REFERENCE = 'reference';
 export function designsIn(root: string, task: string): ReadonlyMap<string, string> | null {
   const reference = referenceIn(root, task);
   if (reference === null || designText(root, reference) === null) return null;
-  const accepted = globWorkbook(root, `solutions/${task}/accepted/*.ts`);
+  const accepted = globWorkbook(root, `${solutionFolder(task)}/accepted/*.ts`);
   return new Map([
     [REFERENCE, reference],
     ...accepted.map((file) => [basename(file, '.ts'), join(root, file)] as const),

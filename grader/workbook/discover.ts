@@ -4,14 +4,15 @@ import glob from 'fast-glob';
 import { parseAddedTests, parseManifest } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
-import { isCopyOf, shortId } from './task-id.ts';
+import { isElective, isCopyOf } from './task-id.ts';
+import { TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
 
-/** Finds the tasks of a workbook, each with the learner's own file as its submission. */
+/** Finds the numbered tasks of a workbook and then its electives, each with the learner's own file as its submission. */
 export async function discover(root: string): Promise<Discovery> {
   const files = (
-    await glob(['tasks/task-*/task.json', 'tasks/task-*/hidden/*.json', 'tasks/*/*.ts'], { cwd: root })
+    await glob([`${TASK_FOLDERS}/{task.json,hidden/*.json}`, `${TASK_AND_SIBLING_FOLDERS}/*.ts`], { cwd: root })
   ).sort();
-  const manifests = files.filter((file) => basename(file) === 'task.json' && file.split('/').length === 3);
+  const manifests = files.filter((file) => file === `${taskFolder(taskIdOf(file) ?? '')}/task.json`);
   const found = await Promise.all(
     manifests.map((file) =>
       readTask(
@@ -21,6 +22,7 @@ export async function discover(root: string): Promise<Discovery> {
       ),
     ),
   );
+  found.sort((a, b) => Number(isElective(a.id)) - Number(isElective(b.id)));
   const tasks = withoutCopies(
     root,
     found.filter((one): one is Task => 'manifest' in one),
@@ -38,7 +40,7 @@ export async function discover(root: string): Promise<Discovery> {
 function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
   return tasks.filter((task) => {
     const same = tasks.filter(
-      ({ id, manifest: { file } }) => shortId(id) === shortId(task.id) && file === task.manifest.file,
+      (other) => other === task || isCopiedFile(other, `${taskFolder(task.id)}/${task.manifest.file}`),
     );
     if (same.length === 1) return true;
     const [original] = [...same].sort(
@@ -52,10 +54,15 @@ function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
 
 /** Records copies of the learner's file in duplicated task folders, so that the report can list them as ignored. */
 function withCopies(task: Task, files: readonly string[]): Task {
-  const copies = files.filter(
-    (file) => isCopyOf(task.id, basename(dirname(file))) && basename(file) === task.manifest.file,
-  );
+  const copies = files.filter((file) => isCopiedFile(task, file));
   return copies.length > 0 ? { ...task, copies } : task;
+}
+
+function isCopiedFile({ id, manifest }: Task, file: string): boolean {
+  const folder = dirname(file);
+  return (
+    basename(file) === manifest.file && dirname(folder) === dirname(taskFolder(id)) && isCopyOf(id, basename(folder))
+  );
 }
 
 /** Resolves the manifest's `own`: the earlier tasks whose learner solutions this task's tests also run. */

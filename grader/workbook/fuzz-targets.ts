@@ -1,12 +1,13 @@
 import { FUZZ_TEST } from '../results/fuzz-test.ts';
 import type { Task } from '../results/model.ts';
 import { globWorkbook } from './archive.ts';
+import { taskFolder } from './task-folders.ts';
 
 /** The file in a task's folder that exports its fuzz `targets`. */
 export const FUZZ_FILE = 'hidden/fuzz.ts';
 
 export function hasFuzzTargets(root: string, task: string): boolean {
-  return globWorkbook(root, `tasks/${task}/${FUZZ_FILE}`).length > 0;
+  return globWorkbook(root, `${taskFolder(task)}/${FUZZ_FILE}`).length > 0;
 }
 
 /**

@@ -1,5 +1,6 @@
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { globWorkbook } from './archive.ts';
+import { SOLUTION_FOLDERS, solutionFolder } from './task-folders.ts';
 
 /** The path of a task's reference solution; null unless there is exactly one. */
 export function referenceIn(root: string, task: string): string | null {
@@ -10,10 +11,10 @@ export function referenceIn(root: string, task: string): string | null {
  * Returns the paths of reference solutions by task id. A reference is the only TypeScript file in its solution folder,
  * apart from tests and lists of injected bugs (mutants).
  */
-export function referencesIn(root: string, task = '*'): ReadonlyMap<string, string> {
+export function referencesIn(root: string, task?: string): ReadonlyMap<string, string> {
   const byTask = new Map<string, string[]>();
-  for (const file of globWorkbook(root, `solutions/${task}/*.ts`)) {
-    const [, folder = '', name = ''] = file.split('/');
+  for (const file of globWorkbook(root, `${task === undefined ? SOLUTION_FOLDERS : solutionFolder(task)}/*.ts`)) {
+    const [folder, name] = [basename(dirname(file)), basename(file)];
     if (!/(\.test|^mutants|\.mutants)\.ts$/.test(name))
       byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);
   }

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { commandWords } from './command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
-import { isCopyOf, shortId, slugOf } from './task-id.ts';
+import { isElective, isCopyOf, shortId, slugOf } from './task-id.ts';
+import { taskFolder, taskIdOf } from './task-folders.ts';
 
 export interface Selection {
   readonly ids: readonly string[];
@@ -12,6 +13,7 @@ export interface Selection {
 
 /**
  * Resolves command-line arguments to task ids. Accepts `all`, an id, a number, a slug, or a path in a task's folder.
+ * `all` leaves out the electives.
  */
 export function selectTasks(
   words: readonly string[],
@@ -21,7 +23,7 @@ export function selectTasks(
   const chosen = new Set<string>();
   const unknown: string[] = [];
   for (const word of words) {
-    const found = word === 'all' ? ids : ids.filter((id) => matchesTask(id, word, folders));
+    const found = ids.filter((id) => (word === 'all' ? !isElective(id) : matchesTask(id, word, folders)));
     for (const id of found) chosen.add(id);
     if (found.length === 0) unknown.push(describeUnknownTask(word, ids, folders));
   }
@@ -32,7 +34,7 @@ function matchesTask(id: string, word: string, { root, cwd }: { root: string; cw
   if (word === id || word === slugOf(id)) return true;
   const digits = /^(?:task-?)?(\d+)$/.exec(word)?.[1];
   if (digits !== undefined) return shortId(id) === `task-${digits.padStart(2, '0')}`;
-  const inFolder = relative(resolve(root, 'tasks', id), resolve(cwd, word));
+  const inFolder = relative(resolve(root, taskFolder(id)), resolve(cwd, word));
   return inFolder !== '..' && !inFolder.startsWith(`..${sep}`) && !isAbsolute(inFolder);
 }
 
@@ -41,10 +43,11 @@ function describeUnknownTask(
   ids: readonly string[],
   { root, cwd }: { root: string; cwd: string },
 ): string {
-  const [folder = ''] = relative(resolve(root, 'tasks'), resolve(cwd, word)).split(sep);
-  const copied = existsSync(resolve(root, 'tasks', folder)) ? ids.find((id) => isCopyOf(id, folder)) : undefined;
+  const folder = taskIdOf(`tasks/${relative(resolve(root, 'tasks'), resolve(cwd, word)).replaceAll(sep, '/')}`) ?? '';
+  const beside = (id: string): string => `${dirname(taskFolder(id))}/${folder}`;
+  const copied = ids.find((id) => isCopyOf(id, folder) && existsSync(resolve(root, beside(id))));
   if (copied !== undefined)
-    return `tasks/${folder} is a copy of a task, not the task itself. The graded file is in tasks/${copied}: run \`npx grade ${shortId(copied)}\`.`;
+    return `${beside(copied)} is a copy of a task, not the task itself. The graded file is in ${taskFolder(copied)}: run \`npx grade ${shortId(copied)}\`.`;
   const names = ids.flatMap((id) => [id, shortId(id), slugOf(id)]);
   const suggestion = nearest(word, [...names, 'all', ...commandWords]);
   const hint = suggestion === null ? 'Run `npx grade` to list the tasks.' : `Did you mean \`${suggestion}\`?`;

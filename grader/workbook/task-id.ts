@@ -1,3 +1,12 @@
+/** An elective's id is a bare name, such as `membership`. It counts only where it is named. */
+export function isElective(id: string): boolean {
+  return !id.startsWith('task-');
+}
+
+export function withoutElectives<T extends { readonly id: string }>(tasks: readonly T[]): readonly T[] {
+  return tasks.filter(({ id }) => !isElective(id));
+}
+
 /** `task-03` for `task-03-commitment`: the name that people type. */
 export function shortId(id: string): string {
   return /^task-\d+/.exec(id)?.[0] ?? id;
@@ -8,10 +17,17 @@ export function shortId(id: string): string {
  * task-03-commitment`.
  */
 export function isCopyOf(id: string, folder: string): boolean {
-  return folder !== id && /task-\d+/.exec(folder)?.[0] === shortId(id);
+  if (folder === id) return false;
+  return isElective(id) ? folder.includes(id) : /task-\d+/.exec(folder)?.[0] === shortId(id);
 }
 
 /** `commitment` for `task-03-commitment`. */
 export function slugOf(id: string): string {
   return id.replace(/^task-\d+-/, '');
+}
+
+/** 3 for `task-03-commitment`; null for an elective. */
+export function taskNumber(id: string): number | null {
+  const digits = /^task-(\d+)/.exec(id)?.[1];
+  return digits === undefined ? null : Number(digits);
 }

@@ -6,6 +6,7 @@ import { fakeTask } from '../../testing/fake-task.ts';
 import type { ClassRequest } from '../grade-class.ts';
 import { readDownload } from '../download.ts';
 import { TIMES_FILE } from '../stopwatch.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];
 
@@ -52,7 +53,7 @@ function gradeByLength(submitted: readonly Task[], gradedSources: string[]): Run
       return {
         task: task.id,
         title: 'A fixture',
-        file: `tasks/${task.id}/part.ts`,
+        file: `${taskFolder(task.id)}/part.ts`,
         tests: [test],
         points,
         maxPoints: 20,

@@ -4,7 +4,7 @@ import { escapeText } from '../../support/escape.ts';
 import { describeReplacedSolutions } from '../../report/views/view.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTask, resolveTasks } from './resolve-tasks.ts';
+import { resolveTask } from './resolve-tasks.ts';
 import type { Session } from '../session.ts';
 
 /** Compiles the task's node to run as a real process. If the code does not load, prints the error and returns null. */
@@ -28,7 +28,7 @@ export async function compileTaskNode(session: Session, selector: string): Promi
 }
 
 async function suggestTasksWithNode(session: Session): Promise<string> {
-  const serving = (await resolveTasks(session, ['all'])).filter(({ manifest }) => clientBindings[manifest.part]);
+  const serving = (await session.loadTasks()).tasks.filter(({ manifest }) => clientBindings[manifest.part]);
   return serving.length > 0
     ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
     : 'No task in this workbook has one.';

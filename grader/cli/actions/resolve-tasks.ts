@@ -21,6 +21,15 @@ export async function resolveTasks(
   return tasks.filter(({ id }) => chosen.includes(id));
 }
 
+/** Like `resolveTasks`, but no arguments select every task and every elective. */
+export async function resolveTasksOrEverything(
+  session: Session,
+  selectors: readonly string[] = [],
+): Promise<readonly Task[]> {
+  const { tasks, broken } = await session.loadTasks();
+  return resolveTasks(session, selectors.length > 0 ? selectors : [...tasks, ...broken].map(({ id }) => id));
+}
+
 /**
  * Resolves an argument to exactly one task, by default the one graded last. `example` is a valid command to show in the
  * error message.

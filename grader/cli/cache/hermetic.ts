@@ -5,6 +5,7 @@ import type { Task } from '../../results/model.ts';
 import { suitesOf } from '../../runner/compile/compile-suites.ts';
 import { archivePlugin, globWorkbook } from '../../workbook/archive.ts';
 import { referencesIn } from '../../workbook/reference-in.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 const HARNESS_MODULES = ['#harness', '#harness/suite'];
 /** The compiler substitutes this name for globals that lead to the environment, or to other tasks in the process. */
@@ -20,8 +21,8 @@ export function areTestsHermetic(
   const entryPoints = [
     ...referencesIn(root).values(),
     ...globWorkbook(root, 'tasks/shared-mistakes/*.ts'),
-    ...tasks.flatMap(({ id }) => globWorkbook(root, `tasks/${id}/mistakes/*.ts`)),
-    ...tasks.flatMap((task) => suitesOf(task).map((suite) => `tasks/${task.id}/hidden/${suite}.test.ts`)),
+    ...tasks.flatMap(({ id }) => globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`)),
+    ...tasks.flatMap((task) => suitesOf(task).map((suite) => `${taskFolder(task.id)}/hidden/${suite}.test.ts`)),
   ].map((path) => resolve(root, path));
   return isHermetic(root, knownFiles, { entryPoints, plugins: [archivePlugin(root)] });
 }

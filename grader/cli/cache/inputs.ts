@@ -7,14 +7,15 @@ import type { Task } from '../../results/model.ts';
 import { loadArchive } from '../../workbook/archive.ts';
 import type { Environment } from '../session.ts';
 import { dependencies } from '../../../package.json';
+import { SOLUTION_FOLDERS, TASK_AND_SIBLING_FOLDERS } from '../../workbook/task-folders.ts';
 
 const WORKBOOK_FILES = [
   '{package,tsconfig}.json',
   'tasks/tsconfig.json',
-  'tasks/*/contract.ts',
-  'tasks/*/{hidden,mistakes}/**',
+  `${TASK_AND_SIBLING_FOLDERS}/contract.ts`,
+  `${TASK_AND_SIBLING_FOLDERS}/{hidden,mistakes}/**`,
   'tasks/shared-mistakes/**',
-  'solutions/*/*.ts',
+  `${SOLUTION_FOLDERS}/*.ts`,
 ];
 
 /** The type check of a failing file reads these sources. The grader's code runs from its bundle. */

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { exitCodes } from '../../results/exit-code.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
 import type { AddCommand } from '../session.ts';
 
 export const addHandout: AddCommand = (yargs, session, finish) =>
@@ -37,7 +37,7 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         ]),
     async ({ folder, publicOnly, solutions, package: isPackage }) => {
       const { root, cwd, terminal } = session;
-      const tasks = await resolveTasks(session, ['all']);
+      const tasks = await resolveTasksOrEverything(session);
       // Imported on demand because the starter generator takes half a second to load.
       const write = isPackage
         ? (await import('../../authoring/create-package.ts')).writeHandoutPackage

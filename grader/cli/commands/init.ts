@@ -4,7 +4,7 @@ import { installCommand } from '../../bin/locate.js';
 import { installStarters } from '../../progress/install-starters.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 
 export const addInit: AddCommand = (yargs, session, finish) =>
@@ -48,7 +48,7 @@ async function writeWorkbook(session: Session, target: string): Promise<void> {
     throw new UsageError(
       `${target} already exists and is not an empty folder. Nothing was written. Choose another name.`,
     );
-  const tasks = await resolveTasks(session, ['all']);
+  const tasks = await resolveTasksOrEverything(session);
   try {
     const result = await writeHandout(session.root, tasks, target, { publicOnly: false, solutions: true });
     const problem = 'problem' in result ? result.problem : await installStarters(target);

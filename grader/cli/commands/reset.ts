@@ -9,6 +9,7 @@ import { askYesNo, type Confirmation } from '../terminal/ask.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
+import { solutionFolder } from '../../workbook/task-folders.ts';
 
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -81,7 +82,7 @@ export async function resetTasks(
 async function loadCandidate({ root }: Session, task: Task): Promise<Candidate> {
   const starter = await loadStarter(root, task);
   if (starter === null)
-    throw new UsageError(`Can't generate the starter of ${task.id}: solutions/${task.id} has no reference.`);
+    throw new UsageError(`Can't generate the starter of ${task.id}: ${solutionFolder(task.id)} has no reference.`);
   return { task, starter, status: await compareWithStarter(task.submission, starter) };
 }
 

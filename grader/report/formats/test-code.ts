@@ -4,6 +4,7 @@ import { parseManifest, PUBLIC_SUITES } from '../../workbook/manifest.ts';
 import type { Results } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 /**
  * Test source code, keyed by `testKey`. Covers only the suites that `task.json` declares public, and only if they are
@@ -16,7 +17,7 @@ export function testKey(task: string, name: string): string {
 }
 
 export async function readTestCode({ tasks }: Results, root: string): Promise<TestCode> {
-  const found = await Promise.all(tasks.map(({ task }) => readTaskTests(join(root, 'tasks', task), task)));
+  const found = await Promise.all(tasks.map(({ task }) => readTaskTests(join(root, taskFolder(task)), task)));
   return new Map(found.flat());
 }
 

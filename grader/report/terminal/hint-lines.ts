@@ -8,6 +8,7 @@ import { earlyCheckView } from '../views/early-check-view.ts';
 import type { HintSequence } from '../views/hint-sequence.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 
@@ -59,7 +60,7 @@ export function adviceLines(result: TaskResult, advice: OtherAdvice, { width }: 
 
 function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[] {
   const name = shortId(result.task);
-  const statement = `tasks/${result.task}/README.md`;
+  const statement = `${taskFolder(result.task)}/README.md`;
   switch (advice.kind) {
     case 'passed':
       return [`${name} passed when it was graded last: there is nothing to hint at. npx grade shows what comes next.`];

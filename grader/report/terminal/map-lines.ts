@@ -6,6 +6,7 @@ import { completionText, formatScore, scoreNotes, totalScore } from '../views/pr
 import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** Lists all tasks with their progress, followed by the recommended next task. */
 export function mapLines(
@@ -53,7 +54,7 @@ function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions)
       : [paint.good(completionText(changedTasks(rows)))];
   const { task } = next;
   const text =
-    `Next: ${shortId(task.id)} ${task.manifest.title}. Open tasks/${task.id}/${task.manifest.file} ` +
+    `Next: ${shortId(task.id)} ${task.manifest.title}. Open ${taskFolder(task.id)}/${task.manifest.file} ` +
     `(statement: README.md beside it), then run: npx grade ${shortId(task.id)}`;
   return wrap(text, width);
 }

@@ -7,6 +7,7 @@ import { completionText, formatScore } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** The recommendation of what to work on next. */
 export interface NextTaskAdvice {
@@ -52,8 +53,8 @@ function taskLines(
   const reason = reasonFor(next, missing);
   const beginning = proseLines(goal, options);
   const pointers = [
-    ['Statement', `tasks/${task.id}/README.md`],
-    ['Your file', `tasks/${task.id}/${task.manifest.file}`],
+    ['Statement', `${taskFolder(task.id)}/README.md`],
+    ['Your file', `${taskFolder(task.id)}/${task.manifest.file}`],
     ['Run', `npx grade watch ${shortId(task.id)}`],
   ] as const;
   return [

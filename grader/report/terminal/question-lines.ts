@@ -9,6 +9,7 @@ import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { formatTimeUntil } from '../views/time-until.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 const STATE_WIDTH = 15;
 
@@ -80,7 +81,7 @@ export function questionLines(
 
 /** Formats the model answer and the task that demonstrates it. */
 export function answerLines({ task, answer }: Question, options: ReportOptions): readonly string[] {
-  const taskPointer = `${shortId(task.id)} demonstrates this: npx grade ${shortId(task.id)} (statement: tasks/${task.id}/README.md)`;
+  const taskPointer = `${shortId(task.id)} demonstrates this: npx grade ${shortId(task.id)} (statement: ${taskFolder(task.id)}/README.md)`;
   return [
     '',
     ...proseLines(answer, options),
@@ -140,7 +141,7 @@ export function nothingDueLines(
   now: Date,
   { width }: ReportOptions,
 ): readonly string[] {
-  const pages = [...new Set(questions.map(({ task }) => `tasks/${task.id}/interview.md`))];
+  const pages = [...new Set(questions.map(({ task }) => `${taskFolder(task.id)}/interview.md`))];
   const where = pages.length === 1 ? (pages[0] ?? '') : 'the interview.md of each task';
   const text = `Nothing is due: ${questions.length === 1 ? 'the question is' : `all ${questions.length} questions are`} scheduled for later, the next in ${formatTimeUntil(next, now)}. To study anyway, open ${where}.`;
   return wrap(text, readingWidth(width));

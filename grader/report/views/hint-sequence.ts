@@ -8,6 +8,7 @@ import type { Cause, TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** Three increasingly specific hints for one mistake. */
 export interface HintSequence {
@@ -102,7 +103,7 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
 
 function ruleFor({ name, source, verdict, failure }: FailedTestResult, task: string): string {
   const { rule, rows, summary, violation } = failure;
-  const statement = `The statement is tasks/${task}/README.md.`;
+  const statement = `The statement is ${taskFolder(task)}/README.md.`;
   if (isEndlessLoop(failure))
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${statement}`;
   if (isRunaway(failure))

@@ -6,6 +6,7 @@ import { escapeText } from '../../support/escape.ts';
 import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import '../../protocols/index.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
@@ -48,7 +49,7 @@ function unwrittenView({ task, file, tests }: TaskResult): NextView {
     sentence: `${status} Next, write ${escapeText(first?.name ?? 'the rest')}:`,
     commands: [
       { command: escapeText(withLineNumber(file, first?.line)), does: 'your file' },
-      { command: escapeText(`tasks/${task}/README.md`), does: 'the statement' },
+      { command: escapeText(`${taskFolder(task)}/README.md`), does: 'the statement' },
     ],
   };
 }

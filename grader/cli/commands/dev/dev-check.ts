@@ -14,7 +14,7 @@ import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
-import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { checkJson, checkLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import { runOptions, suiteOptions, type RunArguments } from '../../options.ts';
@@ -34,7 +34,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'Tasks to check' })
+        .positional('tasks', { type: 'string', array: true, default: [] as string[], defaultDescription: 'all tasks and electives', describe: 'Tasks to check' })
         .options(checkOptions)
         .option('host', {
           alias: 'holder',
@@ -103,7 +103,7 @@ async function check(
   const startedAt = performance.now();
   // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
   const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true, ...(brief && { withoutCauses: true }) };
-  const tasks = await resolveTasks(session, selectors);
+  const tasks = await resolveTasksOrEverything(session, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Imported on demand because it loads the compiler and parsers.
   const { prepareCheck } = await import('../../../authoring/prepare-check.ts');

@@ -3,6 +3,7 @@ import { exitCodes } from '../../../results/exit-code.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import type { AddCommand } from '../../session.ts';
+import { solutionFolder, taskFolder } from '../../../workbook/task-folders.ts';
 
 export const addDevNew: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -35,11 +36,11 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
 function nextSteps(id: string, slug: string): readonly string[] {
   const short = shortId(id);
   return [
-    `Created tasks/${id} and solutions/${id} from a working example. Edit these next:`,
-    `  1. solutions/${id}/${slug}.ts: the reference. Generate the starter: npx grade dev starters ${short}`,
+    `Created ${taskFolder(id)} and ${solutionFolder(id)} from a working example. Edit these next:`,
+    `  1. ${solutionFolder(id)}/${slug}.ts: the reference. Generate the starter: npx grade dev starters ${short}`,
     '  2. contract.ts and task.json: the exports, the tests and their points, and the required coverage',
     '  3. hidden/: the suites',
-    `  4. solutions/${id}/accepted/: other correct designs`,
+    `  4. ${solutionFolder(id)}/accepted/: other correct designs`,
     '  5. mistakes/ and mutants.ts: each common mistake, with two mutants',
     "  6. README.md and interview.md, and a row in the workbook's README.md",
     `After each step: npx grade dev check ${short}`,

@@ -1,6 +1,6 @@
 import { parOf, type PuzzleSolution } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
-import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
 import '../../../protocols/index.ts';
 
@@ -17,7 +17,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
         .positional('tasks', {
           type: 'string',
           array: true,
-          default: ['all'],
+          default: [] as string[], defaultDescription: 'all tasks and electives',
           describe: 'Task numbers, names or folders, or `all`',
         })
         .option('again', {
@@ -39,7 +39,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
           import('../../../authoring/puzzles.ts'),
         ]);
       let missing = 0;
-      for (const { id, manifest } of await resolveTasks(session, args.tasks.map(String))) {
+      for (const { id, manifest } of await resolveTasksOrEverything(session, args.tasks.map(String))) {
         const planned = await readPlannedPuzzles(root, id);
         if (planned.length === 0) continue;
         const stored = await readPuzzleSolutions(root, id);

@@ -2,8 +2,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { loadStarter } from '../../../authoring/starter-of.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
+import { solutionFolder } from '../../../workbook/task-folders.ts';
 
 /** `grade dev starters`: generates the stub files that learners fill in from the reference solutions. */
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
@@ -15,7 +16,7 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
         .positional('tasks', {
           type: 'string',
           array: true,
-          default: ['all'],
+          default: [] as string[], defaultDescription: 'all tasks and electives',
           describe: 'Task numbers, names or folders, or `all`',
         })
         .option('check', { type: 'boolean', default: false, describe: 'Write nothing; fail if a starter differs' })
@@ -24,12 +25,12 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
           ['$0 dev starters --check', 'Check that all starters are up to date'],
         ]),
     async (args) => {
-      const tasks = await resolveTasks(session, args.tasks.map(String));
+      const tasks = await resolveTasksOrEverything(session, args.tasks.map(String));
       const differing: string[] = [];
       for (const task of tasks) {
         const starter = await loadStarter(session.root, task);
         if (starter === null)
-          throw new UsageError(`solutions/${task.id} has no reference to generate the starter from.`);
+          throw new UsageError(`${solutionFolder(task.id)} has no reference to generate the starter from.`);
         const file = join(task.folder, task.manifest.file);
         if (starter === (await readFile(file, 'utf8').catch(() => ''))) continue;
         differing.push(relative(session.root, file));
