@@ -149,7 +149,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         ? []
         : [{ student: linkTo(submission), names: escapeText(submission.ignored.join(', ')) }],
     ),
-    again: appealOptions(settings, results.workbookTasks.length),
+    again: appealOptions(settings, results.workbookTasks),
   };
 }
 

@@ -1,5 +1,6 @@
+import type { Task } from '../results/model.ts';
 import { plural } from '../support/plural.ts';
-import { shortId } from '../workbook/task-id.ts';
+import { withoutElectives, isElective, shortId } from '../workbook/task-id.ts';
 import { describeDeadline } from './deadline.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from './settings.ts';
@@ -24,12 +25,17 @@ function describeRoster({ table: { header }, teams }: Roster, size: number): str
   return `Roster: ${plural(size, 'student')}, ${parts.join('; ')}.`;
 }
 
+/** Whether the class was assigned anything but the default, which is all numbered tasks. */
+export function hasTaskSelection({ tasks }: ClassSettings, workbookTasks: readonly Task[]): boolean {
+  return tasks.some(isElective) || tasks.length < withoutElectives(workbookTasks).length;
+}
+
 /** Returns the command-line options that reproduce a submission's mark, for regrading after an appeal. */
-export function appealOptions(settings: ClassSettings, workbookTaskCount: number): string {
+export function appealOptions(settings: ClassSettings, workbookTasks: readonly Task[]): string {
   const { tasks, deadline, roster } = settings;
   return [
     formatSeedOptions(settings),
-    ...(tasks.length < workbookTaskCount ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
+    ...(hasTaskSelection(settings, workbookTasks) ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
     ...(roster || deadline?.extensions.length ? ['--settings <this folder>'] : []),

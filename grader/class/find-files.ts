@@ -2,6 +2,7 @@ import type { Task } from '../results/model.ts';
 import { isCopyOf } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
 import type { SubmissionTree } from './tree.ts';
+import { ELECTIVES, taskFolder } from '../workbook/task-folders.ts';
 
 /** A candidate for a task's graded file. */
 export interface FoundFile {
@@ -76,10 +77,13 @@ function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workb
     .flatMap(({ path, names }) => names.map((name) => [...path, name].join('/')))
     .filter((path) => !used.has(path));
   const isFolder = (path: string): boolean => folders.some((one) => one.path.join('/') === path);
+  const expectedFolders = [ELECTIVES, ...tasks.map(({ id }) => id)];
   const topLevelNames = folders[0]?.names ?? [];
   return {
     files,
-    others: unusedPaths.filter((path) => !isFolder(path) && !tasks.some(({ id }) => path.split('/').includes(id))),
+    others: unusedPaths.filter(
+      (path) => !isFolder(path) && !path.split('/').some((name) => expectedFolders.includes(name)),
+    ),
     problem:
       files.length > 0
         ? null
@@ -104,28 +108,36 @@ function findInWorkbook(
   const folderAt = (...path: readonly string[]): Folder | undefined =>
     folders.find((one) => one.path.join('/') === [...top.path, ...path].join('/'));
   const inTasks = folderAt(TASKS)?.names ?? [];
-  const inPlace = tasks
-    .filter(({ id }) => inTasks.includes(id))
-    .flatMap((task) => {
-      const path = [...top.path, TASKS, task.id];
-      const copies = copiesIn(folderAt(TASKS, task.id) ?? { path, names: [] }, task);
-      const inCopies = inTasks
-        .filter((name) => isCopyOf(task.id, name) && folderAt(TASKS, name)?.names.includes(task.manifest.file))
-        .map((name) => `${TASKS}/${name}/${task.manifest.file}`);
-      // If the file is missing, list the expected path anyway: reading it reports the problem.
-      const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
-      return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
-    });
-  const misplaced = [top, folderAt(TASKS) ?? []].flat().flatMap((folder) => filesByName(folder, tasks));
+  const inPlace = tasks.flatMap((task) => {
+    const parent = taskFolder(task.id).split('/').slice(0, -1);
+    const siblings = folderAt(...parent)?.names ?? [];
+    if (!siblings.includes(task.id)) return [];
+    const path = [...top.path, ...parent, task.id];
+    const copies = copiesIn(folderAt(...parent, task.id) ?? { path, names: [] }, task);
+    const inCopies = siblings
+      .filter((name) => isCopyOf(task.id, name) && folderAt(...parent, name)?.names.includes(task.manifest.file))
+      .map((name) => [...parent, name, task.manifest.file].join('/'));
+    // If the file is missing, list the expected path anyway: reading it reports the problem.
+    const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
+    return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
+  });
+  const misplaced = [top, folderAt(TASKS) ?? [], folderAt(TASKS, ELECTIVES) ?? []]
+    .flat()
+    .flatMap((folder) => filesByName(folder, tasks));
   const files = [...inPlace, ...misplaced.map((file) => ({ ...file, isMisplaced: true }))];
   const others = [
     ...top.names.filter((name) => !workbookNames.top.includes(name)),
-    ...inTasks.filter((name) => !workbookNames.tasks.includes(name)).map((name) => `${TASKS}/${name}`),
+    ...inTasks
+      .filter((name) => name !== ELECTIVES && !workbookNames.tasks.includes(name))
+      .map((name) => `${TASKS}/${name}`),
   ].filter((name) => !misplaced.some(({ path }) => path.slice(top.path.length).join('/') === name));
   return {
     files,
     others,
-    problem: files.length > 0 ? null : `It has no folder for an assigned task, such as ${TASKS}/${tasks[0]?.id ?? ''}.`,
+    problem:
+      files.length > 0
+        ? null
+        : `It has no folder for an assigned task, such as ${tasks[0] ? taskFolder(tasks[0].id) : TASKS}.`,
   };
 }
 
@@ -173,7 +185,9 @@ async function listFolders(
       continue;
     }
     folders.push({ path, names });
-    if (path.at(-2) === TASKS) continue;
+    const isTaskFolder = path.at(-2) === TASKS && path.at(-1) !== ELECTIVES;
+    const isElectiveFolder = path.at(-3) === TASKS && path.at(-2) === ELECTIVES;
+    if (isTaskFolder || isElectiveFolder) continue;
     for (const name of names.includes(TASKS) ? [TASKS] : names) queue.push([...path, name]);
   }
   return { folders, limit };

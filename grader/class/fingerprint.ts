@@ -19,7 +19,10 @@ const SHARED: FilePatterns = {
 };
 
 function taskFiles(id: string): FilePatterns {
-  return { required: [`${taskFolder(id)}/task.json`], optional: [`${taskFolder(id)}/{contract.ts,hidden/**,mistakes/**}`] };
+  return {
+    required: [`${taskFolder(id)}/task.json`],
+    optional: [`${taskFolder(id)}/{contract.ts,hidden/**,mistakes/**}`],
+  };
 }
 
 /**

@@ -15,6 +15,7 @@ import { readSubmission, type Submission, type SubmittedFile } from './read-subm
 import type { Entrant } from './download.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
+import { isElective } from '../workbook/task-id.ts';
 
 export interface ClassRequest {
   /** The workbook's folder. */
@@ -161,7 +162,9 @@ async function openSubmission(
   entrant: Entrant,
   jobs: Map<string, Job>,
 ): Promise<PendingSubmission> {
-  const submission = await readSubmission(entrant, tasks, known);
+  // Unassigned numbered tasks are read too, because an assigned task may run their code.
+  const relevant = tasks.filter(({ id }) => !isElective(id) || chosen.includes(id));
+  const submission = await readSubmission(entrant, relevant, known);
   const stored = await readStored(out, entrant.id);
   const files = tasks.flatMap((one) => {
     const file = submission.tasks.get(one.id);
@@ -206,7 +209,8 @@ function sourceMetadata(source: SubmittedSource['source']): Pick<StoredTask, 'co
 function withSources(task: Task, { tasks }: Submission): Task {
   const withSource = (one: Task): Task => {
     const source =
-      tasks.get(one.id)?.source ?? missingFileProblem(`${taskFolder(one.id)}/${one.manifest.file}`, 'was not submitted');
+      tasks.get(one.id)?.source ??
+      missingFileProblem(`${taskFolder(one.id)}/${one.manifest.file}`, 'was not submitted');
     return { ...one, handedIn: { source, ignored: [] } };
   };
   return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };

@@ -1,6 +1,7 @@
 import Papa from 'papaparse';
 import { plural } from '../support/plural.ts';
 import { maxPointsOf } from '../results/total-points.ts';
+import { hasTaskSelection } from './describe-settings.ts';
 import { UsageError } from '../support/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
 import { classRows } from './class-rows.ts';
@@ -120,7 +121,7 @@ function assignedPoints(
   maximum: number,
 ): number | null {
   const chosen = maxPointsOf(all.filter(({ id }) => settings.tasks.includes(id)));
-  if (settings.tasks.length < all.length || attemptedTasks.length === all.length || !maximum) return chosen;
+  if (hasTaskSelection(settings, all) || attemptedTasks.length === settings.tasks.length || !maximum) return chosen;
   return [chosen, maxPointsOf(attemptedTasks)].includes(maximum) ? maximum : null;
 }
 

@@ -304,3 +304,18 @@ test('the depth limit is the same for folders and zips, and is reported', async 
     expect((await read(`1/2/3/4/5/6/${ONE}`)).problem).toMatch(/^1\/2\/3\/4\/5\/6 is nested too deeply/);
   }
 });
+
+test.each(['tasks/', 'a/b/c/d/e/tasks/', ''])(
+  'reads an elective in “%s”, and is silent if it is unassigned',
+  async (top) => {
+    const location = join(classFolder, `${++number}.zip`);
+    const files = ['task-01-one', 'electives/leases'].map((folder) => ({
+      name: `${top}${folder}/part.ts`,
+      text: folder,
+    }));
+    writeFileSync(location, zipOf(files));
+    const read = (assigned: typeof tasks) => readSubmission(entrant(location, 'zip'), assigned, known);
+    expect((await read([...tasks, fakeTask('leases')])).tasks.get('leases')?.source).toBe('electives/leases');
+    expect(await read(tasks)).toMatchObject({ ignored: [], notes: [], problem: null });
+  },
+);

@@ -149,7 +149,7 @@ async function readTree(
         notes.push(`${shortId(task.id)}: ${file.path.at(-1)} was read as ${task.manifest.file}.`);
       if (file?.inCopies)
         notes.push(
-          `${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${sortAndTruncate(file.inCopies).join(', ')}.`,
+          `${shortId(task.id)}: ${taskFolder(task.id)}/${file.path.at(-1)} counts; there is also ${sortAndTruncate(file.inCopies).join(', ')}.`,
         );
     }
     // If every file was ambiguous, the submission is reported as not graded instead of scoring zero.
@@ -180,7 +180,10 @@ async function readFile(
   const names = await tree.names(folder);
   if (!names) return { source: missingFileProblem(taskFolder(id), 'is empty or not a folder'), ignored: [] };
   const ignored = folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isClutter(name)) : [];
-  return { source: await tree.read(path, `${taskFolder(id)}/${file}`), ignored: sortAndTruncate([...ignored, ...inCopies]) };
+  return {
+    source: await tree.read(path, `${taskFolder(id)}/${file}`),
+    ignored: sortAndTruncate([...ignored, ...inCopies]),
+  };
 }
 
 /** Chooses the latest copy within one folder. Chooses none if the files differ and their order is unclear. */

@@ -7,8 +7,8 @@ import type { SubmissionTree } from './tree.ts';
 
 /** Leaves room for a workbook with its node_modules, which has a few thousand entries. */
 const ENTRIES_MAX = 100_000;
-/** Enough for some wrapper folders plus `tasks/<task>/<file>`. Deeper names are not listed. */
-const DEPTH_MAX = 8;
+/** Enough for some wrapper folders plus `tasks/electives/<name>/<file>`. Deeper names are not listed. */
+const DEPTH_MAX = 9;
 /** The Unix file type of a symbolic link. */
 const SYMLINK_TYPE = 0o12;
 const METHOD_STORED = 0;

@@ -14,7 +14,11 @@ import { writeResults } from '../write-results.ts';
 import { readScores, requestFor } from './fake-class.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const tasks = [fakeTask('task-01-one', { file: 'one.ts' }), fakeTask('task-02-two', { file: 'two.ts' })];
+const tasks = [
+  fakeTask('task-01-one', { file: 'one.ts' }),
+  fakeTask('task-02-two', { file: 'two.ts' }),
+  fakeTask('unassigned-elective'),
+];
 
 /** File contents by path. A number stands for a file that earns so many points. */
 export type Files = Readonly<Record<string, string | number>>;

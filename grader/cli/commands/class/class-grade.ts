@@ -17,7 +17,7 @@ import { plural } from '../../../support/plural.ts';
 import { progressBar } from '../../../report/terminal/progress-bar.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
 import { run } from '../../../runner/run.ts';
-import { shortId } from '../../../workbook/task-id.ts';
+import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { ClassArguments } from './class-options.ts';
@@ -131,9 +131,10 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const shard = resolveShard(args, earlier);
   const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
   const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
-  if (earlier && args.tasks === undefined && earlier.tasks.length < chosen.length)
+  const dropsElective = earlier?.tasks.some((id) => isElective(id) && !chosen.includes(id));
+  if (earlier && args.tasks === undefined && (earlier.tasks.length < chosen.length || dropsElective))
     session.terminal.note(
-      `Without --tasks, all tasks are graded. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
+      `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
     );
   const download = await requireSubmissions(folder, args.folder, tasks);
   const roster = await resolveRoster(session.cwd, args, stored?.roster);

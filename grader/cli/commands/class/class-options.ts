@@ -19,7 +19,11 @@ const { seeds, seed, unsafe } = runOptions;
 
 export const classOptions = {
   ...outputOptions,
-  tasks: { type: 'string', requiresArg: true, describe: 'Grade these tasks only, such as 3,4' },
+  tasks: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Grade these tasks only, such as 3,4; electives count only if named',
+  },
   people: {
     type: 'string',
     requiresArg: true,
