@@ -54,7 +54,8 @@ describe('the first half of the reference', () => {
   let graded: Awaited<ReturnType<typeof gradeAll>>;
   beforeAll(async () => {
     for (const { id, manifest } of divisible) {
-      const read = (folder: string): string => readFileSync(join(book.root, folder, taskSubpath(id), manifest.file), 'utf8');
+      const read = (folder: string): string =>
+        readFileSync(join(book.root, folder, taskSubpath(id), manifest.file), 'utf8');
       const names = stubsOf(read('tasks'));
       const count = Math.floor(names.length / 2);
       written.set(id, names.slice(0, count));

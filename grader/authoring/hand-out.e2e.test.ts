@@ -9,6 +9,7 @@ import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { findFileLinks } from './contents.ts';
+import { TASK_FOLDERS } from '../workbook/task-folders.ts';
 
 /** The fixture is an instructor's full workbook, with private notes, a stored result and one solved task. */
 const repository = fileURLToPath(new URL('../..', import.meta.url));
@@ -55,9 +56,12 @@ test('leaks no solution, hidden test, mistake or private note', async () => {
   const filesByLine = new Map<string, string[]>();
   for (const path of handoutFiles)
     for (const line of distinctiveLines(read(path))) filesByLine.set(line, [...(filesByLine.get(line) ?? []), path]);
-  const secret = await glob(['solutions/**/*.ts', 'tasks/*/{hidden,mistakes}/*.ts', 'tasks/shared-mistakes/*.ts'], {
-    cwd: repository,
-  });
+  const secret = await glob(
+    ['solutions/**/*.ts', `${TASK_FOLDERS}/{hidden,mistakes}/*.ts`, 'tasks/shared-mistakes/*.ts'],
+    {
+      cwd: repository,
+    },
+  );
   expect(secret.length).toBeGreaterThan(300);
   for (const path of secret) {
     const lines = distinctiveLines(readFileSync(join(repository, path), 'utf8'));

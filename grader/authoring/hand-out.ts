@@ -123,11 +123,7 @@ async function collectPlainFiles(
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
   else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text, manifest.workspaces));
-  const adaptPage = await createPageAdapter(
-    root,
-    workbookPoints(tasks, publishedTasks),
-    solutions,
-  );
+  const adaptPage = await createPageAdapter(root, workbookPoints(tasks, publishedTasks), solutions);
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
     await edit(page, adaptPage);
   for (const [i, { id, manifest }] of publishedTasks.entries()) {

@@ -1,12 +1,36 @@
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import glob from 'fast-glob';
+import { slugOf, shortId, taskNumber } from '../workbook/task-id.ts';
 import { isCommand } from '../workbook/command-words.ts';
-import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
+import {
+  ELECTIVES,
+  SOLUTION_FOLDERS,
+  TASK_FOLDERS,
+  taskIdOf,
+  solutionFolder,
+  taskFolder,
+} from '../workbook/task-folders.ts';
 
 const NUMBER_MAX = 99;
 
+/** An elective's name is also a folder name and an anchor in the HTML report, where these are taken. */
+const RESERVED_NAMES = [
+  ELECTIVES,
+  'tasks',
+  'solutions',
+  'hidden',
+  'mistakes',
+  'shared-mistakes',
+  'accepted',
+  'comparisons',
+  'questions',
+  'results',
+];
+
 export interface NewTask {
   readonly slug: string;
+  readonly elective?: boolean;
   /** Defaults to the lowest unused number. */
   readonly number?: number;
   /** Name of the node module that the task implements. Defaults to the slug in camel case. */
@@ -19,7 +43,8 @@ interface TemplateValues {
   /** Such as `task-06`. */
   readonly short: string;
   readonly slug: string;
-  readonly number: number;
+  /** Null for an elective. */
+  readonly number: number | null;
   readonly title: string;
   readonly part: string;
   /** Prefix of the task's mistake ids, such as `L6`. */
@@ -47,8 +72,9 @@ export async function scaffold(
   const values = resolveTemplateValues(request, taken);
   if ('problem' in values) return values;
   const files = await render(join(root, 'templates', 'new-task'), values);
-  const folders = ['tasks', 'solutions'].map((parent) => join(root, parent, values.id));
+  const folders = [taskFolder(values.id), solutionFolder(values.id)].map((folder) => join(root, folder));
   try {
+    for (const folder of folders) await mkdir(dirname(folder), { recursive: true });
     // Not recursive, so this fails instead of reusing a folder that was created in the meantime.
     for (const folder of folders) await mkdir(folder);
   } catch (error) {
@@ -70,14 +96,12 @@ export async function scaffold(
 
 /** Lists the task ids in use under either `tasks` or `solutions`. */
 async function takenIds(root: string): Promise<readonly string[]> {
-  const listings = await Promise.all(
-    ['tasks', 'solutions'].map((parent) => readdir(join(root, parent)).catch(() => [])),
-  );
-  return [...new Set(listings.flat())].filter((name) => /^task-\d+-/.test(name)).sort();
+  const folders = await glob([TASK_FOLDERS, SOLUTION_FOLDERS], { cwd: root, onlyFiles: false });
+  return folders.flatMap((folder) => taskIdOf(folder) ?? []).sort();
 }
 
 function resolveTemplateValues(
-  { slug, number, part, title }: NewTask,
+  { slug, elective = false, number, part, title }: NewTask,
   taken: readonly string[],
 ): TemplateValues | { readonly problem: string } {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all)(-|$)/.test(slug)) {
@@ -86,29 +110,32 @@ function resolveTemplateValues(
     };
   }
   if (isCommand(slug)) return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
-  const duplicate = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
+  if (elective && RESERVED_NAMES.includes(slug))
+    return { problem: `\`${slug}\` is reserved. Choose another name for the elective.` };
+  if (elective && number !== undefined) return { problem: 'An elective has no number. Omit --number.' };
+  const duplicate = taken.find((id) => slugOf(id) === slug);
   if (duplicate !== undefined)
     return { problem: `${duplicate} already exists. Choose another name, or move that folder first.` };
-  const numbers = new Set(taken.map((id) => Number(/\d+/.exec(id)?.[0])));
-  const taskNumber = number ?? firstFree(numbers);
-  if (!Number.isInteger(taskNumber) || taskNumber < 1 || taskNumber > NUMBER_MAX)
+  const numbers = new Set(taken.flatMap((id) => taskNumber(id) ?? []));
+  const newNumber = number ?? firstFree(numbers);
+  if (!Number.isInteger(newNumber) || newNumber < 1 || newNumber > NUMBER_MAX)
     return { problem: `--number needs a whole number from 1 to ${NUMBER_MAX}.` };
-  if (numbers.has(taskNumber))
-    return { problem: `Task ${taskNumber} is taken. Omit --number to use the next free number.` };
+  if (numbers.has(newNumber))
+    return { problem: `Task ${newNumber} is taken. Omit --number to use the next free number.` };
   if (part !== undefined && !/^[a-z][A-Za-z0-9]*$/.test(part))
     return { problem: `--part needs a name such as commitment, not \`${part}\`.` };
   if (title !== undefined && !/^[\p{L}\p{N}][\p{L}\p{N} ,:'’()&-]*$/u.test(title)) {
     return { problem: `--title needs a line of plain words; \`${title}\` contains unsupported characters.` };
   }
-  const short = `task-${String(taskNumber).padStart(2, '0')}`;
+  const id = elective ? slug : `task-${String(newNumber).padStart(2, '0')}-${slug}`;
   return {
-    id: `${short}-${slug}`,
-    short,
+    id,
+    short: shortId(id),
     slug,
-    number: taskNumber,
+    number: taskNumber(id),
     title: title ?? capitalise(slug.replaceAll('-', ' ')),
     part: part ?? slug.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
-    prefix: `L${taskNumber}`,
+    prefix: elective ? slug.toUpperCase() : `L${newNumber}`,
   };
 }
 

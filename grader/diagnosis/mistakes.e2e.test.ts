@@ -2,10 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { referenceIn } from '../workbook/reference-in.ts';
+import { referenceIn, referencesIn } from '../workbook/reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import type { CodeSignal } from './mistake.ts';
 import { readCode } from './syntax/read-code.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const mistakes = await loadMistakes(root);
@@ -41,9 +42,9 @@ describe.each(patterns)('the code pattern of $id: $signal.says', ({ task, signal
 
 /** Returns the paths of a task's reference and accepted designs, or those of all tasks for null. */
 function designPaths(task: string | null): readonly string[] {
-  const folders = task === null ? readdirSync(join(root, 'solutions')) : [task];
+  const folders = task === null ? [...referencesIn(root).keys()] : [task];
   return folders.flatMap((folder) => {
-    const path = `solutions/${folder}`;
+    const path = solutionFolder(folder);
     const accepted = `${path}/accepted`;
     const others = readdirSync(join(root, path)).includes('accepted') ? readdirSync(join(root, accepted)) : [];
     const reference = referenceIn(root, folder);

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { isConclusive, isInterruptedPass } from '../results/is-conclusive.ts';
 import { openTaskStore, toSaveFailure, type ByTask, type SaveFailure } from './task-store.ts';
 import type { Progress, RunResult, Task, TaskProgress, TaskResult } from '../results/model.ts';
-import { taskStatuses } from './task-status.ts';
+import { currentElective, electiveStatuses, numberedStatuses, taskStatuses } from './task-status.ts';
+import { isElective } from '../workbook/task-id.ts';
 
 export function readProgress(root: string): Promise<Progress> {
   return openTaskStore(progressFile(root), isTaskProgress).read();
@@ -27,14 +28,13 @@ export async function saveProgress(
   return updateProgress(root, (progress) => progressAfterRun(tasks, progress, graded, hashes));
 }
 
-/** Makes an unfinished task the current one, unless any task is partly solved. */
+/** Makes an unfinished task the current one, unless a task of its kind (numbered or elective) is partly solved. */
 export async function selectTaskIfNoneInProgress(root: string, tasks: readonly Task[], task: Task): Promise<void> {
   const progress = await readProgress(root);
   const unfinished = taskStatuses(tasks, progress).filter(({ isDone }) => !isDone);
-  if (
-    unfinished.some((one) => one.task.id === task.id && !one.isCurrent) &&
-    unfinished.every(({ started }) => !started)
-  )
+  const current = currentElective(unfinished) ?? unfinished.find(({ isCurrent }) => isCurrent);
+  const peers = isElective(task.id) ? electiveStatuses(unfinished) : numberedStatuses(unfinished);
+  if (peers.some((one) => one.task.id === task.id && one !== current) && peers.every(({ started }) => !started))
     await setCurrentTask(root, task);
 }
 
@@ -97,10 +97,19 @@ export function progressAfterRun(
   return wasUnfinished ? withCurrentTask(merged, one.task) : merged;
 }
 
-/** Moves the `here` flag, which marks the learner's current task, to `taskId`. */
+/**
+ * Moves the `here` flag, which marks the learner's current task, to `taskId`. During an elective, the numbered task keeps
+ * its flag too, so that the learner continues there afterwards.
+ */
 function withCurrentTask(progress: Progress, taskId: string): Progress {
-  const others = Object.entries(progress).map(([task, { here: _, ...entry }]) => [task, entry] as const);
-  return { ...Object.fromEntries(others), [taskId]: { best: 0, last: 0, ...progress[taskId], here: true } };
+  const others = Object.entries(progress)
+    .filter(([task]) => isElective(task) || !isElective(taskId))
+    .map(([task, { here: _, ...entry }]) => [task, entry] as const);
+  return {
+    ...progress,
+    ...Object.fromEntries(others),
+    [taskId]: { best: 0, last: 0, ...progress[taskId], here: true },
+  };
 }
 
 function isTaskProgress(value: unknown): value is TaskProgress {

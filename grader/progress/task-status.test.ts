@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { unmetPrerequisites, nextTask, taskStatuses } from './task-status.ts';
+import type { TaskResult } from '../results/model.ts';
+import { progressAfterRun } from './progress.ts';
+import { currentElective, unmetPrerequisites, nextTask, taskStatuses } from './task-status.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 
 const tasks = [
@@ -55,4 +57,14 @@ test('leaving an unfinished task suggests the next unfinished one', () => {
   expect([0, 1, 2].map((index) => leaving(index, begun))).toEqual(['task-02-b', 'task-03-c', 'task-01-a']);
   expect(leaving(0, { 'task-01-a': done })).toBe('task-02-b');
   expect(leaving(1, { 'task-01-a': done, 'task-03-c': done })).toBeUndefined();
+});
+
+test('an elective is never the next task, and keeps the place among the numbered tasks', () => {
+  const all = [...tasks, fakeTask('leases')];
+  const graded = (task: string) => [{ task, points: 5, tests: [] } as unknown as TaskResult];
+  const during = progressAfterRun(all, { 'task-03-c': { best: 0, last: 0, here: true } }, graded('leases'));
+  expect(nextTask(taskStatuses(all, during))?.task.id).toBe('task-03-c');
+  expect(currentElective(taskStatuses(all, during))?.task.id).toBe('leases');
+  expect(currentElective(taskStatuses(all, progressAfterRun(all, during, graded('task-03-c'))))).toBeNull();
+  expect(nextTask(taskStatuses(all, Object.fromEntries(tasks.map(({ id }) => [id, done]))))).toBeNull();
 });

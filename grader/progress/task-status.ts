@@ -1,4 +1,5 @@
 import type { Progress, Task } from '../results/model.ts';
+import { isElective } from '../workbook/task-id.ts';
 
 /** The learner's progress on one task. */
 export interface TaskStatus {
@@ -13,7 +14,7 @@ export interface TaskStatus {
   readonly isDone: boolean;
   /** Whether the file has changed since that grading. */
   readonly isChanged: boolean;
-  /** Whether this is the learner's current task. It may already be done. */
+  /** Whether this is the learner's current task or current elective. It may already be done. */
   readonly isCurrent: boolean;
 }
 
@@ -41,12 +42,26 @@ export function taskStatuses(
   });
 }
 
+export function numberedStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  return statuses.filter(({ task }) => !isElective(task.id));
+}
+
+export function electiveStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  return statuses.filter(({ task }) => isElective(task.id));
+}
+
+/** The unfinished elective that the learner is working on, if any. */
+export function currentElective(statuses: readonly TaskStatus[]): TaskStatus | null {
+  return electiveStatuses(statuses).find(({ isCurrent, isDone }) => isCurrent && !isDone) ?? null;
+}
+
 /**
- * Suggests the task to work on next, or null if none is left. The current task comes first, then started tasks, then
+ * Suggests the next numbered task, or null if none is left. The current task comes first, then started tasks, then
  * the others in numeric order. Tasks that the learner skipped come last. If `taskToSkip` is unfinished, returns the
  * next unfinished task after it.
  */
-export function nextTask(statuses: readonly TaskStatus[], taskToSkip?: Task): TaskStatus | null {
+export function nextTask(all: readonly TaskStatus[], taskToSkip?: Task): TaskStatus | null {
+  const statuses = numberedStatuses(all);
   const skipIndex = statuses.findIndex(({ task, isDone }) => task.id === taskToSkip?.id && !isDone);
   if (skipIndex >= 0)
     return [...statuses.slice(skipIndex + 1), ...statuses.slice(0, skipIndex)].find(({ isDone }) => !isDone) ?? null;

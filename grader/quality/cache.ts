@@ -53,7 +53,10 @@ export function gradingInputs(root: string, task: string): Promise<string> {
 /** Returns the inputs of a task's verdicts and of the diagnoses of its mutants. */
 export async function diagnosisInputs(root: string, task: string): Promise<string> {
   const diagnosis = await readInputs(root, {
-    required: ['grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts', `{solutions,tasks}/${taskSubpath(task)}/**/*.ts`],
+    required: [
+      'grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts',
+      `{solutions,tasks}/${taskSubpath(task)}/**/*.ts`,
+    ],
     optional: ['tasks/shared-mistakes/**/*.ts'],
   });
   return (await gradingInputs(root, task)) + diagnosis;

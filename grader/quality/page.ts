@@ -76,7 +76,7 @@ function mutationSection({ tasks, tallies: { suites, slips } }: QualityPageData)
 function unexpectedBugSection(): readonly string[] {
   return [
     '## Unexpected bugs',
-    'Models that saw the statements but not the tests wrote three deliberately unexpected bugs per task, and confirmed each with a script. The 60 bugs are **model-labelled**, are not in this repository, and were measured once, before any test was tuned to them.',
+    'Models that saw the statements but not the tests wrote three deliberately unexpected bugs per numbered task, and confirmed each with a script. The 60 bugs are **model-labelled**, are not in this repository, and were measured once, before any test was tuned to them.',
     table(
       ['Found by', 'Bugs'],
       [

@@ -6,7 +6,7 @@ import { computeHintStats } from './hints.ts';
 import { renderQualityPage } from './page.ts';
 import { recordTallies } from './tallies.ts';
 
-const tasks = ['task-01-a', 'task-02-b', 'task-03-c'];
+const tasks = ['task-01-a', 'task-02-b', 'leases'];
 const provenance = { commit: 'bbb', hardware: '2 cores' };
 
 test('keeps the results of other tasks when one task is measured again', () => {
@@ -44,11 +44,11 @@ test('keeps the results of other tasks when one task is measured again', () => {
     '- task-02: survivor without an exemption in `last` of sorted: `` a > b → compared as text ``',
   );
   expect(page).toContain('- task-02: adjusted kill rate of 75 %, below the target of 95 %');
-  expect(page).toContain('(without task-03) | `semantic-mutations` | aaa, bbb | not recorded, 2 cores |');
+  expect(page).toContain('(without leases) | `semantic-mutations` | aaa, bbb | not recorded, 2 cores |');
   expect(page).toContain(
     '| Busy | 6 | 80 | 1,200 | 1 |\n| Idle | 3 | 40 | 600 | 0 |\n| Fuzzing | 0 | 0 | 0 | 0 |\n\n- task-02: sorted fails with seed 7 (busy)',
   );
-  expect(page).toContain('Idle machine (without task-01, task-03)');
+  expect(page).toContain('Idle machine (without task-01, leases)');
 });
 
 test('combines hint, cause and speed results from separate runs', () => {
@@ -74,11 +74,11 @@ test('combines hint, cause and speed results from separate runs', () => {
   expect(page).toContain('from tests and traces | 2 | 1 (50 %) | 0 | 1 |');
   expect(page).toContain('also using the source | 2 | 1 (50 %) | 1 | 0 |');
   expect(page).toContain('second mutants | 1 | 1 (100 %) | 0 | 0 |');
-  expect(page).toContain('Mistakes (without task-03)');
+  expect(page).toContain('Mistakes (without leases)');
   expect(page).toContain('ranks first in 1 (50 %) and in the top three in 2 (100 %)');
   expect(page).toContain('- task-02: Y is diagnosed as Z');
   expect(page).toContain('generated mutant | 4 | 3 (75 %) | 1 | 0 |');
-  expect(page).toContain('Faulty function (without task-02, task-03)');
+  expect(page).toContain('Faulty function (without task-02, leases)');
   expect(page).toContain('```\nfast\n```');
   expect(page).toContain('(not measured) | `speed kernel`');
   expect(tallies.speed).toEqual({

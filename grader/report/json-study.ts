@@ -1,9 +1,11 @@
+import type { TaskStatus } from '../progress/task-status.ts';
 import type { Comparison } from '../study/comparison.ts';
 import type { GlossaryEntry } from '../study/glossary.ts';
 import type { ReviewLookup } from '../study/next-question.ts';
 import type { Question } from '../study/questions.ts';
 import type { NextTaskAdvice } from './terminal/next-lines.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
+import { isElective } from '../workbook/task-id.ts';
 
 /** Serializes interview questions with their answers and review state. `due` is null for a question never asked. */
 export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewLookup): string {
@@ -33,8 +35,8 @@ export function jsonConcepts(concepts: readonly GlossaryEntry[]): string {
   return documentOf('concepts', { concepts });
 }
 
-/** Serializes the recommended next task, which is null when all are solved. */
-export function jsonNext({ next, missing, changed, due }: NextTaskAdvice): string {
+/** Serializes the recommended next task, which is null when all are solved, and the progress on electives. */
+export function jsonNext({ next, missing, changed, due }: NextTaskAdvice, electives: readonly TaskStatus[]): string {
   const task = next && {
     task: next.task.id,
     title: next.task.manifest.title,
@@ -46,7 +48,19 @@ export function jsonNext({ next, missing, changed, due }: NextTaskAdvice): strin
     statement: `${taskFolder(next.task.id)}/README.md`,
     file: `${taskFolder(next.task.id)}/${next.task.manifest.file}`,
   };
-  return documentOf('next', { next: task, changed, questionsDue: due });
+  return documentOf('next', {
+    next: task,
+    changed: changed.filter((id) => !isElective(id)),
+    questionsDue: due,
+    electives: electives.map(({ task: { id, manifest }, last, best, max, isChanged }) => ({
+      task: id,
+      title: manifest.title,
+      last,
+      best,
+      max,
+      changed: isChanged,
+    })),
+  });
 }
 
 /** Wraps content with `format` and `version`. Increase `version` when a field changes its meaning. */

@@ -34,7 +34,9 @@ export function parseGlossary(markdown: string): readonly GlossaryEntry[] {
         .filter((synonym) => synonym !== ''),
       text: body.replace(/^- [A-Z][a-z]*: .*$\n?/gm, '').trim(),
       source: valueOf('Source'),
-      tasks: [...valueOf('Tasks').matchAll(/\]\(([\w/-]+)\//g)].flatMap(([, folder = '']) => taskIdOf(`tasks/${folder}`) ?? []),
+      tasks: [...valueOf('Tasks').matchAll(/\]\(([\w/-]+)\//g)].flatMap(
+        ([, folder = '']) => taskIdOf(`tasks/${folder}`) ?? [],
+      ),
     };
   });
 }

@@ -4,7 +4,7 @@ import glob from 'fast-glob';
 import { parseAddedTests, parseManifest } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
-import { isElective, isCopyOf } from './task-id.ts';
+import { compareTaskIds, isCopyOf } from './task-id.ts';
 import { TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
 
 /** Finds the numbered tasks of a workbook and then its electives, each with the learner's own file as its submission. */
@@ -22,7 +22,7 @@ export async function discover(root: string): Promise<Discovery> {
       ),
     ),
   );
-  found.sort((a, b) => Number(isElective(a.id)) - Number(isElective(b.id)));
+  found.sort((a, b) => compareTaskIds(a.id, b.id));
   const tasks = withoutCopies(
     root,
     found.filter((one): one is Task => 'manifest' in one),

@@ -45,3 +45,12 @@ test('points to the original when run inside a copy of a task’s folder', () =>
     ),
   ]);
 });
+
+test('selects an elective by name or path, but not with `all`', () => {
+  const selected = (cwd: string, ...words: string[]) =>
+    selectTasks(words, ['task-01-a', 'leases'], { root: '/book', cwd: `/book/${cwd}` }).ids;
+  expect(selected('', 'all')).toEqual(['task-01-a']);
+  expect(selected('', 'all', 'leases')).toEqual(['task-01-a', 'leases']);
+  expect(selected('tasks/electives/leases', '.')).toEqual(['leases']);
+  expect(selected('tasks/task-01-a', 'leases')).toEqual(['leases']);
+});

@@ -23,15 +23,16 @@ export function selectTasks(
   const chosen = new Set<string>();
   const unknown: string[] = [];
   for (const word of words) {
-    const found = ids.filter((id) => (word === 'all' ? !isElective(id) : matchesTask(id, word, folders)));
+    // Names come first, because inside a task's folder any word is also a path in it.
+    const named = ids.filter((id) => (word === 'all' ? !isElective(id) : word === id || word === slugOf(id)));
+    const found = named.length > 0 ? named : ids.filter((id) => matchesNumberOrPath(id, word, folders));
     for (const id of found) chosen.add(id);
     if (found.length === 0) unknown.push(describeUnknownTask(word, ids, folders));
   }
   return { ids: ids.filter((id) => chosen.has(id)), unknown };
 }
 
-function matchesTask(id: string, word: string, { root, cwd }: { root: string; cwd: string }): boolean {
-  if (word === id || word === slugOf(id)) return true;
+function matchesNumberOrPath(id: string, word: string, { root, cwd }: { root: string; cwd: string }): boolean {
   const digits = /^(?:task-?)?(\d+)$/.exec(word)?.[1];
   if (digits !== undefined) return shortId(id) === `task-${digits.padStart(2, '0')}`;
   const inFolder = relative(resolve(root, taskFolder(id)), resolve(cwd, word));
@@ -43,7 +44,7 @@ function describeUnknownTask(
   ids: readonly string[],
   { root, cwd }: { root: string; cwd: string },
 ): string {
-  const folder = taskIdOf(`tasks/${relative(resolve(root, 'tasks'), resolve(cwd, word)).replaceAll(sep, '/')}`) ?? '';
+  const folder = taskIdOf(relative(root, resolve(cwd, word))) ?? '';
   const beside = (id: string): string => `${dirname(taskFolder(id))}/${folder}`;
   const copied = ids.find((id) => isCopyOf(id, folder) && existsSync(resolve(root, beside(id))));
   if (copied !== undefined)

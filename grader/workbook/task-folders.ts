@@ -24,9 +24,10 @@ export function solutionFolder(id: string): string {
   return `solutions/${taskSubpath(id)}`;
 }
 
-/** The id of the task whose task or solution folder contains `path`; null for a path outside both trees. */
+/** The id of the task whose task or solution folder contains `path`, which may be absolute; otherwise null. */
 export function taskIdOf(path: string): string | null {
-  const [top, folder, subfolder] = path.split('/');
-  if (top !== 'tasks' && top !== 'solutions') return null;
+  const segments = path.split(/[/\\]/);
+  const top = segments.findLastIndex((name) => name === 'tasks' || name === 'solutions');
+  const [folder, subfolder] = top < 0 ? [] : segments.slice(top + 1);
   return (folder === ELECTIVES ? subfolder : folder) ?? null;
 }

@@ -7,6 +7,11 @@ export function withoutElectives<T extends { readonly id: string }>(tasks: reado
   return tasks.filter(({ id }) => !isElective(id));
 }
 
+/** Sorts numbered tasks before electives, and each group by id. */
+export function compareTaskIds(a: string, b: string): number {
+  return Number(isElective(a)) - Number(isElective(b)) || Number(a > b) - Number(a < b);
+}
+
 /** `task-03` for `task-03-commitment`: the name that people type. */
 export function shortId(id: string): string {
   return /^task-\d+/.exec(id)?.[0] ?? id;

@@ -4,7 +4,7 @@ import { nodeFactoryOf, playableTasks } from '../../harness/protocol/registry.ts
 import type { Stage } from '../../harness/protocol/stage.ts';
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import { compareTaskIds, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requireInteger } from '../options.ts';
 import '../../protocols/index.ts';
@@ -24,7 +24,7 @@ export function refuseUnplayable(task: Pick<Task, 'id' | 'manifest'>): void {
 }
 
 function formatTaskNumbers(tasks: readonly string[]): string {
-  const numbers = tasks.map((task) => Number(/\d+/.exec(task)?.[0]));
+  const numbers = tasks.toSorted(compareTaskIds).map((task) => taskNumber(task) ?? task);
   return `${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`;
 }
 

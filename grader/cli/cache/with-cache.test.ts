@@ -12,7 +12,7 @@ import { ARCHIVE_PATH, packArchive } from '../../workbook/archive.ts';
 import { ENTRIES_PER_TASK_MAX, ENTRY_BYTES_MAX } from './entries.ts';
 import { withCache, type CacheRequest, type Grade } from './with-cache.ts';
 
-const ALL = ['first', 'second', 'capstone'];
+const ALL = ['task-first', 'task-second', 'task-capstone'];
 const listed = { name: 'works', suite: 'unit', points: 1, source: '' };
 let root: string;
 
@@ -26,7 +26,7 @@ function taskOf(id: string, points = 1): Task {
     ...fakeTask(id, { tests: [{ ...listed, points }] }),
     folder: join(root, 'tasks', id),
     submission: join(root, 'tasks', id, 'part.ts'),
-    ...(id === 'capstone' && { own: [taskOf('first')] }),
+    ...(id === 'task-capstone' && { own: [taskOf('task-first')] }),
   };
 }
 
@@ -74,22 +74,25 @@ beforeEach(() => {
   root = scratchFolder('cache (1) ');
   for (const id of ALL) {
     write(`tasks/${id}/part.ts`, 'export const part = 1;');
-    write(`tasks/${id}/hidden/unit.test.ts`, "import '#harness/suite'; import '../../first/hidden/lib/helper.ts';");
+    write(
+      `tasks/${id}/hidden/unit.test.ts`,
+      "import '#harness/suite'; import '../../task-first/hidden/lib/helper.ts';",
+    );
   }
-  write('tasks/first/hidden/lib/helper.ts', '');
+  write('tasks/task-first/hidden/lib/helper.ts', '');
 });
 
 test.each([
-  ['tasks/second/part.ts', ['second']],
-  ['tasks/first/part.ts', ['first', 'capstone']],
-  ['tasks/second/my-types.ts', ['second']],
-  ['tasks/first/README.md', []],
+  ['tasks/task-second/part.ts', ['task-second']],
+  ['tasks/task-first/part.ts', ['task-first', 'task-capstone']],
+  ['tasks/task-second/my-types.ts', ['task-second']],
+  ['tasks/task-first/README.md', []],
   ...[
-    'solutions/first/part.ts',
-    'tasks/first/contract.ts',
-    'tasks/first/hidden/unit.test.ts',
-    'tasks/first/hidden/lib/helper.ts',
-    'tasks/first/mistakes/a.ts',
+    'solutions/task-first/part.ts',
+    'tasks/task-first/contract.ts',
+    'tasks/task-first/hidden/unit.test.ts',
+    'tasks/task-first/hidden/lib/helper.ts',
+    'tasks/task-first/mistakes/a.ts',
     'tasks/shared-mistakes/a.ts',
     'bundle/chunk.js',
     'grader/api/harness.ts',
@@ -114,8 +117,8 @@ test('regrades for other seeds, another manifest or another archive', async () =
   await fillCache();
   expect(await regraded({ options: { seeds: 2, firstSeed: 1 } })).toEqual(ALL);
   expect(await regraded({ options: { seeds: null, firstSeed: 2 } })).toEqual(ALL);
-  expect(await regraded({ tasks: [taskOf('first'), taskOf('second', 5)] })).toEqual(['second']);
-  write(ARCHIVE_PATH, packArchive({ code: { 'tasks/first/hidden/unit.test.ts': '' }, starters: {}, open: [] }));
+  expect(await regraded({ tasks: [taskOf('task-first'), taskOf('task-second', 5)] })).toEqual(['task-second']);
+  write(ARCHIVE_PATH, packArchive({ code: { 'tasks/task-first/hidden/unit.test.ts': '' }, starters: {}, open: [] }));
   expect(await regraded()).toEqual(ALL);
   expect(await regraded()).toEqual([]);
 });
@@ -128,7 +131,7 @@ test('regrades with another version of Node.js', async () => {
   expect(await regraded()).toEqual(ALL);
 });
 
-test.each(['tasks/first/part.ts', 'tasks/first/hidden/unit.test.ts'])(
+test.each(['tasks/task-first/part.ts', 'tasks/task-first/hidden/unit.test.ts'])(
   'stores nothing if %s is edited and restored during the run',
   async (path) => {
     utimesSync(join(root, path), 1, 1);
@@ -161,19 +164,19 @@ test.each<[string, Grade]>([
 
 test('does not store a passing task whose process was killed', async () => {
   await regraded({}, async (tasks, listener) => {
-    listener?.onAbnormalExit?.(taskOf('capstone'));
+    listener?.onAbnormalExit?.(taskOf('task-capstone'));
     return runOf(tasks);
   });
-  expect(await regraded()).toEqual(['capstone']);
+  expect(await regraded()).toEqual(['task-capstone']);
 });
 
 test.each([
-  ['tasks/first/part.ts', "export { readFileSync } from 'node:fs';"],
-  ['tasks/first/part.ts', 'export const part = process.env.DEBUG;'],
-  ['tasks/first/part.ts', 'globalThis.shared = 1;'],
-  ['tasks/first/hidden/lib/helper.ts', "import '../../../../elsewhere.ts';"],
-  ['tasks/first/mistakes/a.ts', "import '../../../elsewhere.ts';"],
-  ['solutions/first/part.ts', "import '../../elsewhere.ts';"],
+  ['tasks/task-first/part.ts', "export { readFileSync } from 'node:fs';"],
+  ['tasks/task-first/part.ts', 'export const part = process.env.DEBUG;'],
+  ['tasks/task-first/part.ts', 'globalThis.shared = 1;'],
+  ['tasks/task-first/hidden/lib/helper.ts', "import '../../../../elsewhere.ts';"],
+  ['tasks/task-first/mistakes/a.ts', "import '../../../elsewhere.ts';"],
+  ['solutions/task-first/part.ts', "import '../../elsewhere.ts';"],
 ])('stores nothing if %s has an input outside the key: %s', async (path, code) => {
   write('elsewhere.ts', '');
   write(path, code);
@@ -188,9 +191,9 @@ test.each<[string, (bytes: Buffer) => string | Buffer]>([
   ['has another key', () => gzipSync(JSON.stringify({ key: 'other', result: {} }))],
 ])('replaces an entry that %s', async (_, damage) => {
   await fillCache();
-  const path = `.grade/cache/second/${readdirSync(join(root, '.grade/cache/second')).join()}`;
+  const path = `.grade/cache/task-second/${readdirSync(join(root, '.grade/cache/task-second')).join()}`;
   write(path, damage(readFileSync(join(root, path))));
-  expect(await regraded()).toEqual(['second']);
+  expect(await regraded()).toEqual(['task-second']);
   expect(await regraded()).toEqual([]);
 });
 
@@ -203,8 +206,8 @@ test('grades if the cache cannot be written', async () => {
 
 test('keeps only a few entries of each task', async () => {
   for (let edit = 0; edit < ENTRIES_PER_TASK_MAX + 2; edit++) {
-    write('tasks/second/part.ts', `// ${edit}`);
+    write('tasks/task-second/part.ts', `// ${edit}`);
     await fillCache();
   }
-  expect(readdirSync(join(root, '.grade/cache/second'))).toHaveLength(ENTRIES_PER_TASK_MAX);
+  expect(readdirSync(join(root, '.grade/cache/task-second'))).toHaveLength(ENTRIES_PER_TASK_MAX);
 });

@@ -6,6 +6,7 @@ import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { taskNumber } from '../../workbook/task-id.ts';
 import type { AddCommand, Session } from '../session.ts';
 
 /** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
@@ -91,8 +92,8 @@ async function taskCompletions(session: Session, current: string): Promise<reado
   const folders = tasks.map(({ id }) => id);
   if (!/^\d/.test(current)) return [...folders, 'all'];
   return folders.flatMap((id) => {
-    const digits = /^task-(\d+)/.exec(id)?.[1] ?? '';
-    return [digits, String(Number(digits))];
+    const digits = taskNumber(id)?.toString();
+    return digits === undefined ? [] : [digits.padStart(2, '0'), digits];
   });
 }
 

@@ -53,6 +53,7 @@ test('suggests the next unsolved task and counts the due questions', async () =>
     },
     changed: [],
     questionsDue: 1,
+    electives: [],
   });
 });
 

@@ -6,8 +6,9 @@ import { isDue } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonNext } from '../../report/json-study.ts';
+import { electiveLines } from '../../report/terminal/elective-lines.ts';
 import { nextLines } from '../../report/terminal/next-lines.ts';
-import { unmetPrerequisites, nextTask, taskStatuses } from '../../progress/task-status.ts';
+import { electiveStatuses, unmetPrerequisites, nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -27,16 +28,14 @@ export const addNext: AddCommand = (yargs, session, finish) =>
           ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {
-      const saveFailure =
-        task === undefined
-          ? null
-          : await setCurrentTask(session.root, await resolveTask(session, task, 'npx grade next task-11'));
+      const chosen = task === undefined ? null : await resolveTask(session, task, 'npx grade next task-11');
+      const saveFailure = chosen && (await setCurrentTask(session.root, chosen));
       if (saveFailure !== null) session.terminal.note(saveFailure.sentence);
-      finish(await showNext(session, json));
+      finish(await showNext(session, json, chosen?.id));
     },
   );
 
-async function showNext({ root, terminal, loadTasks }: Session, json: boolean): Promise<ExitCode> {
+async function showNext({ root, terminal, loadTasks }: Session, json: boolean, chosenId?: string): Promise<ExitCode> {
   const [{ tasks, broken }, progress, { reviewOf, problem }] = await Promise.all([
     loadTasks(),
     readProgress(root),
@@ -47,7 +46,9 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean): 
   if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
   const changed = await findChangedTasks(root, tasks, progress);
   const standings = taskStatuses(tasks, progress, changed);
-  const next = nextTask(standings);
+  const electives = electiveStatuses(standings);
+  const chosenElective = electives.find(({ task, isDone }) => task.id === chosenId && !isDone);
+  const next = chosenElective ?? nextTask(standings);
   const now = new Date();
   const questions = await readQuestions(tasks);
   const suggestion = {
@@ -57,7 +58,9 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean): 
     goal: next ? await readTaskGoal(next.task) : '',
     due: questions.filter((one) => isDue(reviewOf(one), now)).length,
   };
-  if (json) terminal.printRaw(jsonNext(suggestion));
-  else terminal.print(nextLines(suggestion, reportOptions(root, terminal)));
+  const options = reportOptions(root, terminal);
+  if (json) terminal.printRaw(jsonNext(suggestion, electives));
+  else
+    terminal.print([...nextLines(suggestion, options), ...(chosenElective ? [] : electiveLines(standings, options))]);
   return broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
 }

@@ -6,7 +6,7 @@ import type { Puzzle } from '../../workbook/puzzle.ts';
 import { readSolved } from '../../progress/solved-puzzles.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { puzzleListLines } from '../../report/terminal/puzzle-lines.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import { compareTaskIds, shortId } from '../../workbook/task-id.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';
@@ -68,5 +68,5 @@ export async function listPuzzles({ root, terminal }: Session, task: Task | unde
 async function puzzlesOf(root: string, task: Task | undefined): Promise<readonly Puzzle[]> {
   // Imported on demand because it loads the compiler.
   const { loadPuzzles } = await import('../../authoring/puzzles.ts');
-  return loadPuzzles(root, task ? [task.id] : playableTasks());
+  return loadPuzzles(root, task ? [task.id] : playableTasks().toSorted(compareTaskIds));
 }

@@ -1,6 +1,6 @@
 import { readLastRun } from '../../report/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import { withoutElectives, shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
@@ -44,11 +44,13 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   const documents = resolveDocuments(session, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
   if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format and --out -.');
-  const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : (await session.loadTasks()).tasks;
+  // The HTML report contains the whole workbook, so it needs no results and includes the electives.
+  const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
+  const { tasks: all } = await session.loadTasks();
+  const defaultTasks = isWorkbook ? all : withoutElectives(all);
+  const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const graded = stored.flatMap(({ last }) => (last ? [last.result] : []));
-  // The HTML report contains the whole workbook, so it needs no results.
-  const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
   if (graded.length === 0 && !isWorkbook)
     throw new UsageError(
       `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,

@@ -1,7 +1,7 @@
 import type { Task } from '../../results/model.ts';
 import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { nextTask, taskStatuses } from '../../progress/task-status.ts';
+import { currentElective, nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
@@ -50,7 +50,8 @@ async function selectTaskToWatch(session: Session, selectors: readonly string[])
   if (selectors.length === 0) {
     const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
     if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
-    return nextTask(taskStatuses(tasks, progress))?.task ?? null;
+    const statuses = taskStatuses(tasks, progress);
+    return (currentElective(statuses) ?? nextTask(statuses))?.task ?? null;
   }
   const [task, ...more] = await resolveTasks(session, selectors);
   if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');

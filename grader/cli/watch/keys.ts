@@ -23,6 +23,7 @@ import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
+import { withoutElectives } from '../../workbook/task-id.ts';
 
 const BACKSPACE = '\u007f';
 
@@ -84,7 +85,7 @@ async function goToNextTask(
 
 async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }: WatchSession): Promise<WatchOutcome> {
   const { root, toolkit, terminal } = session;
-  const { tasks } = await session.loadTasks();
+  const tasks = withoutElectives((await session.loadTasks()).tasks);
   const { options, limits, host } = watchOptions;
   const hashes = await hashSubmissions(tasks);
   terminal.status('all tasks  starting');

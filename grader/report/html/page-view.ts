@@ -11,6 +11,7 @@ import { mapView, type MapView } from '../views/map-view.ts';
 import type { Prose } from './prose-html.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import { runView, type DiagnosisView, type RunView, type TaskView, type TestView } from '../views/view.ts';
+import { taskSubpath } from '../../workbook/task-folders.ts';
 
 /** The view model of the HTML report: results, progress and study material. */
 export interface PageView {
@@ -115,7 +116,14 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
       const taskEntries = entries.filter((one) => one.task === task).map(({ entry }) => entry);
       return taskEntries.length === 0
         ? []
-        : [{ id: task === null ? '' : shortId(task), folder: task ?? '', title, entries: taskEntries }];
+        : [
+            {
+              id: task === null ? '' : shortId(task),
+              folder: task === null ? '' : taskSubpath(task),
+              title,
+              entries: taskEntries,
+            },
+          ];
     }),
   });
   return {
@@ -129,17 +137,17 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
     questions: chapterOf(
       questions.map(({ task, question, answer }) => ({
         task: task.id,
-        entry: { question, answer: { markdown: answer, folder: `${tasks}/${task.id}` } },
+        entry: { question, answer: { markdown: answer, folder: `${tasks}/${taskSubpath(task.id)}` } },
       })),
     ),
     mistakes: chapterOf(mistakes.map((mistake) => ({ task: mistake.task, entry: mistakeView(mistake) }))),
     comparisons: comparisons.map((one) => comparisonView(one, `${tasks}/comparisons`)),
-    concepts: glossary.map(({ term, also, text, source, tasks: taskFolders }) => ({
+    concepts: glossary.map(({ term, also, text, source, tasks: ids }) => ({
       term,
       also: also.join(', '),
       text: { markdown: text, folder: tasks },
       source,
-      tasks: taskFolders.map((folder) => ({ folder, title: titles.get(folder) ?? shortId(folder) })),
+      tasks: ids.map((id) => ({ folder: taskSubpath(id), title: titles.get(id) ?? shortId(id) })),
     })),
   };
 }
@@ -176,7 +184,7 @@ function outcomeView(
   const featured = view.counterexample && view.results[view.counterexample.testIndex];
   return {
     ...view,
-    folder: result?.task ?? '',
+    folder: result ? taskSubpath(result.task) : '',
     diagnoses,
     results: results.map((test) => ({
       ...test,

@@ -1,14 +1,21 @@
 import type { Discovery, Progress } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { changedTasks, nextTask, taskStatuses, type TaskStatus } from '../../progress/task-status.ts';
-import { plural } from '../../support/plural.ts';
-import { completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
+import {
+  electiveStatuses,
+  numberedStatuses,
+  changedTasks,
+  nextTask,
+  taskStatuses,
+  type TaskStatus,
+} from '../../progress/task-status.ts';
+import { formatTasksDone, completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
+import { electiveLines } from './elective-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
-/** Lists all tasks with their progress, followed by the recommended next task. */
+/** Lists all tasks and electives with their progress, followed by the recommended next task. */
 export function mapLines(
   { tasks, broken }: Discovery,
   progress: Progress,
@@ -16,24 +23,35 @@ export function mapLines(
   changed: readonly string[] = [],
 ): readonly string[] {
   const { paint, width } = options;
-  const rows = taskStatuses(tasks, progress, changed);
-  const lines = [headLine(rows, options)];
-  for (const subtrack of new Set(tasks.map(({ manifest }) => manifest.subtrack))) {
+  const statuses = taskStatuses(tasks, progress, changed);
+  const [rows, electives] = [numberedStatuses(statuses), electiveStatuses(statuses)];
+  const lines = [
+    `${paint.strong('The Consensus')}: ${formatTasksDone(rows, 'task')}, ${formatScore(totalScore(rows))}`,
+  ];
+  for (const subtrack of new Set(rows.map(({ task }) => task.manifest.subtrack))) {
     lines.push('', paint.strong(subtrack));
     lines.push(
       ...rows.filter(({ task }) => task.manifest.subtrack === subtrack).map((row) => rowLine(row, rows, options)),
     );
   }
+  if (electives.length > 0)
+    lines.push(
+      '',
+      `${paint.strong('Electives')} (not counted in the total)`,
+      ...electives.map((row) => rowLine(row, electives, options)),
+    );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
-  return [...lines, '', ...nextLines(rows, options), ...changedLines(changed, options)];
-}
-
-function headLine(rows: readonly TaskStatus[], { paint }: ReportOptions): string {
-  const done = rows.filter(({ isDone }) => isDone).length;
-  return `${paint.strong('The Consensus')}: ${done} of ${plural(rows.length, 'task')} done, ${formatScore(totalScore(rows))}`;
+  return [
+    ...lines,
+    '',
+    ...nextLines(rows, options),
+    ...electiveLines(statuses, options),
+    ...changedLines(changed, options),
+  ];
 }
 
 function rowLine(row: TaskStatus, rows: readonly TaskStatus[], { paint }: ReportOptions): string {
+  const ids = Math.max(...rows.map(({ task }) => shortId(task.id).length));
   const titles = Math.max(...rows.map(({ task }) => widthOf(task.manifest.title)));
   const mark = row.isChanged
     ? paint.warn('?')
@@ -43,7 +61,7 @@ function rowLine(row: TaskStatus, rows: readonly TaskStatus[], { paint }: Report
         ? paint.warn('~')
         : paint.dim('·');
   const points = `${String(row.last).padStart(3)} of ${row.max}`;
-  return `  ${mark} ${shortId(row.task.id)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}${scoreNotes(row)}`;
+  return `  ${mark} ${padTo(shortId(row.task.id), ids)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}${scoreNotes(row)}`;
 }
 
 function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions): readonly string[] {

@@ -1,11 +1,11 @@
 import { inlineText } from '../../support/inline-text.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { changedTasks, type TaskStatus } from '../../progress/task-status.ts';
+import { electiveStatuses, numberedStatuses, changedTasks, type TaskStatus } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
-import { completionText } from '../views/progress-text.ts';
+import { formatTasksDone, completionText } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
+import { electiveLines } from './elective-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { plural } from '../../support/plural.ts';
 import type { SolvedView } from '../views/solved-view.ts';
 import { firstLines, readingWidth, widthOf, wrap } from './wrap.ts';
 
@@ -38,9 +38,13 @@ export function solvedLines(
     return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
   const changed = changedTasks(standings);
-  const done = standings.filter(({ isDone }) => isDone).length;
+  const electives = electiveStatuses(standings);
+  const counts = [
+    formatTasksDone(numberedStatuses(standings), 'task'),
+    ...(electives.some(({ isDone }) => isDone) ? [formatTasksDone(electives, 'elective')] : []),
+  ];
   return [
-    `  ${paint.good(`✓ Solved. ${done} of ${plural(standings.length, 'task')} done.`)}`,
+    `  ${paint.good(`✓ Solved. ${counts.join(', ')}.`)}`,
     ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
     ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0
@@ -59,6 +63,7 @@ export function solvedLines(
           goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), availableWidth, GOAL_LINES),
         )
       : ['', `  ${paint.good(completionText(changed))}`]),
+    ...electiveLines(standings, options, '  '),
     ...changedLines(changed, options, '  '),
   ];
 }

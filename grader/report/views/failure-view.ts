@@ -1,6 +1,6 @@
 import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
 import type { HistoryView } from '../../results/history.ts';
-import { shortId, slugOf } from '../../workbook/task-id.ts';
+import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';
 import { describeDifference } from './difference.ts';
@@ -92,7 +92,7 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
 
 /** Names the tasks at fault in a test that combines the learner's solutions to several tasks. */
 export function describeCulprits(tasks: readonly string[]): string {
-  const parts = tasks.map((task) => `${shortId(task)} (${slugOf(task)})`).join(' or of ');
+  const parts = tasks.map((task) => (isElective(task) ? task : `${shortId(task)} (${slugOf(task)})`)).join(' or of ');
   return `your part of ${parts}: with the reference in its place, all these runs go right`;
 }
 

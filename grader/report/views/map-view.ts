@@ -1,9 +1,24 @@
 import type { Task } from '../../results/model.ts';
-import { changedTasks, unmetPrerequisites, nextTask, type TaskStatus } from '../../progress/task-status.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import {
+  electiveStatuses,
+  numberedStatuses,
+  changedTasks,
+  unmetPrerequisites,
+  nextTask,
+  type TaskStatus,
+} from '../../progress/task-status.ts';
+import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { plural } from '../../support/plural.ts';
-import { changedNotice, completionText, formatScore, scoreNotes, totalScore } from './progress-text.ts';
+import {
+  electivesNotice,
+  formatTasksDone,
+  changedNotice,
+  completionText,
+  formatScore,
+  scoreNotes,
+  totalScore,
+} from './progress-text.ts';
+import { taskSubpath } from '../../workbook/task-folders.ts';
 
 /** The view model of the task map: one grid row per task (`stations`), with arcs in the margin for prerequisites. */
 export interface MapView {
@@ -21,11 +36,15 @@ export interface MapView {
   readonly completion: string;
   /** A notice about files that have changed since they were graded, or empty. */
   readonly changed: string;
+  /** Ids of the electives, which form the last subtrack. */
+  readonly electives: readonly string[];
+  /** A suggestion to start or continue an elective, or empty. */
+  readonly electivesNotice: string;
 }
 
 export interface MapTaskView {
   readonly id: string;
-  /** The task's folder name. */
+  /** The task's folder, relative to `tasks`. */
   readonly folder: string;
   readonly file: string;
   readonly number: string;
@@ -50,8 +69,9 @@ export interface ArcView {
 }
 
 export function mapView(statuses: readonly TaskStatus[]): MapView {
-  const subtracks = [...new Set(statuses.map(({ task }) => task.manifest.subtrack))];
-  const groups = subtracks.map((subtrack) => statuses.filter(({ task }) => task.manifest.subtrack === subtrack));
+  const subtrackOf = ({ task }: TaskStatus): string => (isElective(task.id) ? 'Electives' : task.manifest.subtrack);
+  const subtracks = [...new Set(statuses.map(subtrackOf))];
+  const groups = subtracks.map((subtrack) => statuses.filter((status) => subtrackOf(status) === subtrack));
   // Each subtrack (a group of related tasks) has a row for its name.
   const rows = new Map(
     groups.flatMap((group, i) => {
@@ -75,12 +95,15 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
     ...mapTaskView(status, statuses),
     row: rowOf(status.task.id),
     isNext: status === next,
-    arcs: directPrerequisites(status.task, tasks).map((need) => arcBetween(need, status.task.id)),
+    // An elective's arcs would cross most of the map.
+    arcs: isElective(status.task.id)
+      ? []
+      : directPrerequisites(status.task, tasks).map((need) => arcBetween(need, status.task.id)),
   });
-  const total = totalScore(statuses);
+  const total = totalScore(numberedStatuses(statuses));
   const changed = changedTasks(statuses);
   return {
-    tasksDone: `${statuses.filter(({ isDone }) => isDone).length} of ${plural(statuses.length, 'task')} done`,
+    tasksDone: formatTasksDone(numberedStatuses(statuses), 'task'),
     points: formatScore(total),
     percent: percentOf(total.last, total.max),
     subtracks: groups.map((group, i) => ({
@@ -91,6 +114,8 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
     next: next && positionTask(next),
     completion: completionText(changed),
     changed: changedNotice(changed),
+    electives: electiveStatuses(statuses).map(({ task }) => task.id),
+    electivesNotice: electivesNotice(statuses),
   };
 }
 
@@ -105,9 +130,9 @@ function mapTaskView(
   const state = isDone ? 'done' : started ? 'begun' : missing.length > 0 ? 'waiting' : 'ready';
   return {
     id: shortId(task.id),
-    folder: task.id,
+    folder: taskSubpath(task.id),
     file: escapeText(task.manifest.file),
-    number: numberOf(task.id),
+    number: isElective(task.id) ? '+' : numberOf(task.id),
     title: escapeText(task.manifest.title),
     state,
     standing:
@@ -125,7 +150,7 @@ function percentOf(part: number, whole: number): number {
 }
 
 function numberOf(id: string): string {
-  return /\d+/.exec(id)?.[0].replace(/^0+(?=\d)/, '') ?? id;
+  return String(taskNumber(id) ?? id);
 }
 
 function formatList(words: readonly string[]): string {

@@ -1,6 +1,6 @@
-import type { TaskStatus } from '../../progress/task-status.ts';
+import { currentElective, electiveStatuses, numberedStatuses, type TaskStatus } from '../../progress/task-status.ts';
 import { plural } from '../../support/plural.ts';
-import { shortId } from '../../workbook/task-id.ts';
+import { isElective, shortId } from '../../workbook/task-id.ts';
 
 type Score = Pick<TaskStatus, 'last' | 'best' | 'max'>;
 
@@ -30,5 +30,19 @@ export function changedNotice(changed: readonly string[]): string {
 
 /** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */
 export function completionText(changed: readonly string[]): string {
-  return changed.length === 0 ? 'All tasks are solved.' : 'All tasks passed when they were last graded.';
+  return changed.every(isElective) ? 'All tasks are solved.' : 'All tasks passed when they were last graded.';
+}
+
+/** Such as `7 of 20 tasks done`. */
+export function formatTasksDone(statuses: readonly TaskStatus[], noun: 'task' | 'elective'): string {
+  return `${statuses.filter(({ isDone }) => isDone).length} of ${plural(statuses.length, noun)} done`;
+}
+
+/** Points to the current elective, or to the unfinished ones once all numbered tasks are done. Otherwise empty. */
+export function electivesNotice(statuses: readonly TaskStatus[]): string {
+  const current = currentElective(statuses);
+  if (current) return `To continue your elective, run: npx grade watch ${current.task.id}`;
+  const ids = electiveStatuses(statuses).flatMap(({ task, isDone }) => (isDone ? [] : [task.id]));
+  if (ids.length === 0 || numberedStatuses(statuses).some(({ isDone }) => !isDone)) return '';
+  return `Electives to try: ${ids.join(', ')}. To start one, run: npx grade next ${ids[0]}`;
 }

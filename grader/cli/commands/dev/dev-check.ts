@@ -34,7 +34,13 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: [] as string[], defaultDescription: 'all tasks and electives', describe: 'Tasks to check' })
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          defaultDescription: 'all tasks and electives',
+          describe: 'Tasks to check',
+        })
         .options(checkOptions)
         .option('host', {
           alias: 'holder',

@@ -17,12 +17,15 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
           requiresArg: true,
           describe: 'Task number (default: the next free number)',
         })
+        .option('elective', { type: 'boolean', default: false, describe: 'Create an elective, which has no number' })
         .option('part', { type: 'string', requiresArg: true, describe: 'Name of the part that the task implements' })
         .option('title', { type: 'string', requiresArg: true, describe: 'Task title (default: derived from the name)' })
-        .example('$0 dev new apply-channel --number 7 --part channel', 'Task 7'),
-    async ({ slug, number, part, title }) => {
+        .example('$0 dev new apply-channel --number 7 --part channel', 'Task 7')
+        .example('$0 dev new leases --elective', 'An elective'),
+    async ({ slug, elective, number, part, title }) => {
       const created = await scaffold(session.root, {
         slug,
+        elective,
         ...(number !== undefined && { number }),
         ...(part !== undefined && { part }),
         ...(title !== undefined && { title }),

@@ -17,7 +17,8 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
         .positional('tasks', {
           type: 'string',
           array: true,
-          default: [] as string[], defaultDescription: 'all tasks and electives',
+          default: [] as string[],
+          defaultDescription: 'all tasks and electives',
           describe: 'Task numbers, names or folders, or `all`',
         })
         .option('again', {

@@ -16,7 +16,8 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
         .positional('tasks', {
           type: 'string',
           array: true,
-          default: [] as string[], defaultDescription: 'all tasks and electives',
+          default: [] as string[],
+          defaultDescription: 'all tasks and electives',
           describe: 'Task numbers, names or folders, or `all`',
         })
         .option('check', { type: 'boolean', default: false, describe: 'Write nothing; fail if a starter differs' })
