@@ -131,6 +131,10 @@ export {
   requestOf,
   signedBy,
 } from '../protocols/pbft/script.ts';
+export { configurationAt, isSameMembership } from '../protocols/membership/configuration.ts';
+export { membershipInvariants, membershipRules } from '../protocols/membership/rules.ts';
+export { addServer, foundedBy, removeServer } from '../protocols/membership/script.ts';
+export { membershipSpace } from '../protocols/membership/space.ts';
 
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;

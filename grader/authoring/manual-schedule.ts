@@ -155,9 +155,10 @@ export async function replayAsPlayer(
   const ids = new Map(start.map(({ id }) => [id, id]));
   for (const { id, choice } of schedule.slice(start.length)) {
     const equivalent = 'cause' in choice ? { ...choice, cause: ids.get(choice.cause) ?? 0 } : choice;
-    const offered = offeredSteps(run).find(
-      ({ step }) => isEqual(step.choice, equivalent) || (choice.do === 'ask' && isSimilarRequest(step.choice, choice)),
-    );
+    const options = offeredSteps(run);
+    const offered =
+      options.find(({ step }) => isEqual(step.choice, equivalent)) ??
+      options.find(({ step }) => choice.do === 'ask' && isSimilarRequest(step.choice, choice));
     if (!offered) break;
     ids.set(id, offered.step.id);
     await run.play([offered.step]);

@@ -17,10 +17,12 @@ export interface PuzzlePlan extends PuzzleText {
 }
 
 /**
- * A setup step as in the model checker, except that a client request (`ask`) has no message: the client sends the next
- * request that interactive play would offer.
+ * A setup step as in the model checker, except that a client request (`ask`) needs no message: the default is the
+ * first request that interactive play would offer.
  */
-export type OpeningStep = Exclude<SetupStep, { do: 'ask' | 'inject' }> | { readonly do: 'ask'; readonly node: NodeId };
+export type OpeningStep =
+  | Exclude<SetupStep, { do: 'ask' | 'inject' }>
+  | { readonly do: 'ask'; readonly node: NodeId; readonly message?: unknown };
 
 /** A mutant for a catalogued mistake. The suites must kill it, and the diagnosis must identify the mistake. */
 export interface Mutant extends MutantBase {

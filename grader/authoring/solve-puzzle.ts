@@ -105,7 +105,7 @@ function buildModel(
 ): Model {
   let setupRequestCount = 0;
   const steps = setup.map((step): SetupStep =>
-    step.do === 'ask' ? { ...step, message: playSetup.requests(setupRequestCount++)[0] } : step,
+    step.do === 'ask' ? { message: playSetup.requests(setupRequestCount++)[0], ...step } : step,
   );
   const requests = Array.from({ length: requestCount }, (_, i) => playSetup.requests(setupRequestCount + i)).flat();
   // The actions that the search may inject. `ask` is a client request.

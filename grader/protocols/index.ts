@@ -8,10 +8,12 @@ import * as all from './all.ts';
  */
 export type DeclaredProtocol = (typeof all)[keyof typeof all];
 
-const sortKey = ({ factories }: ProtocolDefinition): string =>
-  factories.flatMap(({ tasks }) => Object.values(tasks)).join();
+function sortKey({ factories }: ProtocolDefinition): string {
+  const ids = factories.flatMap(({ tasks }) => Object.values(tasks)).join();
+  return `${ids.startsWith('task-') ? 0 : 1} ${ids}`;
+}
 
-/** All protocols in task order, so that a protocol comes after those it builds on. */
+/** All protocols in task order with electives last, so that a protocol comes after those it builds on. */
 export const protocols = Object.values(all)
   .map(normalizeProtocol)
   .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));

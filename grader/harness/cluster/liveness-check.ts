@@ -124,9 +124,12 @@ export class LivenessCheck {
   #findLaggingServer(): NodeId | undefined {
     const { cluster, protocol, faulty } = this.#options;
     this.#readNewEvents();
+    const members = protocol.members?.(cluster.fleet.states()) ?? cluster.fleet.servers;
     return cluster.fleet.servers.find(
       (id) =>
-        !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, this.#appliedAt),
+        members.includes(id) &&
+        !faulty.includes(id) &&
+        !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, this.#appliedAt),
     );
   }
 

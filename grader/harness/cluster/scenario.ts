@@ -101,6 +101,8 @@ export interface ProtocolView {
    * known.
    */
   readonly holds: (state: StateCopy, request: unknown, appliedAt: number | undefined) => boolean;
+  /** Returns the servers that the final request must reach. Undefined means all correct servers. */
+  readonly members?: (states: ReadonlyMap<NodeId, StateCopy>) => readonly NodeId[] | undefined;
   /** Whether an applied entry corresponds to this request. */
   readonly isOf: (entry: unknown, request: unknown) => boolean;
   /** The final request, used to check that the cluster makes progress. */

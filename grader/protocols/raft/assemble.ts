@@ -106,7 +106,7 @@ function createContextFactory(
   };
 }
 
-function notifyOnApply(state: RaftState, ctx: RaftContext, { live }: WholeParts): void {
+export function notifyOnApply(state: RaftState, ctx: RaftContext, { live }: WholeParts): void {
   const recordApply = ctx.apply.bind(ctx);
   ctx.apply = (index, entry, result) => {
     recordApply(index, entry, result);
@@ -138,7 +138,8 @@ function addStoreContext(state: RaftState, ctx: RaftContext, parts: WholeParts):
   } satisfies Pick<StoreContext, 'propose' | 'query'>);
 }
 
-function dispatch(state: RaftState, event: NodeEvent, ctx: RaftContext, parts: WholeParts): unknown {
+/** Passes an event to the part that handles it. */
+export function dispatch(state: RaftState, event: NodeEvent, ctx: RaftContext, parts: WholeParts): unknown {
   switch (event.kind) {
     case 'start':
       return onStart(state, ctx, parts);
@@ -245,7 +246,12 @@ function readIndex(state: RaftState, ctx: RaftContext, { noop }: WholeParts): un
  * Reacts to gaining or losing leadership, then compacts the log. Runs after every step, because any handler or async
  * continuation may change the state.
  */
-function finishStep(state: RaftState, before: Readonly<RaftState>, ctx: RaftContext, parts: WholeParts): unknown {
+export function finishStep(
+  state: RaftState,
+  before: Readonly<RaftState>,
+  ctx: RaftContext,
+  parts: WholeParts,
+): unknown {
   const wasLeader = before.role === 'leader';
   if (wasLeader && state.role !== 'leader') onSteppedDown(state, ctx, parts);
   const hasWon = state.role === 'leader' && !(wasLeader && before.currentTerm === state.currentTerm);

@@ -1,0 +1,49 @@
+import type { ProtocolView } from '../../harness/cluster/scenario.ts';
+import type { NodeId, NodeProgram } from '../../harness/node/node.ts';
+import { copyOf } from '../../harness/node/plain.ts';
+import type { LoadedModule, NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { put } from '../raft/script.ts';
+import { leaderOf, raftView } from '../raft/view.ts';
+import { assembleMembership } from './assemble.ts';
+import { configurationAt } from './configuration.ts';
+import type { MembershipParts } from './parts.ts';
+import { membershipInvariants, membershipRules } from './rules.ts';
+import { addServer, removeServer } from './script.ts';
+import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
+
+export const membershipFactory: NodeFactory = {
+  tasks: { membership: 'membership' },
+  partsWith: (part) => ['leader', 'follower', 'commitment', 'machine', 'election', 'live', 'noop', 'snapshots', part],
+  // These share the record of the change in progress.
+  together: [['replicationTargets', 'onChangeRequest', 'advanceChange', 'onSteppedDown']],
+  programOf: (parts) => assembleMembership(parts as unknown as MembershipParts) as NodeProgram<object>,
+  benchOf: (module, parts) => createFixture(module, parts as unknown as MembershipParts),
+  view: { ...raftView, members: leadersMembers, liveness: membershipRules.progress } as unknown as ProtocolView,
+  byHand: () => ({
+    servers: 4,
+    requests: (count) => [put(`x${count + 1}`), ...['S1', 'S2'].flatMap((id) => [removeServer(id), addServer(id)])],
+    checkers: membershipInvariants,
+  }),
+};
+
+/** The fixture updates `configuration` itself, so that a wrong `currentConfiguration` fails only its own rows. */
+function createFixture(module: LoadedModule, parts: MembershipParts): NodeProgram<object> {
+  return {
+    ...fixtureProgram<MembershipState>(module, parts, {
+      fresh: freshMembershipState,
+      durable: membershipDurableFields,
+      contextOf: (_state, context) => Object.assign(context, { log: parts.snapshots.log }),
+    }),
+    afterStep: (state, before) => {
+      const server = state as MembershipState;
+      if (server.log.length > (before as MembershipState).log.length)
+        server.configuration = copyOf(configurationAt(server));
+    },
+  };
+}
+
+function leadersMembers(states: ReadonlyMap<NodeId, ServerState>): readonly NodeId[] | undefined {
+  const leader = states.get(leaderOf(states) ?? '');
+  return leader && configurationAt(leader).servers;
+}

@@ -1,0 +1,18 @@
+import type { Protocol } from '../../harness/protocol/protocol.ts';
+import { membershipCheckers } from './checkers.ts';
+import { membershipFactory } from './factory.ts';
+import { membershipDiagram, membershipFormatter } from './presentation.ts';
+
+/** Raft with single-server membership changes, for the `membership` elective. */
+export const membership = {
+  name: 'Raft membership',
+  factories: [membershipFactory],
+  checkers: membershipCheckers,
+  presentation: {
+    recognizes: (state) => 'baseConfiguration' in state,
+    formatter: membershipFormatter,
+    diagram: membershipDiagram,
+    // The mistakes' signals need only failed rows and violated rules.
+    observe: () => ({}),
+  },
+} satisfies Protocol;

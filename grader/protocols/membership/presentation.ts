@@ -1,0 +1,63 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import { raftDiagram } from '../raft/diagram.ts';
+import { raftFormatter } from '../raft/formatter.ts';
+import { configurationAt, formatConfiguration, formatMembers } from './configuration.ts';
+import { isChangeRequest } from './parts.ts';
+import type { Configuration, MembershipEntry, MembershipState } from './state.ts';
+
+const configurationOf = (state: StateCopy): Configuration => state['configuration'] as Configuration;
+
+const storedConfigurationOf = (disk: StateCopy): Configuration => configurationAt(disk as unknown as MembershipState);
+
+/** Whether the configuration changed, other than by loading the initial one at startup. */
+function isReconfiguration({ event, changed, after }: StepEvent): boolean {
+  return changed.includes('configuration') && (event.kind !== 'start' || configurationOf(after).index > 0);
+}
+
+function coverageLabels(step: StepEvent): string[] {
+  if (step.event.kind === 'start' || !isReconfiguration(step)) return [];
+  const [old, now] = [configurationOf(step.before), configurationOf(step.after)];
+  if (now.index < old.index) return ['configurations reverted'];
+  if (step.after['role'] !== 'leader') return [];
+  return [now.servers.length > old.servers.length ? 'servers added' : 'servers removed'];
+}
+
+/** Adds configurations to Raft's descriptions. Messages and replies fall through to Raft's formatter. */
+export const membershipFormatter: TraceFormatter = {
+  toldFields: [...raftFormatter.toldFields, 'configuration'],
+  freeFields: raftFormatter.freeFields,
+  value: (field, value) =>
+    (field === 'configuration' || field === 'baseConfiguration') && isRecord(value)
+      ? formatConfiguration(value as unknown as Configuration)
+      : undefined,
+  disk: (disk) => `${raftFormatter.disk(disk)}, members ${formatMembers(storedConfigurationOf(disk).servers)}`,
+  changes: (step) => [
+    ...raftFormatter.changes(step),
+    ...(isReconfiguration(step) ? [`  ${step.node} uses ${formatConfiguration(configurationOf(step.after))}`] : []),
+  ],
+  headlineField: (step) => (isReconfiguration(step) ? 'configuration' : raftFormatter.headlineField?.(step)),
+  isTurningPoint: (step) => isReconfiguration(step) || raftFormatter.isTurningPoint(step),
+  isProgress: (step) => raftFormatter.isProgress?.(step) === true,
+  reached: (step) => [...raftFormatter.reached(step), ...coverageLabels(step)],
+  message: () => undefined,
+  request: (message) =>
+    isChangeRequest(message) ? `${message.type === 'AddServer' ? 'add' : 'remove'} ${message.server}` : undefined,
+  applied: ({ index, entry }) => {
+    const command = (entry as Partial<MembershipEntry> | null | undefined)?.command;
+    return command?.op === 'configure'
+      ? `applies entry ${index}, the configuration ${formatMembers(command.servers)}`
+      : undefined;
+  },
+};
+
+export const membershipDiagram: DiagramAdapter = {
+  standing: raftDiagram.standing,
+  fields: (state, eraOf) => {
+    const isRunning = 'configuration' in state && configurationOf(state).servers.length > 0;
+    const configuration = isRunning ? configurationOf(state) : storedConfigurationOf(state);
+    return { ...raftDiagram.fields(state, eraOf), members: formatConfiguration(configuration) };
+  },
+};

@@ -1,0 +1,35 @@
+import { serversOf } from '../../harness/cluster/circumstances.ts';
+import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
+import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
+import { put } from '../raft/script.ts';
+import { raftSpace } from '../raft/space.ts';
+import { membershipInvariants } from './rules.ts';
+import { addServer, foundedBy, removeServer } from './script.ts';
+
+/** A workload that draws each request from `kinds`. */
+function requestMix(...kinds: readonly ((server: string) => object)[]): Level {
+  return (settings, random) => {
+    const requests = Array.from({ length: 61 }, () => random.pick(kinds)(random.pick(serversOf(settings))));
+    return { command: (count) => requests[count % requests.length] };
+  };
+}
+
+export const membershipSpace: ConfigurationSpace = {
+  servers: [2, 3, 4, 4, 5, 5, 6],
+  faults: raftSpace.faults,
+  base: { checkers: membershipInvariants, settleWithinMs: 30_000, mustAnswer: true, forMs: 2000 },
+  dimensions: {
+    ...commonDimensions,
+    founders: {
+      'one spare server': ({ servers }) => foundedBy(servers - 1, 1),
+      'no spare server': {},
+      'a single founder': ({ servers }) => foundedBy(1, servers - 1),
+    },
+    requests: {
+      'changes and commands': requestMix(put, put, addServer, addServer, removeServer),
+      'only changes': requestMix(addServer, addServer, removeServer),
+      'a growing cluster': requestMix(put, addServer),
+      'a shrinking cluster': requestMix(put, removeServer),
+    },
+  },
+};

@@ -1,0 +1,270 @@
+/** Edits that introduce each common mistake into the reference. */
+export const mutants = [
+  {
+    mistake: 'MC-ON-COMMIT',
+    edits: [
+      {
+        find: 'return configurationAt(state, ctx.log.lastIndex(state));',
+        replace: 'return configurationAt(state, state.commitIndex);',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-ON-COMMIT',
+    second: true,
+    edits: [
+      {
+        find: 'return configurationAt(state, ctx.log.lastIndex(state));',
+        replace: 'return snapshotConfiguration(state, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-KEPT',
+    edits: [
+      {
+        find: 'return configurationAt(state, ctx.log.lastIndex(state));',
+        replace:
+          'const found = configurationAt(state, ctx.log.lastIndex(state));\nreturn found.index >= state.configuration.index ? found : state.configuration;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-KEPT',
+    second: true,
+    edits: [
+      {
+        find: 'return state.baseConfiguration;',
+        replace: 'return state.configuration.servers.length > 0 ? state.configuration : state.baseConfiguration;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-NO-BASE',
+    edits: [
+      {
+        find: 'return configurationAt(state, ctx.log.lastIndex(state));',
+        replace:
+          'const found = configurationAt(state, ctx.log.lastIndex(state));\nreturn found.index > state.lastDiscardedIndex ? found : { index: 0, servers: [ctx.id, ...ctx.peers] };',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-NO-BASE',
+    second: true,
+    edits: [
+      {
+        find: 'return state.baseConfiguration;',
+        replace: 'return state.snapshot ? { index: 0, servers: [] } : state.baseConfiguration;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-INDEX',
+    edits: [{ find: 'return { index, servers', replace: 'return { index: index - state.lastDiscardedIndex, servers' }],
+  },
+  {
+    mistake: 'MC-INDEX',
+    second: true,
+    edits: [{ find: 'return { index, servers', replace: 'return { index: index - 1, servers' }],
+  },
+  {
+    mistake: 'MC-SNAPSHOT-LATEST',
+    edits: [{ find: 'return configurationAt(state, state.lastApplied);', replace: 'return state.configuration;' }],
+  },
+  {
+    mistake: 'MC-SNAPSHOT-LATEST',
+    second: true,
+    edits: [
+      {
+        find: 'return configurationAt(state, state.lastApplied);',
+        replace: 'return configurationAt(state, state.lastApplied + 1);',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OUTSIDER',
+    edits: [
+      {
+        find: 'servers.filter((id) => members.includes(id)).length',
+        replace: 'servers.filter((id) => id === _ctx.id || members.includes(id)).length',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OUTSIDER',
+    second: true,
+    edits: [{ find: 'servers.filter((id) => members.includes(id)).length', replace: 'servers.length' }],
+  },
+  { mistake: 'MC-NO-CAMPAIGN', edits: [{ find: ' || state.configuration.index > state.commitIndex;', replace: ';' }] },
+  {
+    mistake: 'MC-NO-CAMPAIGN',
+    second: true,
+    edits: [
+      {
+        find: ' || state.configuration.index > state.commitIndex;',
+        replace: ' || state.configuration.index > ctx.log.lastIndex(state);',
+      },
+    ],
+  },
+  { mistake: 'MC-DISRUPTION', edits: [{ find: "if (state.role === 'leader') return false;", replace: '' }] },
+  {
+    mistake: 'MC-DISRUPTION',
+    second: true,
+    edits: [
+      {
+        find: 'return state.leaderId === null || ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
+        replace: 'return true;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBERS-ONLY',
+    edits: [
+      {
+        find: 'return state.leaderId === null || ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
+        replace: 'return state.configuration.servers.includes(_request.candidateId);',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-MEMBERS-ONLY',
+    second: true,
+    edits: [
+      {
+        find: "if (state.role === 'leader') return false;",
+        replace: "if (state.role === 'leader' || !state.configuration.servers.includes(ctx.id)) return false;",
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OWN-TERM',
+    puzzle: {
+      name: 'rival-configurations',
+      wrong:
+        'As in the 2014 thesis, a new leader may change the membership before it has committed an entry of its own term.',
+      goal: 'S1 has an entry that removes S2, and S2 now leads. Elect a leader that lacks a committed entry.',
+      breaks: 'LC',
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
+        { do: 'ask', node: 'S1', message: { type: 'RemoveServer', server: 'S2' } },
+        { do: 'deliver', among: ['S1'] },
+        { do: 'crash', node: 'S1' },
+        { do: 'restart', node: 'S1' },
+        { do: 'fire', node: 'S2', timer: 'election' },
+        { do: 'deliver', until: { node: 'S2', field: 'role', is: 'leader' } },
+      ],
+    },
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
+        replace: 'state.configuration.index > state.commitIndex',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-OWN-TERM',
+    second: true,
+    edits: [
+      { find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', replace: 'state.commitIndex === 0' },
+    ],
+  },
+  {
+    mistake: 'MC-OVERLAP',
+    edits: [{ find: 'if (changeOf(state)) return', replace: 'if (changeOf(state)?.catchUp) return' }],
+  },
+  {
+    mistake: 'MC-OVERLAP',
+    second: true,
+    edits: [
+      { find: 'if (changeOf(state)) return', replace: 'if (state.configuration.index > state.commitIndex) return' },
+    ],
+  },
+  { mistake: 'MC-TOO-EARLY', edits: [{ find: 'matchIndex < round.target', replace: 'matchIndex < 0' }] },
+  {
+    mistake: 'MC-TOO-EARLY',
+    second: true,
+    edits: [{ find: 'ctx.now() - round.startMs <', replace: 'ctx.now() - progress.atMs <' }],
+  },
+  {
+    mistake: 'MC-MOVING-TARGET',
+    edits: [{ find: 'matchIndex < round.target', replace: 'matchIndex < ctx.log.lastIndex(state)' }],
+  },
+  {
+    mistake: 'MC-MOVING-TARGET',
+    second: true,
+    edits: [
+      { find: 'matchIndex < round.target', replace: 'matchIndex !== state.lastDiscardedIndex + state.log.length' },
+    ],
+  },
+  {
+    mistake: 'MC-NO-TIMEOUT',
+    edits: [{ find: 'matchIndex > catchUp.progress', replace: 'matchIndex >= catchUp.progress' }],
+  },
+  { mistake: 'MC-NO-TIMEOUT', second: true, edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
+  {
+    mistake: 'MC-EARLY-REPLY',
+    edits: [{ find: 'delete change.catchUp;', replace: 'finish(state, { ok: true }, ctx);' }],
+  },
+  {
+    mistake: 'MC-EARLY-REPLY',
+    second: true,
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (state.configuration.index - 1 > state.commitIndex) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-STEP-DOWN',
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (!change || state.configuration.index > state.commitIndex) return;',
+      },
+    ],
+  },
+  {
+    mistake: 'MC-STEP-DOWN',
+    second: true,
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace:
+          "if (!state.configuration.servers.includes(ctx.id)) state.role = 'follower';\nif (state.configuration.index > state.commitIndex) return;",
+      },
+    ],
+  },
+  { mistake: 'MC-LEFTOVER', edits: [{ find: "finish(state, { ok: false, error: 'unknown' }, ctx);", replace: '' }] },
+  {
+    mistake: 'MC-LEFTOVER',
+    second: true,
+    edits: [
+      {
+        find: "finish(state, { ok: false, error: 'unknown' }, ctx);",
+        replace:
+          "const change = changeOf(state);\nif (change) ctx.reply({ ok: false, error: 'unknown' }, change.request);",
+      },
+    ],
+  },
+  { about: 'never persists a configuration', edits: [{ find: 'void ctx.persist();', replace: '' }] },
+  {
+    about: 'persists before it appends',
+    edits: [
+      { find: '  void ctx.persist();\n', replace: '' },
+      { find: 'ctx.log.append(', replace: 'void ctx.persist();\nctx.log.append(' },
+    ],
+  },
+  {
+    about: 'takes half for a majority',
+    edits: [{ find: '.length > members.length', replace: '.length >= members.length' }],
+  },
+  { about: 'removes the last member', edits: [{ find: ' || members.length === 1', replace: '' }] },
+  { about: 'does not replicate to a new server', edits: [{ find: 'return catchUp ?', replace: 'return false ?' }] },
+  {
+    about: 'keeps the old configuration with a new snapshot',
+    edits: [{ find: 'return configurationAt(state, state.lastApplied);', replace: 'return state.baseConfiguration;' }],
+  },
+];

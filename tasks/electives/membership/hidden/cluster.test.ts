@@ -1,0 +1,227 @@
+import {
+  addServer,
+  connect,
+  crash,
+  foundedBy,
+  heal,
+  membershipInvariants,
+  membershipRules,
+  membershipSpace,
+  note,
+  put,
+  removeServer,
+  restart,
+  simulate,
+  simulateAll,
+  simulationOf,
+  stepsWithin,
+  test,
+  wait,
+  type Configuration,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { NodeId } from '#tasks/electives/membership';
+import { formatSet, ids } from './query-rows.ts';
+
+const { until } = stepsWithin(3000);
+const checkers = membershipInvariants;
+
+const ask = (node: NodeId, message: object): ScriptStep => ({ do: 'ask', node, message });
+
+const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
+
+/** Waits until the voters no longer protect the previous leader, then elects `node`. */
+const elect = (node: NodeId): readonly ScriptStep[] => [
+  wait(200),
+  timeout(node),
+  until(
+    [{ node, field: 'role', is: 'leader' }],
+    `${node} does not win an election that a majority could give it`,
+    membershipRules.progress,
+  ),
+];
+
+const commits = (node: NodeId, index: number): ScriptStep =>
+  until(
+    [{ node, field: 'commitIndex', atLeast: index }],
+    `${node} does not learn that entry ${index} is committed`,
+    membershipRules.progress,
+  );
+
+const uses = (nodes: readonly NodeId[], members: readonly NodeId[]): ScriptStep =>
+  until(
+    nodes.map((node) => ({ node, field: 'configuration.servers', is: members })),
+    `the configuration ${formatSet(members)} does not reach ${nodes.join(', ')}`,
+    membershipRules.progress,
+  );
+
+const stepsDown = (node: NodeId): ScriptStep =>
+  until(
+    [{ node, field: 'role', is: 'follower' }],
+    `${node} has removed itself, but does not step down`,
+    membershipRules.removedServer,
+  );
+
+const puts = (node: NodeId, count: number): ScriptStep[] =>
+  Array.from({ length: count }, (_, i) => ask(node, put(`x${i}`)));
+
+/** A scenario in which S1 leads term 1 and has committed entry 1. The script controls all elections. */
+function ledByS1(name: string, cluster: ReturnType<typeof foundedBy>, script: readonly ScriptStep[]): Scenario {
+  return {
+    name,
+    ...cluster,
+    manualTimers: ['election'],
+    script: [...elect('S1'), commits('S1', 1), wait(60), ...script, { do: 'free-timers' }],
+    settleWithinMs: 10_000,
+    mustAnswer: true,
+  };
+}
+
+test('grows from one server and replaces its founder', () =>
+  simulateAll({
+    checkers,
+    seeds: 3,
+    scenarios: [
+      ledByS1('S1 adds S2 and S3, then removes itself', foundedBy(1, 2), [
+        ask('S1', addServer('S2')),
+        commits('S1', 2),
+        ...puts('S1', 6),
+        commits('S1', 8),
+        note('S3 needs the snapshot'),
+        ask('S1', addServer('S3')),
+        commits('S1', 9),
+        ask('S1', removeServer('S1')),
+        stepsDown('S1'),
+        crash('S1'),
+        ...elect('S3'),
+        commits('S3', 11),
+        uses(ids(2, 3), ids(2, 3)),
+      ]),
+      ledByS1('S3 has failed, and the server to be added is unreachable', foundedBy(3, 1), [
+        connect(ids(1, 2)),
+        ask('S1', addServer('S4')),
+        ask('S1', put('x')),
+        commits('S1', 2),
+        wait(2200),
+        note('S4 becomes reachable, and the administrator tries again'),
+        connect(ids(1, 2, 4)),
+        ask('S1', addServer('S4')),
+        commits('S1', 3),
+        ask('S1', removeServer('S3')),
+        commits('S1', 4),
+      ]),
+      ledByS1('S1 removes itself from a pair, and restarts before S2 has the entry', foundedBy(2), [
+        connect(ids(1)),
+        ask('S1', removeServer('S1')),
+        wait(30),
+        crash('S1'),
+        restart('S1'),
+        heal,
+        ...elect('S1'),
+        stepsDown('S1'),
+        ...elect('S2'),
+      ]),
+    ],
+  }));
+
+test('keeps the right configuration through truncation, snapshots and restarts', () =>
+  simulateAll({
+    checkers,
+    seeds: 3,
+    scenarios: [
+      ledByS1('a new leader overwrites a configuration', foundedBy(3), [
+        connect(ids(1), ids(2, 3)),
+        ask('S1', removeServer('S3')),
+        uses(ids(1), ids(1, 2)),
+        ...elect('S2'),
+        commits('S2', 2),
+        heal,
+        uses(ids(1), ids(1, 2, 3)),
+      ]),
+      ledByS1('a change reaches S3 only in a snapshot, then all restart', foundedBy(4), [
+        crash('S3'),
+        ask('S1', removeServer('S4')),
+        ...puts('S1', 10),
+        commits('S1', 12),
+        restart('S3'),
+        commits('S3', 12),
+        wait(20),
+        ...ids(1, 2, 3).flatMap((node) => [crash(node), restart(node)]),
+        uses(ids(1, 2, 3), ids(1, 2, 3)),
+      ]),
+    ],
+  }));
+
+test('is not disrupted by a removed server, and votes for a new one', () =>
+  simulateAll({
+    checkers,
+    seeds: 3,
+    scenarios: [
+      ledByS1('S4 never hears of its removal', foundedBy(4), [
+        connect(ids(1, 2, 3)),
+        ask('S1', removeServer('S4')),
+        commits('S1', 2),
+        wait(60),
+        heal,
+        { do: 'free-timers' },
+        wait(700),
+        {
+          do: 'expect',
+          all: [{ node: 'S1', field: 'currentTerm', is: 1 }],
+          otherwise: 'S4 has been removed, but its elections depose S1',
+          rule: membershipRules.disruption,
+        },
+      ]),
+      ledByS1('only the new member S4 can win, and the voters have not heard of it', foundedBy(3, 1), [
+        connect(ids(1, 4), ids(2, 3)),
+        ask('S1', addServer('S4')),
+        uses(ids(4), ids(1, 2, 3, 4)),
+        crash('S1'),
+        heal,
+        ...elect('S4'),
+        commits('S4', 3),
+      ]),
+    ],
+  }));
+
+test('loses no entry when two leaders start different changes', () =>
+  simulate({
+    // Only the consequence is checked, so that a failing run shows the damage.
+    checkers: ['LC', 'SMS'],
+    seeds: 2,
+    scenario: {
+      ...ledByS1('the bug published in 2015: S1 and S2 try to remove each other', foundedBy(4), [
+        connect(ids(1), ids(2, 3, 4)),
+        ask('S1', removeServer('S2')),
+        wait(20),
+        crash('S1'),
+        restart('S1'),
+        ...elect('S2'),
+        note('S2 reaches only S4, so it can’t commit its no-op on three of four'),
+        connect(ids(1, 3), ids(2, 4)),
+        ask('S2', removeServer('S1')),
+        wait(200),
+        timeout('S1'),
+        ...elect('S1'),
+      ]),
+      disk: { writeMsMin: 2, writeMsMax: 2 },
+    },
+  }));
+
+const configurations: readonly Configuration[] = [
+  { servers: 4, faults: ['crash', 'reboot', 'isolate'] },
+  { servers: 5, faults: ['split', 'election'], levels: ['only changes', 'unreliable links'], variant: 1 },
+  { servers: 3, faults: ['power-cut', 'pause'], levels: ['a single founder', 'heavy load'], variant: 2 },
+  {
+    servers: 5,
+    faults: ['one-way', 'reboot'],
+    levels: ['a shrinking cluster', 'slow disks', 'bursts of requests'],
+    variant: 3,
+  },
+];
+
+test('keeps every rule through random changes and faults', async () => {
+  for (const configuration of configurations)
+    await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 4 });
+});

@@ -1,0 +1,68 @@
+import {
+  addServer,
+  explore,
+  foundedBy,
+  membershipInvariants,
+  membershipRules,
+  removeServer,
+  staleFields,
+  test,
+} from '#harness/suite';
+
+test('stays safe in every order of competing changes', async () => {
+  await explore({
+    name: 'S1 has an uncommitted change, and S2 is asked for another; messages arrive at once or are lost',
+    ...foundedBy(4),
+    network: 'immediate',
+    setup: [
+      { do: 'fire', node: 'S1', timer: 'election' },
+      { do: 'deliver' },
+      { do: 'ask', node: 'S1', message: removeServer('S2') },
+      { do: 'deliver', among: ['S1'] },
+    ],
+    setupAgoMs: 1000,
+    may: [
+      { do: 'fire', nodes: ['S2'], timer: 'election', times: 1 },
+      { do: 'ask', nodes: ['S2'], message: removeServer('S1'), times: 1 },
+      { do: 'fire', nodes: ['S1'], timer: 'heartbeat', times: 1 },
+      { do: 'fire', nodes: ['S1'], timer: 'election', times: 1 },
+    ],
+    stale: staleFields,
+    goals: [
+      {
+        node: 'S2',
+        when: [{ field: 'commitIndex', is: 3 }],
+        otherwise: 'S2 never commits the removal of S1',
+        rule: membershipRules.progress,
+      },
+    ],
+    checkers: membershipInvariants,
+    statesMax: 100_000,
+  });
+  await explore({
+    name: 'S1 is asked to add S3 and to remove itself; messages arrive in any order, again and again, or never',
+    ...foundedBy(2, 1),
+    network: 'reordering',
+    setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
+    setupAgoMs: 1000,
+    may: [
+      { do: 'ask', nodes: ['S1'], message: addServer('S3'), times: 1 },
+      { do: 'ask', nodes: ['S1'], message: removeServer('S1'), times: 1 },
+      { do: 'fire', nodes: ['S1'], timer: 'heartbeat' },
+    ],
+    stale: staleFields,
+    goals: [
+      {
+        node: 'S1',
+        when: [
+          { field: 'commitIndex', is: 3 },
+          { field: 'role', is: 'follower' },
+        ],
+        otherwise: 'S1 never completes both changes and steps down',
+        rule: membershipRules.progress,
+      },
+    ],
+    checkers: membershipInvariants,
+    statesMax: 50_000,
+  });
+});

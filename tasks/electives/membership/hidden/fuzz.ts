@@ -1,0 +1,87 @@
+import {
+  drawCluster,
+  drawList,
+  membershipRules,
+  membershipSpace,
+  property,
+  swarm,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { MembershipState } from '#tasks/electives/membership';
+import { LeaderHistory } from './leader-history.ts';
+import {
+  drawCampaignRow,
+  drawCurrentRow,
+  drawQuorumRow,
+  drawSnapshotRow,
+  drawVoteRow,
+  machines,
+} from './query-rows.ts';
+
+/** Sometimes sends a request, at a point where the leader must refuse any. */
+function drawRefusal(random: Random, history: LeaderHistory): void {
+  if (random.chance(0.3)) history[random.pick(['add', 'remove'] as const)](random.pick(machines.slice(0, 6)));
+}
+
+/** Draws a catch-up, which may fail or stay unfinished. Returns false if it stays unfinished. */
+function drawCatchUp(random: Random, history: LeaderHistory): boolean {
+  const backlog = random.pick([2, 3, 10]);
+  history.commands(backlog).add(random.pick(machines.filter((id) => !history.members.includes(id)).slice(0, 2)));
+  drawRefusal(random, history);
+  const isSlow = random.chance(0.3);
+  if (isSlow) history.slowRound(backlog);
+  const ending = random.pick([
+    'catchUp',
+    'catchUp',
+    'keepUp',
+    isSlow ? 'staySlow' : 'stall',
+    'stall',
+    undefined,
+  ] as const);
+  if (ending) history[ending]();
+  return ending !== undefined;
+}
+
+/** Draws one change, from an idle leader to an idle or removed one. */
+function drawChange(random: Random, history: LeaderHistory): void {
+  const before = history.members;
+  let isFinished = true;
+  if (random.chance(0.5)) isFinished = drawCatchUp(random, history);
+  else history.remove(random.pick(before.toReversed()));
+  if (history.members !== before && history.members.length > 1) {
+    drawRefusal(random, history);
+    if (random.chance(0.3)) history.wait(random.pick([400, 60_000]));
+    if (random.chance(0.3)) history.commands(1);
+  }
+  if (!isFinished || random.chance(0.25)) drawRefusal(random, history.depose().elect());
+  history.commit();
+  if (history.members.includes('S1') && random.chance(0.3)) history.compact();
+}
+
+function drawHistory(random: Random): Row<MembershipState> {
+  const history = new LeaderHistory(drawCluster(random, 1, 7).servers).commit();
+  drawList(random, 4, () => history.members.includes('S1') && drawChange(random, history));
+  return history.row(
+    'a generated series of changes',
+    'A leader carries out one change at a time, and answers each request once.',
+  );
+}
+
+export const anyLog = property({ rule: membershipRules.latest, row: drawCurrentRow, weight: 2 });
+export const anySnapshot = property({ rule: membershipRules.snapshot, row: drawSnapshotRow, weight: 2 });
+export const anyQuorum = property({ rule: membershipRules.quorum, row: drawQuorumRow, weight: 2 });
+export const anyCampaign = property({ rule: membershipRules.removedServer, row: drawCampaignRow, weight: 2 });
+export const anyVote = property({ rule: membershipRules.disruption, row: drawVoteRow, weight: 2 });
+export const anyChanges = property({ rule: membershipRules.oneChange, row: drawHistory, weight: 4 });
+
+export const targets: readonly FuzzTarget[] = [
+  swarm(membershipSpace),
+  anyLog,
+  anySnapshot,
+  anyQuorum,
+  anyCampaign,
+  anyVote,
+  anyChanges,
+];

@@ -1,0 +1,141 @@
+import { canonicalText, isSameMembership, mismatch, type Call, type CallOutcome } from '#harness/suite';
+import type { ChangeReply, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
+import { formatSet } from './query-rows.ts';
+
+type Outcome = CallOutcome<MembershipState>;
+
+/** `ok`, or an error. */
+export type ReplyKind = 'ok' | Extract<ChangeReply, { ok: false }>['error'];
+
+/** What must happen during a stage. Anything that is not listed must not happen. */
+export interface Expectation {
+  /** The members of the configuration that the leader appends. */
+  readonly appends?: readonly NodeId[];
+  /** The acceptable replies to the stage's `request`. */
+  readonly replies?: readonly ReplyKind[];
+  readonly stepsDown?: boolean;
+}
+
+/** Some calls to a leader, judged together so that a solution may act in any of them. */
+export interface Stage extends Expectation {
+  /** A stable label for the mistakes' signals. */
+  readonly id: string;
+  readonly text: string;
+  readonly calls: readonly Call[];
+  /** The id of the request that this stage refuses, or else of the last accepted one. */
+  readonly request: number;
+  /** For a stage that ends by calling `replicationTargets`. */
+  readonly targets?: { readonly required: readonly NodeId[]; readonly optional: readonly NodeId[] };
+}
+
+type Problem = readonly [kind: string, message: string, details?: Readonly<Record<string, unknown>>];
+
+/** Reports the first stage that goes wrong. */
+export function judgeStages(stages: readonly Stage[], outcomes: readonly Outcome[]): string | undefined {
+  let start = 0;
+  const calls = stages.flatMap((stage) => stage.calls);
+  // The fixture numbers the calls from 1, and reports every returned value as an answer.
+  const isRelevant = (effect: Outcome['effects'][number]): boolean =>
+    effect.kind !== 'answer' || calls[effect.id - 1]?.call === 'onChangeRequest';
+  for (const [i, stage] of stages.entries()) {
+    const own = outcomes
+      .slice(start, start + stage.calls.length)
+      .map((outcome) => ({ ...outcome, effects: outcome.effects.filter(isRelevant) }));
+    const problem =
+      checkLog(stage, outcomes[start - 1]?.state.log ?? [], own) ??
+      checkReplies(stage, own) ??
+      checkRole(stage, own) ??
+      checkTargets(stage, own);
+    if (problem) {
+      const [kind, message, details] = problem;
+      return mismatch(kind, `at step ${i + 1} (${stage.text}), ${message}`, { stage: stage.id, ...details });
+    }
+    start += own.length;
+  }
+  return undefined;
+}
+
+function checkLog(
+  { appends, calls }: Stage,
+  logBefore: readonly MembershipEntry[],
+  outcomes: readonly Outcome[],
+): Problem | undefined {
+  const appended: { entry: MembershipEntry; at: number }[] = [];
+  for (const [at, { state }] of outcomes.entries()) {
+    if (calls[at]?.call.startsWith('parts.')) continue;
+    const before =
+      (calls[at]?.sets as Partial<MembershipState> | undefined)?.log ?? outcomes[at - 1]?.state.log ?? logBefore;
+    if (before.some((entry, i) => entry !== state.log[i] && canonicalText(entry) !== canonicalText(state.log[i])))
+      return ['log-rewritten', 'the leader changed or deleted an existing entry'];
+    appended.push(...state.log.slice(before.length).map((entry) => ({ entry, at })));
+  }
+  const [first] = appended;
+  if (!first) {
+    const [reply] = repliesIn(outcomes);
+    return (
+      appends && [
+        'no-entry',
+        `the leader ${reply === undefined ? 'appended nothing' : `replied ${reply}`}; expected the configuration ${formatSet(appends)}`,
+        { reply },
+      ]
+    );
+  }
+  if (!appends)
+    return ['unexpected-entry', `the leader appended ${canonicalText(first.entry.command)}; expected no entry`];
+  if (appended.length > 1) return ['several-entries', `the leader appended ${appended.length} entries; expected one`];
+  const { term, command } = first.entry as Partial<MembershipEntry>;
+  const currentTerm = outcomes[first.at]?.state.currentTerm;
+  if (term !== currentTerm || command?.op !== 'configure' || !isSameMembership(command.servers, appends))
+    return [
+      'wrong-entry',
+      `the leader appended ${canonicalText(first.entry)}; expected the configuration ${formatSet(appends)} in term ${currentTerm}`,
+    ];
+  const isWritten = outcomes.some(
+    ({ effects }, at) =>
+      at >= first.at && !calls[at]?.call.startsWith('parts.') && effects.some(({ kind }) => kind === 'persist'),
+  );
+  return isWritten ? undefined : ['not-persisted', 'the leader appended the configuration without ctx.persist()'];
+}
+
+function repliesIn(outcomes: readonly Outcome[]): string[] {
+  return outcomes
+    .flatMap(({ effects }) => effects)
+    .flatMap((effect) => {
+      if (effect.kind !== 'answer') return [];
+      const { ok, error } = (effect.reply ?? {}) as { readonly ok?: unknown; readonly error?: unknown };
+      if (ok === true) return 'ok';
+      return ok === false && typeof error === 'string' ? error : canonicalText(effect.reply);
+    });
+}
+
+function checkReplies({ replies, request }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
+  if (outcomes.some(({ effects }) => effects.some((effect) => effect.kind === 'answer' && effect.id !== request)))
+    return ['other-request', 'the leader replied to a request other than the one that was due'];
+  const actual = repliesIn(outcomes);
+  const [reply] = actual;
+  const expected = `expected ${replies?.join(' or ') ?? 'no reply'}`;
+  if (reply === undefined) return replies && ['no-reply', `the request got no reply; ${expected}`];
+  if (actual.length === 1 && replies?.some((allowed) => allowed === reply)) return undefined;
+  return ['wrong-reply', `the leader replied ${actual.join(', then ')}; ${expected}`, { reply }];
+}
+
+function checkRole({ stepsDown = false, calls }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
+  const role = outcomes[calls.findLastIndex(({ call }) => call === 'advanceChange')]?.state.role;
+  const expected = stepsDown ? 'follower' : 'leader';
+  return role === undefined || role === expected
+    ? undefined
+    : ['role', `S1 is ${role}; expected ${expected}`, { role }];
+}
+
+function checkTargets({ targets }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
+  if (!targets) return undefined;
+  const result = outcomes.at(-1)?.result;
+  const returned = `replicationTargets returned ${canonicalText(result)}`;
+  if (!Array.isArray(result)) return ['no-targets', `${returned}; expected an array`];
+  const missing = targets.required.find((id) => id !== 'S1' && !result.includes(id));
+  if (missing !== undefined) return ['missing-target', `${returned}, without ${missing}`];
+  const extra = (result as NodeId[]).find((id) => !['S1', ...targets.required, ...targets.optional].includes(id));
+  return extra === undefined
+    ? undefined
+    : ['extra-target', `${returned}, but ${extra} is neither a member nor catching up`];
+}

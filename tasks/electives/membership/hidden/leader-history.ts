@@ -1,0 +1,283 @@
+import { addServer, put, removeServer, type Call, type Row } from '#harness/suite';
+import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
+import { judgeStages, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
+import { formatSet, initial, machines } from './query-rows.ts';
+
+/** One more than the statement's highest limit on rounds. */
+const ROUNDS = 21;
+
+const repeat = (times: number, calls: () => readonly Call[]): Call[] => Array.from({ length: times }, calls).flat();
+
+/**
+ * Builds a row that takes S1 through elections and changes. It plays the node's part, and tracks the state that every
+ * correct solution must be in. Times stay outside the ranges that the statement leaves to the learner.
+ */
+export class LeaderHistory {
+  members: readonly NodeId[];
+  readonly #founders: readonly NodeId[];
+  readonly #stages: Stage[] = [];
+  #nowMs = 5000;
+  #term = 0;
+  #lastIndex: Index = 0;
+  #commitIndex: Index = 0;
+  #configurationIndex: Index = 0;
+  #matchIndex: Record<NodeId, Index> = {};
+  #acceptedRequest = 0;
+  #isReady = false;
+  #isRequestPending = false;
+  #joining: NodeId[] = [];
+  #leaving: NodeId[] = [];
+
+  constructor(founders: readonly NodeId[]) {
+    this.#founders = this.members = founders;
+    this.elect();
+  }
+
+  elect(): this {
+    this.#term += 1;
+    this.#lastIndex += 1;
+    this.#isReady = false;
+    this.#matchIndex = Object.fromEntries(machines.slice(1).map((id) => [id, 0]));
+    const nextIndex = Object.fromEntries(machines.slice(1).map((id) => [id, this.#lastIndex]));
+    const sets = { role: 'leader', leaderId: 'S1', currentTerm: this.#term, matchIndex: this.#matchIndex, nextIndex };
+    this.#nowMs += 200;
+    return this.#stage('elected', `S1 wins term ${this.#term}; its no-op is entry ${this.#lastIndex}`, [
+      { call: 'parts.noop.onElected', sets, atMs: this.#nowMs },
+      this.#advance(),
+    ]);
+  }
+
+  /** Commits the whole log with a bare majority, which completes a change whose entry is in it. */
+  commit(): this {
+    const stepsDown = !this.members.includes('S1');
+    const completes = this.#isRequestPending && this.#joining.length === 0;
+    const calls = [
+      this.#commitThrough(this.#lastIndex),
+      ...(stepsDown ? [{ call: 'onSteppedDown', atMs: this.#nowMs }] : []),
+    ];
+    this.#isReady = true;
+    this.#leaving = [];
+    if (completes) this.#isRequestPending = false;
+    return this.#stage(completes ? 'change-committed' : 'committed', `entry ${this.#lastIndex} is committed`, calls, {
+      stepsDown,
+      ...(completes && { replies: ['ok'] }),
+    });
+  }
+
+  /** Commits everything before the configuration. */
+  commitEarlierEntries(): this {
+    const index = this.#configurationIndex - 1;
+    return this.#stage('uncommitted', `entry ${index} is committed`, [this.#commitThrough(index)]);
+  }
+
+  /** Commits the configuration of a leader that stays a member, but not the commands after it. */
+  commitConfiguration(): this {
+    const index = this.#configurationIndex;
+    this.#isRequestPending = false;
+    this.#leaving = [];
+    return this.#stage('change-committed', `entry ${index} is committed`, [this.#commitThrough(index)], {
+      replies: ['ok'],
+    });
+  }
+
+  commands(count: number): this {
+    const calls = repeat(count, () => [this.#command(), this.#advance()]);
+    return this.#stage('commands', `clients extend the log to entry ${this.#lastIndex}`, calls);
+  }
+
+  /** Discards the whole log, which must be committed. */
+  compact(): this {
+    const configuration = { index: this.#configurationIndex, servers: this.members };
+    const snapshot = { lastIncludedIndex: this.#lastIndex, lastIncludedTerm: this.#term, data: null };
+    return this.#stage('compacted', `a snapshot replaces entries 1 to ${this.#lastIndex}`, [
+      this.#advance(0, {
+        log: [],
+        lastDiscardedIndex: this.#lastIndex,
+        snapshot,
+        baseConfiguration: configuration,
+        configuration,
+      }),
+    ]);
+  }
+
+  wait(ms: number): this {
+    return this.#stage('waiting', `${ms} ms pass`, [this.#advance(ms / 2), this.#advance(ms / 2)]);
+  }
+
+  add(server: NodeId): this {
+    return this.#request(addServer(server), this.members.includes(server));
+  }
+
+  remove(server: NodeId): this {
+    return this.#request(removeServer(server), !this.members.includes(server) || this.members.length === 1);
+  }
+
+  /** The joining server stores all but the last entry. */
+  almostCatchUp(): this {
+    const index = this.#lastIndex - 1;
+    return this.#stage('behind', `${this.#newcomer} stores the entries through ${index}`, [this.#store(index, 10)]);
+  }
+
+  /** The joining server stores the whole log. */
+  catchUp(): this {
+    const calls = [this.#store(this.#lastIndex, 10), ...repeat(ROUNDS, () => [this.#advance(1)])];
+    return this.#join('caught-up', `${this.#newcomer} stores the whole log; ${ROUNDS} more events follow`, calls);
+  }
+
+  /** The joining server stays one entry behind a growing log. */
+  keepUp(): this {
+    const calls = repeat(ROUNDS, () => [this.#command(), this.#advance(), this.#store(this.#lastIndex - 1, 20)]);
+    return this.#join(
+      'keeping-up',
+      `a command arrives every 20 ms, ${ROUNDS} times; ${this.#newcomer} stays one entry behind`,
+      calls,
+    );
+  }
+
+  /** The joining server needs 240 ms for each of the last `count` entries, while two commands arrive. */
+  slowRound(count: number): this {
+    const target = this.#lastIndex;
+    const calls = [
+      this.#command(),
+      this.#command(),
+      ...Array.from({ length: count }, (_, i) => this.#store(target - count + i + 1, 240)),
+    ];
+    return this.#stage(
+      'slow-round',
+      `${this.#newcomer} stores an entry every 240 ms, and reaches entry ${target} of ${this.#lastIndex} after ${count * 240} ms`,
+      calls,
+    );
+  }
+
+  /** Continues a slow round with many more. */
+  staySlow(): this {
+    const calls = repeat(2 * ROUNDS, () => [this.#command(), this.#store(this.#lastIndex - 2, 240)]);
+    return this.#giveUp('always-slow', `${ROUNDS} more rounds take 480 ms each`, calls);
+  }
+
+  /** The joining server stops making progress. */
+  stall(): this {
+    return this.#giveUp(
+      'stalled',
+      `${this.#newcomer} stores nothing for 2,200 ms`,
+      repeat(22, () => [this.#advance(100)]),
+    );
+  }
+
+  depose(): this {
+    this.#term += 1;
+    const expectation: Expectation = this.#isRequestPending ? { replies: ['unknown'] } : {};
+    this.#isRequestPending = false;
+    this.#joining = [];
+    const sets = { role: 'follower', leaderId: null, currentTerm: this.#term };
+    return this.#stage(
+      'deposed',
+      `S1 hears of term ${this.#term}`,
+      [{ call: 'onSteppedDown', sets, atMs: this.#nowMs }],
+      { stepsDown: true, ...expectation },
+    );
+  }
+
+  row(name: string, because: string): Row<MembershipState> {
+    const stages = [...this.#stages];
+    return {
+      name,
+      because,
+      tags: ['history'],
+      servers: machines,
+      state: { baseConfiguration: initial(this.#founders), configuration: initial(this.#founders) },
+      calls: stages.flatMap(({ calls }) => calls),
+      shown: [
+        `the members are ${formatSet(this.#founders)}; advanceChange runs after each event`,
+        ...stages.map(({ text }, i) => `${i + 1}. ${text}`),
+      ],
+      judge: (outcomes) => judgeStages(stages, outcomes),
+    };
+  }
+
+  get #newcomer(): NodeId {
+    return this.#joining[0] ?? '';
+  }
+
+  #request(request: ChangeRequest, isInvalid: boolean): this {
+    const { type, server } = request;
+    const calls = [{ call: 'onChangeRequest', with: request, atMs: this.#nowMs }, this.#advance()];
+    const text = `a request to ${type === 'AddServer' ? 'add' : 'remove'} ${server}`;
+    const errors: ReplyKind[] = [];
+    if (!this.#isReady) errors.push('not-ready');
+    if (this.#isRequestPending || this.#configurationIndex > this.#commitIndex) errors.push('busy');
+    if (isInvalid) errors.push('invalid');
+    const id = this.#stages.flatMap((stage) => stage.calls).length + 1;
+    if (errors.length > 0) return this.#stage(errors.join(' '), text, calls, { replies: errors, request: id });
+    this.#acceptedRequest = id;
+    this.#isRequestPending = true;
+    if (type === 'AddServer') {
+      this.#joining = [server];
+      return this.#stage('add', text, calls);
+    }
+    this.#leaving = [server];
+    return this.#stage('remove', text, calls, this.#configure(this.members.filter((id) => id !== server)));
+  }
+
+  #join(id: string, text: string, calls: readonly Call[]): this {
+    return this.#stage(id, text, calls, this.#configure([...this.members, ...this.#joining.splice(0)]));
+  }
+
+  #giveUp(id: string, text: string, calls: readonly Call[]): this {
+    this.#joining = [];
+    this.#isRequestPending = false;
+    return this.#stage(id, text, calls, { replies: ['timeout'] });
+  }
+
+  #configure(members: readonly NodeId[]): Expectation {
+    this.members = members;
+    this.#configurationIndex = ++this.#lastIndex;
+    return { appends: members };
+  }
+
+  #command(): Call {
+    const entry = { term: this.#term, ...put(`x${++this.#lastIndex}`) };
+    return { call: 'parts.snapshots.log.append', args: [entry], atMs: this.#nowMs };
+  }
+
+  #store(index: Index, afterMs: number): Call {
+    return this.#advance(afterMs, this.#acknowledge([this.#newcomer], index));
+  }
+
+  #commitThrough(index: Index): Call {
+    const followers = this.members.filter((id) => id !== 'S1');
+    const needed = (this.members.length >> 1) + (this.members.includes('S1') ? 0 : 1);
+    this.#commitIndex = index;
+    return this.#advance(10, {
+      ...this.#acknowledge(followers.slice(0, needed), index),
+      commitIndex: index,
+      lastApplied: index,
+    });
+  }
+
+  #acknowledge(servers: readonly NodeId[], index: Index): Partial<MembershipState> {
+    this.#matchIndex = { ...this.#matchIndex, ...Object.fromEntries(servers.map((id) => [id, index])) };
+    return { matchIndex: this.#matchIndex };
+  }
+
+  #advance(afterMs = 0, sets?: Partial<MembershipState>): Call {
+    this.#nowMs += afterMs;
+    return { call: 'advanceChange', atMs: this.#nowMs, ...(sets && { sets }) };
+  }
+
+  #stage(
+    id: string,
+    text: string,
+    calls: readonly Call[],
+    expectation: Expectation & Partial<Pick<Stage, 'request'>> = {},
+  ): this {
+    const stage = { id, text, calls, request: this.#acceptedRequest, ...expectation };
+    const targets = { required: [...this.members, ...this.#joining], optional: this.#leaving };
+    this.#stages.push(
+      expectation.stepsDown
+        ? stage
+        : { ...stage, targets, calls: [...calls, { call: 'replicationTargets', atMs: this.#nowMs }] },
+    );
+    return this;
+  }
+}

@@ -1,0 +1,321 @@
+import { membershipRules, sample, table, test } from '#harness/suite';
+import { anyCampaign, anyChanges, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
+import { LeaderHistory } from './leader-history.ts';
+import { campaignRow, currentRow, forgotten, ids, initial, quorumRow, snapshotRow, voteRow } from './query-rows.ts';
+
+const [three, four, five] = [ids(1, 2, 3), ids(1, 2, 3, 4), ids(1, 2, 3, 4, 5)];
+const base = initial(three);
+const afterSnapshot = { base: { index: 4, servers: four }, discarded: 6 };
+
+/** A leader that has committed its no-op. */
+const leaderOf = (members = three): LeaderHistory => new LeaderHistory(members).commit();
+
+test('uses the latest configuration in the log', async () => {
+  await table({
+    rule: membershipRules.latest,
+    rows: [
+      currentRow('no configuration in the log', { base, entries: [null, null] }),
+      currentRow('a committed configuration', { base, entries: [null, four, null], committed: 3 }),
+      currentRow('an uncommitted configuration', { base, entries: [null, four], committed: 1 }),
+      currentRow('two configurations', { base, entries: [null, four, five, null], committed: 2 }),
+      currentRow(
+        'the only configuration was overwritten',
+        { base, entries: [null, null] },
+        { index: 2, servers: four },
+      ),
+      currentRow(
+        'the second configuration was deleted',
+        { base, entries: [null, four, null], committed: 2 },
+        { index: 5, servers: five },
+      ),
+      currentRow(
+        'another configuration took its place',
+        { base, entries: [null, null, ids(1, 2)] },
+        { index: 3, servers: four },
+      ),
+      currentRow('the first start', { base }, forgotten),
+      currentRow('a restart', { base, entries: [null, four, null] }, forgotten),
+      currentRow('a restart from a snapshot', { ...afterSnapshot, entries: [null] }, forgotten),
+      currentRow('a snapshot was installed', afterSnapshot, base),
+      currentRow('a configuration follows the snapshot', { ...afterSnapshot, entries: [five, null] }),
+    ],
+  });
+  await sample(anyLog, 30);
+});
+
+test('stores the configuration as of the snapshot', async () => {
+  await table({
+    rule: membershipRules.snapshot,
+    rows: [
+      snapshotRow('the snapshot covers a configuration', {
+        base,
+        entries: [null, four, null, null, null],
+        committed: 5,
+      }),
+      snapshotRow('its last entry is a configuration', { base, entries: [null, four, null, null, five], committed: 5 }),
+      snapshotRow('an uncommitted configuration follows it', {
+        base,
+        entries: [null, four, null, null, null, five],
+        committed: 5,
+      }),
+      snapshotRow('no change since the last snapshot', {
+        ...afterSnapshot,
+        entries: [null, null, null, null, null, five],
+        committed: 11,
+      }),
+      snapshotRow('a change since the last snapshot', {
+        ...afterSnapshot,
+        entries: [five, null, null, null, null],
+        committed: 11,
+      }),
+    ],
+  });
+  await sample(anySnapshot, 20);
+});
+
+test('counts a majority of the members, and nobody else', async () => {
+  await table({
+    rule: membershipRules.quorum,
+    rows: [
+      quorumRow(three, ids(1, 2)),
+      quorumRow(three, ids(1)),
+      quorumRow(three, ids(2, 3)),
+      quorumRow(three, ids(2)),
+      quorumRow(four, ids(1, 2)),
+      quorumRow(four, ids(1, 2, 4)),
+      quorumRow(ids(1), ids(1)),
+      quorumRow(three, ids(1, 4)),
+      quorumRow(three, ids(1, 2, 4)),
+      quorumRow(ids(2, 3), ids(1, 2)),
+      quorumRow(ids(2, 3), ids(1, 2, 3)),
+      quorumRow(ids(2), ids(1), 'candidate'),
+    ],
+  });
+  await sample(anyQuorum, 30);
+});
+
+test('campaigns unless its removal is committed', async () => {
+  const removal = { base, entries: [null, ids(2, 3), null] };
+  await table({
+    rule: membershipRules.removedServer,
+    rows: [
+      campaignRow('a founding member', { base }),
+      campaignRow('a spare machine', { base: initial(ids(2, 3)) }),
+      campaignRow('its addition is not committed', { base: initial(ids(2, 3)), entries: [null, three], committed: 1 }),
+      campaignRow('its removal is not committed', { ...removal, committed: 1 }),
+      campaignRow('its removal is committed', { ...removal, committed: 2 }),
+      campaignRow('its removal is in the snapshot', { base: { index: 2, servers: ids(2, 3) }, discarded: 5 }),
+    ],
+  });
+  await sample(anyCampaign, 20);
+});
+
+test('ignores vote requests only while a leader is active', async () => {
+  await table({
+    rule: membershipRules.disruption,
+    rows: [
+      ...[20, 149, 151, 1000].flatMap((silenceMs) => ids(4, 3).map((candidate) => voteRow({ silenceMs, candidate }))),
+      ...ids(4, 3).map((candidate) => voteRow({ silenceMs: 5000, candidate, role: 'leader' })),
+      voteRow({ silenceMs: 200, candidate: 'S3', role: 'candidate' }),
+      voteRow({ silenceMs: 200, candidate: 'S3', members: ids(2, 3) }),
+    ],
+  });
+  await sample(anyVote, 20);
+});
+
+test('removes a server, and replies once that is committed', () =>
+  table({
+    rule: membershipRules.completion,
+    rows: [
+      leaderOf()
+        .remove('S3')
+        .commit()
+        .row('one removal', 'The leader appends the entry at once, and replies when it is committed.'),
+      leaderOf()
+        .commands(2)
+        .remove('S2')
+        .commitEarlierEntries()
+        .commands(1)
+        .commitConfiguration()
+        .row(
+          'commands before and after the removal',
+          'Only the configuration’s own entry decides when the change is complete.',
+        ),
+      leaderOf()
+        .remove('S3')
+        .commands(2)
+        .commit()
+        .row('commitIndex skips the entry', 'Committing a later entry also commits the configuration.'),
+      leaderOf()
+        .remove('S3')
+        .wait(60_000)
+        .commit()
+        .row('a slow commit', 'An entry in the log can still be committed, so no error would be true.'),
+      leaderOf(five)
+        .remove('S5')
+        .commit()
+        .remove('S2')
+        .commit()
+        .compact()
+        .remove('S4')
+        .commit()
+        .row('three removals and a snapshot', 'Each change starts from the configuration before it.'),
+      leaderOf()
+        .remove('S4')
+        .add('S2')
+        .add('S1')
+        .remove('S2')
+        .commit()
+        .row('requests that change nothing', 'They are invalid, and leave no change in progress.'),
+      leaderOf(ids(1)).remove('S1').row('the last member', 'A cluster without members could never commit again.'),
+    ],
+  }));
+
+test('adds a server once it has caught up', () =>
+  table({
+    rule: membershipRules.catchUp,
+    rows: [
+      leaderOf()
+        .commands(3)
+        .add('S4')
+        .almostCatchUp()
+        .catchUp()
+        .wait(60_000)
+        .commit()
+        .row(
+          'a quick catch-up',
+          'A server becomes a member when it has the leader’s log, and the change is complete when that is committed.',
+        ),
+      leaderOf()
+        .commands(4)
+        .commit()
+        .compact()
+        .add('S4')
+        .almostCatchUp()
+        .catchUp()
+        .commit()
+        .row('a catch-up after a snapshot', 'The new server also needs the entries that the snapshot covers.'),
+      leaderOf()
+        .add('S4')
+        .keepUp()
+        .commit()
+        .row('the log keeps growing', 'A round’s target is fixed when the round begins.'),
+      leaderOf()
+        .commands(10)
+        .add('S4')
+        .slowRound(10)
+        .catchUp()
+        .commit()
+        .row(
+          'a slow round, then a quick one',
+          'A server that makes progress gets another round, and only a quick round admits it.',
+        ),
+      leaderOf()
+        .add('S4')
+        .wait(280)
+        .stall()
+        .add('S4')
+        .catchUp()
+        .commit()
+        .row(
+          'the new server is down at first',
+          'The leader gives up after 300 to 2,000 ms without progress, and accepts another request.',
+        ),
+      leaderOf()
+        .commands(3)
+        .add('S4')
+        .almostCatchUp()
+        .stall()
+        .row('the new server fails on the way', 'The leader gives up when matchIndex stops growing.'),
+      leaderOf()
+        .commands(2)
+        .add('S4')
+        .slowRound(2)
+        .staySlow()
+        .row(
+          'every round is slow',
+          'A server that can’t keep up would delay commits, so the leader gives up within 20 rounds.',
+        ),
+    ],
+  }));
+
+test('carries out one change at a time', async () => {
+  const overlap = 'Two overlapping changes can create majorities with no server in common.';
+  await table({
+    rule: membershipRules.oneChange,
+    rows: [
+      leaderOf(five).remove('S5').remove('S4').add('S6').commit().row('requests during a removal', overlap),
+      leaderOf()
+        .add('S4')
+        .add('S5')
+        .remove('S3')
+        .add('S4')
+        .catchUp()
+        .commit()
+        .row('requests during a catch-up', overlap),
+      leaderOf()
+        .add('S4')
+        .catchUp()
+        .remove('S3')
+        .add('S5')
+        .commit()
+        .remove('S3')
+        .commit()
+        .row('requests before an addition is committed', overlap),
+    ],
+  });
+  const forgets = 'A deposed leader replies unknown and forgets the change.';
+  await table({
+    rule: membershipRules.completion,
+    rows: [
+      leaderOf().remove('S3').depose().elect().commit().remove('S2').commit().row('deposed during a removal', forgets),
+      leaderOf()
+        .add('S4')
+        .depose()
+        .elect()
+        .commit()
+        .add('S5')
+        .catchUp()
+        .commit()
+        .row('deposed during a catch-up', forgets),
+    ],
+  });
+  await sample(anyChanges, 12);
+});
+
+test('starts no change before it has committed in its term', () => {
+  const because = 'An earlier leader may hold an uncommitted configuration that this leader has never seen.';
+  return table({
+    rule: membershipRules.ownTerm,
+    rows: [
+      new LeaderHistory(four).remove('S2').add('S5').commit().remove('S2').row('the first leader', because),
+      leaderOf(four)
+        .depose()
+        .elect()
+        .remove('S2')
+        .add('S5')
+        .commit()
+        .remove('S2')
+        .row('all entries of earlier terms are committed', because),
+      leaderOf(four)
+        .remove('S4')
+        .commit()
+        .compact()
+        .depose()
+        .elect()
+        .remove('S2')
+        .row('it completed a change in an earlier term', because),
+    ],
+  });
+});
+
+test('leads until its own removal is committed', () => {
+  const because = 'The others may need this leader until the entry is committed. After that, a member must take over.';
+  return table({
+    rule: membershipRules.removedServer,
+    rows: [
+      leaderOf().commands(1).remove('S1').commitEarlierEntries().commit().row('the leader removes itself', because),
+      leaderOf(ids(1, 2)).remove('S1').depose().elect().commit().row('it is elected again before the commit', because),
+    ],
+  });
+});

@@ -1,0 +1,25 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-DISRUPTION',
+  title: 'vote requests are processed while a leader is active',
+  symptom: 'A removed server deposes the leader with a higher term, again after every timeout.',
+  why: 'Basic Raft adopts any higher term. And a leader gets no heartbeats, so its heardAtMs looks old.',
+  fix: 'Ignore vote requests at the leader, and shortly after hearing from it.',
+  hints: [
+    'Which servers does a removed server ask for votes, and what does its term do to each?',
+    'While a leader is active, a server neither adopts a candidate’s term nor votes (thesis §4.2.3).',
+    'Return false at a leader, and if less than the minimum election timeout has passed since heardAtMs.',
+  ],
+  source: 'Raft thesis §4.2.3',
+  affects: ['admitsVote'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'requests are admitted despite an active leader',
+      seen: ({ rows }) =>
+        rows({ tag: 'vote' }).length > 0 && rows({ tag: 'vote' }).every(({ value }) => value === true),
+    },
+  ],
+};

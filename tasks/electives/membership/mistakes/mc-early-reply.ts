@@ -1,0 +1,28 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-EARLY-REPLY',
+  title: 'success is reported before the configuration is committed',
+  symptom:
+    'The administrator shuts down a removed server, then the entry is overwritten and the server is needed again.',
+  why: 'The configuration takes effect when it is appended, so the change looks finished.',
+  fix: 'Reply when commitIndex reaches the index of the new entry.',
+  hints: [
+    'You have appended the entry and replied. What can the next leader still do to it?',
+    'A change is complete only once its entry is committed (thesis §4.1).',
+    'Compare commitIndex with the new entry’s index. state.configuration shows that entry only after your function returns.',
+  ],
+  source: 'Raft thesis §4.1',
+  affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'ok is sent while the entry is uncommitted',
+      seen: ({ rows }) =>
+        rows({ kind: 'wrong-reply', details: { reply: 'ok' } }).some(({ details }) =>
+          ['remove', 'uncommitted', 'caught-up', 'keeping-up'].includes(String(details['stage'])),
+        ),
+    },
+  ],
+};

@@ -1,0 +1,27 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-INDEX',
+  title: 'a configuration’s index is not the index of its entry',
+  symptom: 'The server misjudges whether its configuration is committed, and replies or steps down at the wrong time.',
+  why: 'Array positions start at 0, and shift with every snapshot.',
+  fix: 'Convert the array position to a log index.',
+  hints: [
+    'Which entry is state.log[0] after a snapshot through entry 6?',
+    'Log indices start at 1, and compaction doesn’t change them (thesis §5.1).',
+    'The entry at array position i has the index lastDiscardedIndex + i + 1.',
+  ],
+  source: 'Raft thesis §5.1',
+  affects: ['currentConfiguration', 'snapshotConfiguration'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the members are right, but the index is wrong',
+      seen: ({ rows }) =>
+        rows({ tag: 'in-log' }).length > 0 &&
+        rows({ kind: 'configuration' }).length > 0 &&
+        rows({ tag: 'current' }).every(({ details }) => details['hasRightServers'] === true),
+    },
+  ],
+};

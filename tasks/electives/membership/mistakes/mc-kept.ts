@@ -1,0 +1,25 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-KEPT',
+  title: 'the previous value of state.configuration is trusted',
+  symptom:
+    'A server keeps a configuration whose entry was overwritten, or has none after a restart. It counts majorities of the wrong servers.',
+  why: 'Configurations seem only to move forward, so the last result looks like a safe default.',
+  fix: 'Derive the configuration from the log and baseConfiguration every time.',
+  hints: [
+    'A new leader overwrites your only configuration entry. What do you return?',
+    'An uncommitted configuration can be removed from the log; the server must then fall back to the one before it (thesis §4.1).',
+    'Don’t read state.configuration here. If the log has no configuration, return baseConfiguration.',
+  ],
+  source: 'Raft thesis §4.1',
+  affects: ['currentConfiguration'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a configuration is still returned after its entry was deleted',
+      seen: ({ rows }) => rows({ tag: 'truncated', details: { isPrevious: true, isCommitted: false } }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,27 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-MEMBERS-ONLY',
+  title: 'vote requests are filtered by membership',
+  symptom:
+    'A new member can’t get the votes of servers that missed its addition, or doesn’t give its own. The cluster may stay without a leader.',
+  why: 'Ignoring non-members looks like the simplest defence against removed servers.',
+  fix: 'Decide by whether a leader is active, not by the configuration.',
+  hints: [
+    'S4 was just added, but you missed that entry. The leader fails, and S4 asks for your vote. What do you do?',
+    'Servers process requests without consulting their own configuration (thesis §4.1).',
+    'Remove the membership check from admitsVote.',
+  ],
+  source: 'Raft thesis §4.1',
+  affects: ['admitsVote'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'requests are wrongly ignored only if a non-member is involved',
+      seen: ({ rows }) =>
+        rows({ tag: 'leader-silent' }).length > 0 &&
+        rows({ tag: 'leader-silent' }).every(({ tags }) => tags.includes('non-member')),
+    },
+  ],
+};

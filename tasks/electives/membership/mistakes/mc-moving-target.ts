@@ -1,0 +1,30 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-MOVING-TARGET',
+  title: 'the new server must match the leader’s current last index',
+  symptom: 'While clients keep writing, the new server is always slightly behind, and is never added.',
+  why: '“Caught up” sounds like “has the same log”.',
+  fix: 'Fix each round’s target when the round begins.',
+  hints: [
+    'A command arrives during every round trip. When does matchIndex equal your last index?',
+    'A round covers the entries that the leader had when it began (thesis §4.2.1).',
+    'Save the last index at the start of a round, and compare matchIndex with the saved value.',
+  ],
+  source: 'Raft thesis §4.2.1',
+  affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a server that stays one entry behind is never added',
+      seen: ({ rows }) => rows({ kind: 'no-entry', details: { stage: 'keeping-up' } }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'a server with the whole log is never added either',
+      seen: ({ rows }) => rows({ kind: 'no-entry', details: { stage: 'caught-up' } }).length > 1,
+    },
+  ],
+};

@@ -1,0 +1,27 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-ON-COMMIT',
+  title: 'a configuration takes effect only once it is committed',
+  symptom:
+    'Servers keep counting the old members, and after a restart they return to a configuration from several changes ago.',
+  why: 'Ordinary commands take effect when they are applied, so it seems natural to treat configurations alike.',
+  fix: 'Search the whole log, not just its committed part.',
+  hints: [
+    'What is commitIndex just after a restart, and which configuration would you use then?',
+    'A server uses the latest configuration in its log, whether or not it is committed (thesis §4.1).',
+    'Search backwards from the end of the log. Neither commitIndex nor lastApplied matters here.',
+  ],
+  source: 'Raft thesis §4.1',
+  affects: ['currentConfiguration'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'every wrong result is the last committed configuration',
+      seen: ({ rows }) =>
+        rows({ tag: 'current' }).length > 0 &&
+        rows({ tag: 'current' }).every(({ details }) => details['isCommitted'] === true),
+    },
+  ],
+};

@@ -1,0 +1,27 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-OUTSIDER',
+  title: 'a server that is not a member counts towards the majority',
+  symptom:
+    'A leader that has removed itself, or a server that is catching up, completes a “majority” that the next leader’s need not overlap.',
+  why: 'In a fixed cluster every server counts, and the leader always counts itself.',
+  fix: 'Count only the servers that are in the configuration.',
+  hints: [
+    'The members are S2 and S3. S1 leads, and S1 and S2 have an entry. How many members have it?',
+    'Neither a server that is catching up nor a leader outside its configuration counts (thesis §4.2.1, §4.2.2).',
+    'Filter the given servers by membership before counting, with no exception for ctx.id.',
+  ],
+  source: 'Raft thesis §4.2.1, §4.2.2',
+  affects: ['isQuorum'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'only sets with a non-member are wrongly accepted',
+      seen: ({ rows }) =>
+        rows({ tag: 'quorum' }).length > 0 &&
+        rows({ tag: 'quorum' }).every(({ tags, value }) => tags.includes('with-non-members') && value === true),
+    },
+  ],
+};

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-OVERLAP',
+  title: 'a second change starts while one is in progress',
+  symptom: 'Configurations that differ by two servers are in use at once, or the first request is never answered.',
+  why: 'A change has two phases, and only the second is visible in the log.',
+  fix: 'Reply busy from the moment you accept a request until you answer it.',
+  hints: [
+    'S4 is catching up, or its entry is not yet committed. What does a second request do in each case?',
+    'A new change may begin only when the previous one is committed (thesis §4.1).',
+    'Refuse both kinds of request during a catch-up, and while the configuration is uncommitted.',
+  ],
+  source: 'Raft thesis §4.1',
+  affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a request is accepted during another change',
+      seen: ({ rows }) => rows({ kind: ['unexpected-entry', 'no-reply'], details: { stage: 'busy' } }).length > 0,
+    },
+  ],
+};

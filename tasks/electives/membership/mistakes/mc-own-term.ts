@@ -1,0 +1,25 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-OWN-TERM',
+  title: 'a change starts before the leader has committed an entry of its term',
+  symptom:
+    'Two leaders each change one server. Their configurations have disjoint majorities, and one overwrites what the other committed.',
+  why: 'The leader’s log shows no unfinished change. The thesis itself overlooked that another server’s log may hold one.',
+  fix: 'Refuse changes until the entry at commitIndex has the current term.',
+  hints: [
+    'Could the previous leader hold a configuration that you have never seen? What stops it from winning again?',
+    'A leader may append a configuration only after committing an entry of its own term (the 2015 correction to thesis §4.1).',
+    'For both kinds of request, reply not-ready unless the term at commitIndex equals currentTerm.',
+  ],
+  source: 'Raft thesis §4.1, corrected in 2015',
+  affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a request is accepted while the no-op is uncommitted',
+      seen: ({ rows }) => rows({ kind: ['unexpected-entry', 'no-reply'], details: { stage: 'not-ready' } }).length > 0,
+    },
+  ],
+};

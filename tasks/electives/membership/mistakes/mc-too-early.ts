@@ -1,0 +1,27 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'MC-TOO-EARLY',
+  title: 'a server becomes a member before it has caught up',
+  symptom: 'The majority grows, but the new member can’t store new entries yet. One failure then stops all commits.',
+  why: 'Adding a server at once is safe; it only costs availability.',
+  fix: 'Append the configuration only after a complete round that was quick.',
+  hints: [
+    'S3 of three is down, and you add an empty S4. Who can commit the next entry?',
+    'A new server is added once it finishes a round within an election timeout (thesis §4.2.1).',
+    'Record the last index and the time when a round begins. Append only if matchIndex reaches that index in time.',
+  ],
+  source: 'Raft thesis §4.2.1',
+  affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the configuration is appended while the new server is behind',
+      seen: ({ rows }) =>
+        rows({ kind: 'unexpected-entry' }).some(({ details }) =>
+          ['add', 'behind', 'slow-round', 'always-slow'].includes(String(details['stage'])),
+        ),
+    },
+  ],
+};
