@@ -1,4 +1,5 @@
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
+import { electionTiming } from '../../harness/node/timing.ts';
 import { lastIndexOf, termOf } from '../raft/accessors.ts';
 import { dispatch, finishStep, notifyOnApply } from '../raft/assemble.ts';
 import { lastDurableIndex } from '../raft/replication.ts';
@@ -33,7 +34,11 @@ export function assembleMembership(supplied: MembershipParts): NodeProgram<Serve
     if (event.kind === 'client' && state.role === 'leader' && isChangeRequest(event.message))
       return membership.onChangeRequest(state, event.message, ctx);
     const reply = dispatch(state, event, ctx, parts);
-    if (event.kind === 'start') state.configuration = membership.currentConfiguration(state, ctx);
+    if (event.kind === 'start') {
+      // There are no leases to protect, so a server may vote as soon as it has started.
+      state.heardAtMs = ctx.now() - electionTiming.electionTimeoutMsMax;
+      state.configuration = membership.currentConfiguration(state, ctx);
+    }
     return reply;
   };
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../harness/node/node.ts';
+import type { Milliseconds, NodeId } from '../../harness/node/node.ts';
 import {
   freshRaftState,
   raftDurableFields,
@@ -26,6 +26,8 @@ export interface MembershipEntry {
 export interface MembershipState extends Omit<RaftState, 'log'> {
   /** The entries after the snapshot: `log[0]` is entry `lastDiscardedIndex + 1`. */
   log: MembershipEntry[];
+  /** The local time of the last message from a leader. After a start, it lies an election timeout in the past. */
+  heardAtMs: Milliseconds;
   /** Persistent: the configuration stored with the snapshot, or the initial one if there is no snapshot. */
   baseConfiguration: Configuration;
   /** Volatile: the last result of `currentConfiguration`. It has no members until the first call after a restart. */

@@ -59,7 +59,7 @@ export function mayCampaign(state: MembershipState, ctx: MembershipContext): boo
 /** Whether to process a RequestVote. False denies the vote without adopting its term. */
 export function admitsVote(state: MembershipState, _request: RequestVote, ctx: MembershipContext): boolean {
   if (state.role === 'leader') return false;
-  return state.leaderId === null || ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;
+  return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;
 }
 
 /** Returns the servers to which the leader replicates its log. */

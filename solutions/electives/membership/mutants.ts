@@ -113,7 +113,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return state.leaderId === null || ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
+        find: 'return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
         replace: 'return true;',
       },
     ],
@@ -122,7 +122,7 @@ export const mutants = [
     mistake: 'MC-MEMBERS-ONLY',
     edits: [
       {
-        find: 'return state.leaderId === null || ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
+        find: 'return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
         replace: 'return state.configuration.servers.includes(_request.candidateId);',
       },
     ],

@@ -47,18 +47,15 @@ export class LeaderHistory {
     ]);
   }
 
-  /** Commits the whole log with a bare majority, which completes a change whose entry is in it. */
-  commit(): this {
+  /** Commits the log, at least through its last configuration, with a bare majority. */
+  commit(index = this.#lastIndex): this {
     const stepsDown = !this.members.includes('S1');
     const completes = this.#isRequestPending && this.#joining.length === 0;
-    const calls = [
-      this.#commitThrough(this.#lastIndex),
-      ...(stepsDown ? [{ call: 'onSteppedDown', atMs: this.#nowMs }] : []),
-    ];
+    const calls = [this.#commitThrough(index), ...(stepsDown ? [{ call: 'onSteppedDown', atMs: this.#nowMs }] : [])];
     this.#isReady = true;
     this.#leaving = [];
     if (completes) this.#isRequestPending = false;
-    return this.#stage(completes ? 'change-committed' : 'committed', `entry ${this.#lastIndex} is committed`, calls, {
+    return this.#stage(completes ? 'change-committed' : 'committed', `entry ${index} is committed`, calls, {
       stepsDown,
       ...(completes && { replies: ['ok'] }),
     });
@@ -70,14 +67,9 @@ export class LeaderHistory {
     return this.#stage('uncommitted', `entry ${index} is committed`, [this.#commitThrough(index)]);
   }
 
-  /** Commits the configuration of a leader that stays a member, but not the commands after it. */
+  /** Commits the configuration, but not the commands after it. */
   commitConfiguration(): this {
-    const index = this.#configurationIndex;
-    this.#isRequestPending = false;
-    this.#leaving = [];
-    return this.#stage('change-committed', `entry ${index} is committed`, [this.#commitThrough(index)], {
-      replies: ['ok'],
-    });
+    return this.commit(this.#configurationIndex);
   }
 
   commands(count: number): this {

@@ -37,6 +37,7 @@ interface StoredLog {
   readonly discarded?: Index;
   readonly entries?: readonly (readonly NodeId[] | null)[];
   readonly committed?: Index;
+  readonly applied?: Index;
 }
 
 export const initial = (servers: readonly NodeId[]): Configuration => ({ index: 0, servers });
@@ -46,6 +47,7 @@ function stateOf({
   discarded = 0,
   entries = [],
   committed = discarded,
+  applied = committed,
 }: StoredLog): Partial<MembershipState> & Parameters<typeof configurationAt>[0] {
   const log = entries.map((servers): MembershipEntry => ({
     term: 1,
@@ -57,18 +59,24 @@ function stateOf({
     ...(discarded > 0 && { snapshot: { lastIncludedIndex: discarded, lastIncludedTerm: 1, data: null } }),
     currentTerm: 2,
     commitIndex: committed,
-    lastApplied: committed,
+    lastApplied: applied,
     configuration: configurationAt(stored),
   };
 }
 
 const formatConfiguration = ({ index, servers }: Configuration): string => `${formatSet(servers)} with index ${index}`;
 
-function describeLog({ base, discarded = 0, entries = [], committed = discarded }: StoredLog): string[] {
+function describeLog({
+  base,
+  discarded = 0,
+  entries = [],
+  committed = discarded,
+  applied = committed,
+}: StoredLog): string[] {
   const listed = entries.map((servers, i) => `${discarded + i + 1}: ${servers ? formatSet(servers) : 'put'}`);
   return [
     `baseConfiguration ${formatConfiguration(base)}, lastDiscardedIndex ${discarded}`,
-    `log [${listed.join(', ')}], committed and applied through ${committed}`,
+    `log [${listed.join(', ')}], commitIndex ${committed}, lastApplied ${applied}`,
   ];
 }
 
@@ -242,7 +250,8 @@ function drawStoredLog(random: Random): Required<StoredLog> {
     ...drawList(random, 8, () => (random.chance(0.4) ? (members = drawNeighbour(random, members)) : null)),
   ];
   if (discarded > 0 && entries.length > 1 && random.chance(0.5)) entries.shift();
-  return { base, discarded, entries, committed: discarded + random.between(1, entries.length) };
+  const committed = discarded + random.between(1, entries.length);
+  return { base, discarded, entries, committed, applied: random.pick([committed, discarded + 1]) };
 }
 
 export function drawCurrentRow(random: Random): QueryRow {

@@ -58,6 +58,12 @@ test('stores the configuration as of the snapshot', async () => {
         entries: [null, four, null, null, null, five],
         committed: 5,
       }),
+      snapshotRow('a configuration is committed but not applied', {
+        base,
+        entries: [null, null, null, null, null, four],
+        committed: 6,
+        applied: 5,
+      }),
       snapshotRow('no change since the last snapshot', {
         ...afterSnapshot,
         entries: [null, null, null, null, null, five],
@@ -288,7 +294,8 @@ test('starts no change before it has committed in its term', () => {
   return table({
     rule: membershipRules.ownTerm,
     rows: [
-      new LeaderHistory(four).remove('S2').add('S5').commit().remove('S2').row('the first leader', because),
+      new LeaderHistory(four).remove('S2').row('a removal right after the election', because),
+      new LeaderHistory(four).add('S5').row('an addition right after the election', because),
       leaderOf(four)
         .depose()
         .elect()
@@ -315,6 +322,7 @@ test('leads until its own removal is committed', () => {
     rule: membershipRules.removedServer,
     rows: [
       leaderOf().commands(1).remove('S1').commitEarlierEntries().commit().row('the leader removes itself', because),
+      leaderOf().remove('S1').commands(2).commitConfiguration().row('clients keep writing', because),
       leaderOf(ids(1, 2)).remove('S1').depose().elect().commit().row('it is elected again before the commit', because),
     ],
   });
