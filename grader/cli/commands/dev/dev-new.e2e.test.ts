@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
+import { isElective } from '../../../workbook/task-id.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
@@ -63,7 +64,7 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
 });
 
 test('uses the next free task number unless --number is given', async () => {
-  const free = 1 + list('solutions').filter((id) => id !== 'task-41-lease-reads').length;
+  const free = 1 + list('solutions').filter((id) => !isElective(id) && id !== 'task-41-lease-reads').length;
   mkdirSync(join(book.root, `solutions/task-${free + 1}-waits-for-its-task`));
   await grade('dev', 'new', 'first');
   await grade('dev', 'new', 'second', '--number', '44', '--part', 'machine');
