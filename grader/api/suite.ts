@@ -17,10 +17,10 @@ import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { withValidation } from './validation/with-validation.ts';
 import { withDeprecatedVerbs } from './deprecated-suite.ts';
 
-export { canonicalText } from '../harness/kernel/plain.ts';
+export { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 export type * from './deprecated-suite.ts';
 export { mismatch } from '../harness/suite/mismatch.ts';
-export { lookup, tagged } from '../harness/suite/row.ts';
+export { allOf, lookup, tagged } from '../harness/suite/row.ts';
 export type { Call } from '../harness/suite/fixture.ts';
 export type { LoneAttacked } from '../protocols/faults/lone-attack.ts';
 export type { ViolationCase, ToleranceCase } from '../protocols/faults/wrapper-scenarios.ts';

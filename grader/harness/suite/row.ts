@@ -151,3 +151,16 @@ function describeField(name: string, value: unknown): string {
 
 // Deprecated, kept for third-party protocols.
 export { Placeholder as Stand };
+
+/** Combines judges into one that returns the first problem found. */
+export function allOf<Outcomes>(
+  ...judges: readonly ((outcomes: Outcomes) => string | undefined)[]
+): (outcomes: Outcomes) => string | undefined {
+  return (outcomes) => {
+    for (const judge of judges) {
+      const problem = judge(outcomes);
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  };
+}

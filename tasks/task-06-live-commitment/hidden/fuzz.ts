@@ -1,4 +1,5 @@
 import {
+  allOf,
   commonDimensions,
   crash,
   drawCluster,
@@ -22,7 +23,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Applied, ApplyResult, NodeId } from '#tasks/task-06-live-commitment';
-import { allOf, expectReplies, expectWaiting, unknownOutcome, waiter, type ClientReply } from './judges.ts';
+import { expectReplies, expectWaiting, unknownOutcome, waiter, type ClientReply } from './judges.ts';
 
 const checkers = [
   'ROLES',

@@ -71,13 +71,3 @@ export function expectWaiting(requests: readonly number[], answered: readonly nu
       : `request ${left} is still in state.waiting; it must be answered and removed`;
   };
 }
-
-export const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) => {
-    for (const judge of judges) {
-      const problem = judge(outcomes);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
-  };

@@ -1,7 +1,7 @@
-import { logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { allOf, logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { Applied, ApplyResult, RaftState } from '#tasks/task-06-live-commitment';
 import { oneReplyEach } from './fuzz.ts';
-import { allOf, expectReplies, expectWaiting, unknownOutcome, waiter, type Judge } from './judges.ts';
+import { expectReplies, expectWaiting, unknownOutcome, waiter, type Judge } from './judges.ts';
 
 const ok = (value: string | null = null): ApplyResult => ({ ok: true, value });
 

@@ -1,4 +1,5 @@
 import {
+  allOf,
   canonicalText,
   drawCounter,
   drawList,
@@ -23,7 +24,6 @@ import {
 } from '#harness/suite';
 import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
 import {
-  allOf,
   anyResult,
   appliedIn,
   applies,

@@ -127,13 +127,3 @@ export const removesAnswered: Judge = (outcomes) => {
   const left = clientReplies(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
   return left && `request ${left[0]} was answered but is still in state.waiting`;
 };
-
-export const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) => {
-    for (const judge of judges) {
-      const problem = judge(outcomes);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
-  };

@@ -1,4 +1,5 @@
 import {
+  allOf,
   canonicalText,
   raftRules,
   results as outcomesOf,
@@ -13,7 +14,6 @@ import {
 import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
 import { anyBacklog, anyCommits, anySnapshot } from './fuzz.ts';
 import {
-  allOf,
   anyResult,
   appliedIn,
   applies,

@@ -1,4 +1,4 @@
-import { canonicalText, mismatch, type CallOutcome, type Row } from '#harness/suite';
+import { isEqual, mismatch, type CallOutcome, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
 
 export type Judge = NonNullable<Row['judge']>;
@@ -20,20 +20,11 @@ export const stringify = (value: unknown): string =>
     return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;
   });
 
-/** Ignores key order, which a snapshot need not preserve. */
-export const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) === canonicalText(other);
-
 export const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 
 const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' : `a snapshot up to entry ${index}`);
 
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
-
-/** Combines checks and returns the first problem found. */
-export const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) =>
-    judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
 
 /** Requires the log to end at `index` and its retained entries to match the history. */
 export const endsAt =
@@ -47,7 +38,7 @@ export const endsAt =
         `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`,
         { actual: end, expected: index },
       );
-    if (isSame(log, entries(lastDiscardedIndex + 1, index))) return undefined;
+    if (isEqual(log, entries(lastDiscardedIndex + 1, index))) return undefined;
     return `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`;
   };
 
@@ -60,7 +51,7 @@ export const appliedUpTo =
       return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${indices.join(' or ')}`, {
         index: lastApplied,
       });
-    if (!isSame(machine, machineAt(lastApplied)))
+    if (!isEqual(machine, machineAt(lastApplied)))
       return mismatch(
         'wrong-machine',
         `the state machine is ${stringify(machine)}, which is not its state at lastApplied ${lastApplied}`,
@@ -68,7 +59,7 @@ export const appliedUpTo =
           index: lastApplied,
         },
       );
-    return isSame(sessions, sessionsAt(lastApplied))
+    return isEqual(sessions, sessionsAt(lastApplied))
       ? undefined
       : mismatch(
           'wrong-sessions',

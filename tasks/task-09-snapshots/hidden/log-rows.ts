@@ -1,15 +1,13 @@
-import { drawCluster, drawList, type Call, type Random, type Row } from '#harness/suite';
+import { allOf, drawCluster, drawList, isEqual, type Call, type Random, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { appliedState, drawHistory, drawNear, storedState } from './histories.ts';
 import {
-  allOf,
   appliedUpTo,
   commitIs,
   endsAt,
   followerState,
   isBounded,
   isCovered,
-  isSame,
   last,
   RETAINED_MAX,
   stringify,
@@ -27,7 +25,7 @@ const describeResult = (result: unknown): string =>
 const returnsAt =
   (at: number, description: string, expected: unknown): Judge =>
   (outcomes) =>
-    isSame(outcomes[at]?.result, expected)
+    isEqual(outcomes[at]?.result, expected)
       ? undefined
       : `${description} returned ${describeResult(outcomes[at]?.result)}; expected ${describeResult(expected)}`;
 

@@ -1,8 +1,7 @@
-import { drawCluster, raftRules, results, table, type Random, type Row } from '#harness/suite';
+import { allOf, drawCluster, raftRules, results, table, type Random, type Row } from '#harness/suite';
 import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { appliedState, drawHistory, drawNear, storedState, type DrawnHistory } from './histories.ts';
 import {
-  allOf,
   appliedUpTo,
   commitIs,
   compactTwice,

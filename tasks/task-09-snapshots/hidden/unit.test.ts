@@ -1,4 +1,6 @@
 import {
+  allOf,
+  isEqual,
   logOf,
   mismatch,
   raftRules,
@@ -22,7 +24,6 @@ import type {
 } from '#tasks/task-09-snapshots';
 import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
 import {
-  allOf,
   appliedUpTo,
   commitIs,
   compactTwice,
@@ -30,7 +31,6 @@ import {
   followerState,
   isBounded,
   isCovered,
-  isSame,
   last,
   RETAINED_MAX,
   roleIs,
@@ -364,7 +364,7 @@ const machineAsAfterCall =
     const { lastApplied, machine } = last(outcomes).state;
     if (lastApplied !== index)
       return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${index}`, { index: lastApplied });
-    return isSame(machine, outcomes[callIndex]?.state.machine)
+    return isEqual(machine, outcomes[callIndex]?.state.machine)
       ? undefined
       : mismatch(
           'wrong-machine',
@@ -387,7 +387,7 @@ const beforeRequests: Partial<RaftState> = {
  */
 const forgetsLaterRequests: Judge = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
-  return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions)
+  return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
     ? mismatch('later-sessions', 'after restoring the snapshot of entry 24, the sessions are still those of entry 26')
     : undefined;
 };

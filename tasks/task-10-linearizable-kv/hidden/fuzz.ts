@@ -1,5 +1,6 @@
 import {
   allHoldEntry1,
+  allOf,
   commonDimensions,
   connect,
   crash,
@@ -29,7 +30,6 @@ import {
 } from '#harness/suite';
 import type { Command, KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 import {
-  allOf,
   appends,
   cas,
   failedCasRow,

@@ -95,11 +95,6 @@ export const noEarlyResult: Judge = (outcomes) => {
   return undefined;
 };
 
-export const allOf =
-  (...judges: readonly Judge[]): Judge =>
-  (outcomes) =>
-    judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
-
 interface RequestExample {
   readonly name: string;
   readonly state: Partial<RaftState>;

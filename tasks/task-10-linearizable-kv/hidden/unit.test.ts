@@ -1,8 +1,7 @@
-import { raftRules, sample, table, tagged, test } from '#harness/suite';
+import { allOf, raftRules, sample, table, tagged, test } from '#harness/suite';
 import type { KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
 import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
 import {
-  allOf,
   appends,
   cas,
   failedCasRow,

@@ -10,6 +10,7 @@ import {
   edgeValues,
   highestVote,
   isBelowBallot,
+  isEqual,
   judgeCallByCall,
   orderOf,
   paxosRules,
@@ -89,7 +90,7 @@ export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
         state: { proposal: { v: ownValue }, ballot: n, lastBallot: n },
         calls: [{ call: 'chooseValue', with: promises }],
         judge: ([outcome]) =>
-          isSame(outcome?.result, v)
+          isEqual(outcome?.result, v)
             ? undefined
             : `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
         because:
@@ -97,8 +98,6 @@ export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
       };
     },
   });
-
-const isSame = (a: unknown, b: unknown): boolean => canonicalText(a) === canonicalText(b);
 
 /** An acceptor receives accept requests in any order, and makes promises between them. */
 export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
@@ -157,9 +156,9 @@ function checkLearner(
   if (decided.length === 0 && chosen === null && !isDue) return undefined;
   if (!provable) return 'it took a value for chosen, but it knows of no ballot that a majority has accepted';
   const { v } = provable;
-  if (chosen === null || !isSame(chosen.v, v))
+  if (chosen === null || !isEqual(chosen.v, v))
     return `state.chosen is ${canonicalText(chosen)}; expected ${canonicalText({ v })}`;
-  return isSame(decided, [v])
+  return isEqual(decided, [v])
     ? undefined
     : `its calls of ctx.decide so far reported ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`;
 }
@@ -177,8 +176,8 @@ function proposalStep(
       mayWait: true,
     },
     check: (outcome) => {
-      const sent = proposedBy(outcome).filter((one) => isSame(one.n, n));
-      const wrong = sent.find((one) => !isSame(one.v, v));
+      const sent = proposedBy(outcome).filter((one) => isEqual(one.n, n));
+      const wrong = sent.find((one) => !isEqual(one.v, v));
       if (wrong) return `it proposed ${canonicalText(wrong.v)}; expected ${canonicalText(v)}`;
       const isEnough = outcome.state.chosen !== null || 2 * new Set(sent.map(({ to }) => to)).size > acceptors.length;
       return isEnough ? undefined : `it did not ask a majority to accept under its ballot, ${ballotText(n)}`;
@@ -208,7 +207,7 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
         ...setup,
       });
       const asked = proposedBy(outcomes.at(-1) as Outcome)
-        .filter((one) => isSame(one.n, n))
+        .filter((one) => isEqual(one.n, n))
         .map(({ to }) => to);
       const fresh = voters.filter((from) => asked.includes(from)).map((from) => ({ from, n, v }));
       cast.push(...fresh);

@@ -1,4 +1,4 @@
-import { ballotText, canonicalText, highestVote, noop, orderOf, type Call } from '#harness/suite';
+import { ballotText, canonicalText, highestVote, isEqual, noop, orderOf, type Call } from '#harness/suite';
 import type {
   AcceptedSlot,
   Ballot,
@@ -26,8 +26,6 @@ interface Leadership {
   readonly voters: Map<Slot, Set<NodeId>>;
   readonly proposed: Map<Slot, Command>;
 }
-
-const isSame = (a: unknown, b: unknown): boolean => canonicalText(a) === canonicalText(b);
 
 /** Follows the calls of a server that tries to lead, and checks what it proposes and announces. */
 export class LeaderJudge {
@@ -94,7 +92,7 @@ export class LeaderJudge {
     if (call.call !== 'onPromise' && call.call !== 'onAccepted') return;
     const { from, reply } = call.with as From<unknown, PromiseSlots | AcceptedSlot>;
     for (const vote of reply.type === 'accepted' ? [reply] : reply.accepted) this.#recordVote(from, vote);
-    if (!isSame(reply.n, n)) return;
+    if (!isEqual(reply.n, n)) return;
     if (reply.type === 'accepted') voters.set(reply.slot, new Set(voters.get(reply.slot)).add(from));
     else if (isBatched || !hasLed) {
       promisers.add(from);
@@ -110,7 +108,7 @@ export class LeaderJudge {
 
   #checkNothingMissed({ voters, proposed }: Leadership, outcome: Outcome): string | undefined {
     const missed = [...proposed].find(
-      ([slot, v]) => this.#isMajority(voters.get(slot)) && !isSame(outcome.state.chosen[slot], v),
+      ([slot, v]) => this.#isMajority(voters.get(slot)) && !isEqual(outcome.state.chosen[slot], v),
     );
     return (
       missed &&
@@ -120,7 +118,7 @@ export class LeaderJudge {
 
   #checkNothingEarly({ n, fromSlot }: Leadership, outcome: Outcome): string | undefined {
     const early = decidesOf([outcome])
-      .filter(({ message }) => isSame(message.n, n))
+      .filter(({ message }) => isEqual(message.n, n))
       .flatMap(({ message }) =>
         'slot' in message ? [message.slot] : slotsBetween(fromSlot, Math.min(message.chosenUpTo, fromSlot + 1000)),
       )
@@ -145,9 +143,9 @@ function checkProposals(leadership: Leadership, outcome: Outcome): string | unde
   for (const {
     message: { n, slot, v },
   } of acceptsOf([outcome])) {
-    if (!isSame(n, leadership.n) || slot < leadership.fromSlot) continue;
+    if (!isEqual(n, leadership.n) || slot < leadership.fromSlot) continue;
     const allowed = allowedIn(leadership, slot);
-    if (!allowed.some((one) => isSame(one, v)))
+    if (!allowed.some((one) => isEqual(one, v)))
       return `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`;
     leadership.proposed.set(slot, v);
   }
