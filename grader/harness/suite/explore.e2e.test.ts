@@ -80,13 +80,17 @@ describe('explore', () => {
     expect(trace.at(-1)).toMatchObject({ kind: 'step', node: 'S1' });
   });
 
-  test('reports an unreachable goal', async () => {
-    const { verdict, failure } = await run(withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex }));
+  test('reports an unreachable goal, without repeating the exploration to find its cause', async () => {
+    const { verdict, failure, lines } = await run(
+      withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex }),
+    );
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({
       rule: raftRules.commitment,
       summary: 'S1 never commits entry 2: every order of events was tried.',
     });
+    // An `ended` line precedes every search for a cause.
+    expect(lines.map(({ kind }) => kind)).not.toContain('ended');
   });
 
   test('reports a thrown error with its location', async () => {

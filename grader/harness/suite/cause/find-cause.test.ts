@@ -148,6 +148,28 @@ test('blames neither of two jointly failing functions if the reference passes on
   });
 });
 
+test.each<[string, readonly StepRecord[], readonly number[]]>([
+  ['only the last four calls of a whole test', [], [6, 5, 4, 3]],
+  [
+    'earlier calls too in a row or run',
+    [{ event: 'count', before: {}, after: {}, departures: [] }],
+    [6, 5, 4, 3, 2, 1],
+  ],
+])('tries %s', async (_, steps, expected) => {
+  const replacedAlone = new Set<number>();
+  // Every call is wrong, so replacing a single one never ends the search.
+  await findCause(host, async (trialHost) => {
+    const replaced: number[] = [];
+    for (let call = 1; call <= 6; call++) {
+      const { result: isOwn } = await trialHost.callPure(0, { call: 'count', args: [], made: [] });
+      if (isOwn !== true) replaced.push(call);
+    }
+    if (replaced.length === 1) replacedAlone.add(replaced[0] as number);
+    return { steps, ...(replaced.length < 6 && { failure: 'wrong' }) };
+  });
+  expect([...replacedAlone]).toEqual(expected);
+});
+
 const runWhere =
   (fails: (isOwn: Record<string, boolean>) => unknown): Reproducer =>
   async (trialHost) => {
