@@ -24,8 +24,13 @@ export async function hasChanged(root: string, task: Task, progress: Progress): 
   const gradedHash = progress[task.id]?.sourceHash;
   if (gradedHash !== undefined) return gradedHash !== (await hashOf(task));
   const graded = await stat(lastRunFile(root, task.id)).catch(() => null);
-  const saved = await stat(task.submission).catch(() => null);
-  return graded !== null && (saved === null || saved.mtimeMs > graded.mtimeMs);
+  return graded !== null && wasSavedAfter(task, graded.mtimeMs);
+}
+
+/** Whether the learner's file was modified after this time, or is missing. */
+export async function wasSavedAfter({ submission }: Task, timeMs: number): Promise<boolean> {
+  const saved = await stat(submission).catch(() => null);
+  return saved === null || saved.mtimeMs > timeMs;
 }
 
 export function lastRunFile(root: string, task: string): string {

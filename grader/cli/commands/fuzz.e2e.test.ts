@@ -62,7 +62,9 @@ test('finds, explains and replays a failure, and retries it until it is fixed', 
   expect((await grade('fuzz', '3', '--seeds', '1', '--jobs', '1')).out).toContain(`seed ${seed} fails again`);
   expect(['progress.json', 'last'].filter((name) => existsSync(join(book.root, '.grade', name)))).toEqual([]);
 
+  expect((await grade('hint', '3', '--fuzz')).err).toBe('');
   writeWithLine3('');
+  expect((await grade('hint', '3', '--fuzz')).err).toContain('Your file was saved after this failure');
   const fixed = await grade('fuzz', '3', '--time', '1', '--jobs', '1');
   expect(fixed.code).toBe(0);
   expect(fixed.out).toContain('1 earlier failure fixed');

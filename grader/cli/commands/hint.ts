@@ -8,7 +8,7 @@ import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal
 import { hintsForCounterexample, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
-import { hasChanged } from '../../progress/changed-files.ts';
+import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { fuzzOption, taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -53,7 +53,12 @@ async function showHintForRun(
   const { result } = last;
   const options = reportOptions(root, terminal);
   const advice = adviceFor(result);
-  if (!hasFuzzTest(result) && (await hasChanged(root, task, await readProgress(root)))) {
+  if (hasFuzzTest(result)) {
+    if (await wasSavedAfter(task, last.savedAtMs))
+      terminal.note(
+        `Your file was saved after this failure was found, so this hint may be outdated. To fuzz it again: npx grade fuzz ${shortId(task.id)}`,
+      );
+  } else if (await hasChanged(root, task, await readProgress(root))) {
     terminal.note(
       `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );

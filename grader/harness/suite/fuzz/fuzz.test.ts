@@ -48,6 +48,13 @@ test('a case that the reference fails too is discarded and reported to the autho
   expect(lines.at(-1)).toMatchObject({ verdict: 'pass', suiteFaults: [{ seed: 1 }, { seed: 2 }] });
 });
 
+test('a discarded case does not fail when whole runs are replayed', async () => {
+  const { runTest, fuzz, property } = bindTo(() => ({ ...commitment }), import.meta.filename, {
+    options: { seeds: 1, firstSeed: 1, tell: 'whole' },
+  });
+  expect(await runTest(() => fuzz([property(singleServer(() => -1))]))).toMatchObject({ verdict: 'pass' });
+});
+
 test('shrinking never ends at a case that the reference fails too', async () => {
   const { runTest, sample, property } = bindTo(truncatesToByte, import.meta.filename);
   const { failure } = await runTest(() => sample(property(singleServer((index) => (index < 300 ? -1 : index))), 20));

@@ -22,6 +22,7 @@ export class GeneratedCase {
   readonly #target: FuzzTarget;
   readonly #seed: number;
   #choices: Choices = [];
+  #isDiscarded = false;
 
   constructor(session: Session, target: FuzzTarget, seed: number) {
     this.#session = session;
@@ -36,6 +37,7 @@ export class GeneratedCase {
     const failed = await this.#attempt(random, 'submission');
     const referenceFailure = failed && (await this.#attempt(replayChoices(this.#choices), 'reference'));
     if (!referenceFailure) return failed;
+    this.#isDiscarded = true;
     const { during = '', summary, got } = referenceFailure.failure;
     this.#session.disregard({ during, seed: this.#seed, summary: got === undefined ? summary : `${summary} (${got})` });
     return undefined;
@@ -53,9 +55,10 @@ export class GeneratedCase {
     throw failed;
   }
 
-  /** Reruns the case as an ordinary part of the test. */
-  rerun(): Promise<void> {
-    return this.#session.runCase(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
+  /** Reruns the case as an ordinary part of the test, unless it was discarded because the reference fails it too. */
+  async rerun(): Promise<void> {
+    if (this.#isDiscarded) return;
+    await this.#session.runCase(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
   }
 
   async #shrink(original: TestFailure): Promise<void> {
