@@ -158,9 +158,15 @@ export function explore(model: PaxosModel, scope: Scope): SearchResult {
   return { states: seen.size, statesWithChoice, counterexample: null };
 }
 
-/** What is told once more is the same promise, proposal or vote, and has been judged. */
+/** Appends the events that need judging. A repeated one doesn't, unless it is a vote that now breaks a promise. */
 function withNew(past: readonly PaxosEvent[], happened: readonly PaxosEvent[]): readonly PaxosEvent[] {
   const known = new Set(past.map(keyOf));
+  for (const [i, vote] of happened.entries()) {
+    if (vote.type !== 'accepted') continue;
+    const earlier = [...past, ...happened.slice(0, i)];
+    if (earlier.some((given) => given.type === 'promise' && given.from === vote.from && given.n > vote.n))
+      known.delete(keyOf(vote));
+  }
   return [...past, ...happened.filter((one) => !known.has(keyOf(one)))];
 }
 
@@ -184,9 +190,7 @@ export function explain({ events }: PaxosTrace): readonly Explanation[] {
       .slice(0, step)
       .filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n && one.acceptedN !== null);
     const highest = Math.max(0, ...promises.map(({ acceptedN }) => acceptedN ?? 0));
-    const forcedBy = promises
-      .filter(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV === v)
-      .map(({ from }) => from);
+    const forcedBy = promises.filter(({ acceptedN }) => acceptedN === highest).map(({ from }) => from);
     return [{ step, n, v, forcedBy: [...new Set(forcedBy)] }];
   });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import * as timed from '../../../solutions/task-16-byzantine-faults/accepted/timed.ts';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
@@ -10,7 +11,7 @@ import { faultsRules } from './rules.ts';
 
 const messages: readonly Message[] = [{ type: 'ping', n: 5, list: [true, { a: 'b' }] } as Message, { type: 'pong' }];
 
-function judge(withChecksum: FaultsPart['withChecksum']): Promise<HiddenTestResult> {
+function judge(withChecksum: FaultsPart['withChecksum'], sent = messages): Promise<HiddenTestResult> {
   const { results, table, runTest } = bindTo(
     () => ({ ...reference, withChecksum }),
     import.meta.filename,
@@ -19,10 +20,7 @@ function judge(withChecksum: FaultsPart['withChecksum']): Promise<HiddenTestResu
   return runTest(async () =>
     table({
       rule: faultsRules.checksum,
-      rows: wireRows(
-        messages,
-        await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(messages)] }),
-      ),
+      rows: wireRows(sent, await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(sent)] })),
     }),
   );
 }
@@ -81,4 +79,9 @@ describe('a transport', () => {
   ])('%s', async (_name, withChecksum, got) => {
     expect((await judge(withChecksum)).failure?.rows?.map((row) => row.got).join()).toMatch(got);
   });
+});
+
+test('the design with an inline checksum delivers a message that has its own checksum field', async () => {
+  const message = { type: 'file', checksum: 'a', checksum_: 'b' };
+  expect(await judge(timed.withChecksum, [message])).toMatchObject({ verdict: 'pass' });
 });

@@ -113,14 +113,16 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
 
   function visit(state: ModelState, events: readonly PaxosEvent[]): boolean {
     const key = `${keyOf(state)} ${[...new Set(events.map(keyOf))].sort().join(' ')}`;
-    if (met.has(key)) return false;
+    const isKnown = met.has(key);
     const trace = { acceptors: model.acceptors, events };
-    met.set(key, choiceIn(trace));
+    if (!isKnown) met.set(key, choiceIn(trace));
+    // The key ignores order and repetition, so a history with a known key can still break a rule.
     const verdict = checkTrace(trace);
     if (!verdict.ok) {
       counterexample = { violated: verdict.violated, events: [...path] };
       return true;
     }
+    if (isKnown) return false;
     for (const event of model.events(state).filter(({ n }) => n <= ballots)) {
       const next = model.step(state, event);
       path.push(event);

@@ -164,14 +164,24 @@ export function withstands({ protocol, n, checksum }: System, faulty: Adversarie
   }
 }
 
-/** The checksum is a field of the message itself, whose other fields it covers. */
+/** The checksum is a field of the message itself, whose other fields it covers. A field with that name is escaped. */
 export function withChecksum(transport: Transport, digest: (value: unknown) => string): Transport {
   return {
-    send: (to, message) => transport.send(to, { ...message, checksum: digest(message) } as Message),
+    send: (to, message) =>
+      transport.send(to, { ...renameFields(message, /^checksum/, 'checksum_'), checksum: digest(message) } as Message),
     onReceive: (hear) => {
-      transport.onReceive((from, { checksum, ...message }: Message & { readonly checksum?: unknown }) => {
+      transport.onReceive((from, { checksum, ...fields }: Message & { readonly checksum?: unknown }) => {
+        const message = renameFields(fields, /^checksum_/, 'checksum');
         if (checksum === digest(message)) hear(from, message);
       });
     },
   };
+}
+
+function renameFields(message: Message, pattern: RegExp, replacement: string): Message {
+  const fields = Object.entries(message).map(([name, value]: [string, unknown]) => [
+    name.replace(pattern, replacement),
+    value,
+  ]);
+  return Object.fromEntries(fields) as Message;
 }
