@@ -47,6 +47,8 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
   const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message });
   slotOf(state, prePrepare).accepted = prePrepare;
   for (const peer of ctx.peers) ctx.send(peer, prePrepare);
+  // A lone replica is its own quorum, and no vote will arrive.
+  if (ctx.peers.length === 0) advance(state, slotOf(state, prePrepare), ctx);
 }
 
 /**
@@ -165,6 +167,8 @@ function slotOf(state: PbftState, { view, seq }: { readonly view: number; readon
 
 /** Each replica counts once. */
 function addTo(votes: Record<string, NodeId[]>, digest: string, replica: NodeId): readonly NodeId[] {
+  // A liar may send the name of an inherited property, such as "constructor". No real digest looks like that.
+  if (digest in Object.prototype) return [];
   const holders = (votes[digest] ??= []);
   if (!holders.includes(replica)) holders.push(replica);
   return holders;

@@ -85,6 +85,8 @@ function advance(state: ValidatorState, ctx: TendermintContext): void {
 
 /** Line 49: precommits of more than two thirds for one value in one round, whichever that is. */
 function decide(state: ValidatorState, ctx: TendermintContext): boolean {
+  // A lone validator never waits for a message, so the harness can't stop it after the last height.
+  if (ctx.power(ctx.id) === ctx.totalPower && state.height > state.config.lastHeight) return false;
   for (const { proposals, precommits } of Object.values(roundsOf(state))) {
     for (const [id, { value }] of Object.entries(proposals)) {
       if (!isQuorum(precommits[id], ctx) || !ctx.isValid(value)) continue;
@@ -188,6 +190,9 @@ function keep(state: ValidatorState, message: Signed<TendermintMessage>, ctx: Te
     if (signer === ctx.proposer(height, round)) roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;
     return;
   }
+  // A liar's id may name an inherited property, such as "constructor". The vote still counts, under a safe key.
+  if (message.id !== null && message.id in Object.prototype)
+    return keep(state, { ...message, id: `_${message.id}` }, ctx);
   const voters = (roundOf(state, round)[`${type}s`][message.id ?? NIL] ??= []);
   if (!voters.includes(signer)) voters.push(signer);
 }

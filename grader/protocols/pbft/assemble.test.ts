@@ -7,7 +7,8 @@ import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { pbftFactory } from './factory.ts';
 import { a, b, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
-import { invoke, put } from './script.ts';
+import { invoke, invokes, put, signedBy } from './script.ts';
+import { say, wait } from '../../harness/suite/script.ts';
 import { formatTranscript } from '../../harness/transcript/transcript.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
 import type { Message } from '../../harness/node/node.ts';
@@ -132,5 +133,21 @@ describe('forged PBFT messages', () => {
     ]);
     expect(pbftForgeries.inNameOf?.(a.commit('S4'), 'S2')).toMatchObject({ type: 'commit', replica: 'S2' });
     expect(pbftForgeries.inNameOf?.(requestA, 'S2')).toBeUndefined();
+  });
+});
+
+describe('the reference', () => {
+  test('serves a client with a single replica', async () => {
+    const { broken, error } = await run({ servers: 1 });
+    expect([broken, error]).toEqual([undefined, undefined]);
+  });
+
+  test.each(['constructor', '__proto__'])('tolerates votes for the digest %s', async (digest) => {
+    const votes = ['prepare', 'commit'].map((type) => signedBy('S4', { type, view: 0, seq: 1, digest, replica: 'S4' }));
+    const { broken, error } = await run({
+      adversaries: { S4: { do: 'puppet' } },
+      script: [...say('S4', ['S2'], ...votes), invokes('C1', put('x', 1)), wait(300)],
+    });
+    expect([broken, error]).toEqual([undefined, undefined]);
   });
 });

@@ -12,7 +12,7 @@ import type { TendermintConfig } from './state.ts';
 /** Generous, because a solution chooses its own timeouts. */
 const SETTLE_MS_PER_HEIGHT = 20_000;
 
-/** The clusters in which Tendermint must work. A lone validator is excluded: it would decide for ever in one call. */
+/** The clusters in which Tendermint must work. A lone validator is excluded: it may decide for ever in one call. */
 export const tendermintSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 4, 4, 4, 5, 6, 7],
   faults: ['pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'random-links', 'slow-disk'],

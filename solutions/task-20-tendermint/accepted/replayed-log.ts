@@ -24,7 +24,6 @@ interface Votes {
   readonly by: Map<string, Set<NodeId>>;
   readonly proposals: Map<string, Proposal>;
   readonly scheduled: Set<string>;
-  latest: number;
 }
 
 /** What it had said is in the log and is not signed anew; all that follows from the log and is not in it had never left. */
@@ -84,7 +83,6 @@ function hear(state: ValidatorState, message: Signed<TendermintMessage>, ctx: Te
   const id = isProposal ? ctx.idOf(message.value) : message.id;
   const key = `${round}/${type}/${String(id)}`;
   by.set(key, (by.get(key) ?? new Set()).add(signer));
-  votesOf(state).latest = Math.max(votesOf(state).latest, round);
   if (isProposal && !proposals.has(`${round}/${String(id)}`)) proposals.set(`${round}/${String(id)}`, message);
 }
 
@@ -154,8 +152,8 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
 
 /** With messages of more than a third in a later round. */
 function skip(state: ValidatorState, ctx: TendermintContext): void {
-  const { latest } = votesOf(state);
-  for (let round = latest; round > state.round; round--) {
+  const rounds = new Set([...votesOf(state).by.keys()].map((key) => parseFloat(key)));
+  for (const round of [...rounds].filter((one) => one > state.round).sort((a, b) => b - a)) {
     const there = ['proposal', 'prevote', 'precommit'].flatMap((type) => [...votersOf(state, round, type)]);
     if (3 * powerOf(new Set(there), ctx) > ctx.totalPower) return enter(state, round, ctx);
   }
@@ -230,7 +228,7 @@ function logOf(state: ValidatorState): Happening[] {
 }
 
 function votesOf(state: ValidatorState): Votes {
-  return (state.log['votes'] ??= { by: new Map(), proposals: new Map(), scheduled: new Set(), latest: 0 }) as Votes;
+  return (state.log['votes'] ??= { by: new Map(), proposals: new Map(), scheduled: new Set() }) as Votes;
 }
 
 function proposalsIn(state: ValidatorState, round: number): readonly Proposal[] {
