@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Node, Project, type InterfaceDeclaration, type Symbol as Member } from 'ts-morph';
 import { expect, test } from 'vitest';
 import { discover } from '../workbook/discover.ts';
+import { solutionFolder, taskFolder } from '../workbook/task-folders.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -52,9 +53,9 @@ test.each(contexts)('lists the base type, members and parameters of $name', ({ n
 });
 
 test.each(tasks)('the statement of $id links to the page and names the members in use', ({ id, manifest }) => {
-  const statement = read(`tasks/${id}/README.md`);
-  const reference = read(`solutions/${id}/${manifest.file}`);
+  const statement = read(`${taskFolder(id)}/README.md`);
+  const reference = read(`${solutionFolder(id)}/${manifest.file}`);
   const used = [...reference.matchAll(/\bctx\.\w+/g)].map(([member]) => member);
-  expect(statement.includes('](../ctx.md)')).toBe(reference.includes('ctx: '));
+  expect(statement.includes('../ctx.md)')).toBe(reference.includes('ctx: '));
   expect(used.filter((member) => !new RegExp(`${member}\\b`).test(statement))).toEqual([]);
 });

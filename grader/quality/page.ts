@@ -35,6 +35,7 @@ export function renderQualityPage(stats: QualityPageData): string {
     'Most figures here are **regression coverage**: tests and diagnosis rules were tuned until these cases passed, so the figures may overstate accuracy on new code. None comes from real learners. Percentages are rounded down. Totals combine [several commits](#commands-commits-and-hardware).',
     ...mutationSection(stats),
     ...unexpectedBugSection(),
+    ...electiveSection(),
     ...diagnosisSection(stats),
     ...falseFailureSection(stats),
     ...speedSection(stats),
@@ -87,6 +88,17 @@ function unexpectedBugSection(): readonly string[] {
     ),
     'The others needed inputs that no generator drew, such as over 100 replicas, or broke a rule that the tests leave open in order to accept other designs.',
     'Fuzzing is not guided by coverage. In a trial at 945a0e56, half of the cases were mutations of cases that had reached a new branch or hit count. Over ten searches for each of eight bugs, that took 6,405 cases against 3,866 without guidance, and more for every bug. These bugs take under 100 cases on average, so the trial says little about rare ones.',
+  ];
+}
+
+function electiveSection(): readonly string[] {
+  return [
+    '## Electives',
+    'For each elective, a model that saw the statement but not the tests wrote three solutions, and eight copies of the first with one bug each. They are **model-labelled**, and were graded once at the commit shown. A bug is located if its line is among the three marked. The rejected solutions and missed bugs were then used to fix the tests, and two solutions became accepted designs.',
+    table(
+      ['Elective', 'Commit', 'Solutions accepted', 'Bugs found', 'Bugs located'],
+      [['membership', '5ebd34c4', '1 of 3', '6 of 8', '6 of 8']],
+    ),
   ];
 }
 
