@@ -29,25 +29,16 @@ export interface MembershipContext extends Context {
   readonly log: MembershipLog;
 }
 
-/** The membership elective: single-server changes. Raft thesis ch. 4. All functions are synchronous. */
+/** The membership elective: single-server changes. Raft thesis ch. 4. The starter documents each function. */
 export interface MembershipPart {
-  /** Returns the configuration to use. Called at startup and whenever entries were added or deleted. */
   currentConfiguration(state: MembershipState, ctx: MembershipContext): Configuration;
-  /** Returns the configuration to store with a snapshot of the entries through `lastApplied`. */
   snapshotConfiguration(state: MembershipState, ctx: MembershipContext): Configuration;
-  /** Whether these distinct servers suffice to win an election or commit an entry. */
   isQuorum(state: MembershipState, servers: readonly NodeId[], ctx: MembershipContext): boolean;
-  /** Whether to start an election now that the election timer has fired. */
   mayCampaign(state: MembershipState, ctx: MembershipContext): boolean;
-  /** Whether to process a RequestVote. False denies the vote without adopting its term. */
   admitsVote(state: MembershipState, request: RequestVote, ctx: MembershipContext): boolean;
-  /** Returns the servers to which the leader replicates its log. */
   replicationTargets(state: MembershipState, ctx: MembershipContext): readonly NodeId[];
-  /** Handles a request at the leader. Returns the reply, or undefined to reply later. */
   onChangeRequest(state: MembershipState, request: ChangeRequest, ctx: MembershipContext): ChangeReply | undefined;
-  /** Called at the leader after every event, with matchIndex and commitIndex up to date. */
   advanceChange(state: MembershipState, ctx: MembershipContext): void;
-  /** Called when this server has lost or given up its leadership. */
   onSteppedDown(state: MembershipState, ctx: MembershipContext): void;
 }
 

@@ -33,7 +33,7 @@ interface Own {
   newcomer?: Newcomer;
 }
 
-const own = (state: MembershipState): Own => state.own as Own;
+const own = (state: MembershipState): Own => state.own;
 
 function history(state: MembershipState): Configuration[] {
   return state.log.flatMap(({ command }, offset) =>
