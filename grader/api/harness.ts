@@ -181,5 +181,14 @@ export type { TendermintContext, TendermintPart, TendermintParts } from '../prot
 export type { TendermintConfig, ValidatorState } from '../protocols/tendermint/state.ts';
 export type { ChangeReply, ChangeRequest, MembershipContext, MembershipPart } from '../protocols/membership/parts.ts';
 export type { Configuration, MembershipEntry, MembershipState } from '../protocols/membership/state.ts';
+export type {
+  NewView,
+  PreparedCertificate,
+  StableCheckpoint,
+  ViewChange,
+  ViewPrePrepare,
+} from '../protocols/view-change/messages.ts';
+export type { Assignment, ViewChangeContext, ViewChangePart } from '../protocols/view-change/parts.ts';
+export type { ViewChangeState } from '../protocols/view-change/state.ts';
 export type { Signed, Signer, SigningContext } from '../harness/node/signing.ts';
 export { countCopy as $countCopy, countIteration as $countIteration } from '../harness/cluster/step-limits.ts';

@@ -135,6 +135,10 @@ export { configurationAt, isSameMembership } from '../protocols/membership/confi
 export { membershipInvariants, membershipRules } from '../protocols/membership/rules.ts';
 export { addServer, foundedBy, removeServer } from '../protocols/membership/script.ts';
 export { membershipSpace } from '../protocols/membership/space.ts';
+export { isNewView, isViewChange } from '../protocols/view-change/messages.ts';
+export { viewChangeInvariants, viewChangeRules } from '../protocols/view-change/rules.ts';
+export { viewChangeSpace } from '../protocols/view-change/space.ts';
+export { initialCheckpoint } from '../protocols/view-change/state.ts';
 
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;

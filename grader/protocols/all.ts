@@ -7,3 +7,4 @@ export { paxos } from './paxos/index.ts';
 export { pbft } from './pbft/index.ts';
 export { raft } from './raft/index.ts';
 export { tendermint } from './tendermint/index.ts';
+export { viewChange } from './view-change/index.ts';

@@ -12,7 +12,7 @@ import type { Stage } from '../harness/protocol/stage.ts';
 import type { NodeProgram } from '../harness/node/node.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { protocols } from './index.ts';
-import { compareTaskIds, taskNumber } from '../workbook/task-id.ts';
+import { isElective, taskNumber } from '../workbook/task-id.ts';
 
 const references = referencesIn(fileURLToPath(new URL('../..', import.meta.url)));
 const playable = protocols.flatMap(({ factories }) =>
@@ -49,11 +49,10 @@ async function playAtRandom(
 }
 
 test('lists the tasks that can be played interactively', () => {
-  expect(
-    playableTasks()
-      .toSorted(compareTaskIds)
-      .map((task) => taskNumber(task) ?? task),
-  ).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 20, 'membership']);
+  expect(playableTasks().flatMap((task) => taskNumber(task) ?? [])).toEqual([
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 20,
+  ]);
+  expect(playableTasks().filter(isElective)).toEqual(['membership', 'view-change']);
 });
 
 test.each(playable)('the reference violates no rule under random choices: %s', async (part) => {

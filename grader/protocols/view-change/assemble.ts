@@ -1,0 +1,70 @@
+import { short } from '../../harness/kernel/short.ts';
+import { isClient, type Context, type Message, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
+import type { SigningContext } from '../../harness/node/signing.ts';
+import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { assemblePbft, pbftContext } from '../pbft/assemble.ts';
+import { isBallot, isPbftMessage } from '../pbft/messages.ts';
+import { countCheckpointVote, isStable } from './checkpoints.ts';
+import { isCheckpointVote, isNewView, isViewChange } from './messages.ts';
+import { enterView, proceed, receiveBallot, receiveRequest, sendToPeers } from './normal-operation.ts';
+import type { ViewChangeContext, ViewChangePart, ViewChangeParts } from './parts.ts';
+import { freshReplica, type Replica } from './state.ts';
+
+const TIMER = 'view';
+
+/** Builds replicas with checkpoints and view changes. Task 17's clients send each request to all of them. */
+export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> {
+  const client = assemblePbft(parts);
+  return {
+    fresh: (id, peers) => (isClient(id) ? client.fresh(id, peers) : freshReplica(peers.length + 1)),
+    durable: [],
+    step: (state, event, context) => {
+      if (!isClient(context.id))
+        return stepReplica(state as Replica, event, viewChangeContext(state as Replica, context), parts.viewChange);
+      const send: Context['send'] = (_primary, request) => context.peers.forEach((peer) => context.send(peer, request));
+      return client.step(state, event, event.kind === 'client' ? withOverrides(context, { send }) : context);
+    },
+  };
+}
+
+export function viewChangeContext(state: Replica, context: Context): ViewChangeContext {
+  const ctx: ViewChangeContext = Object.assign(pbftContext(state, context), {
+    isStable: (checkpoint) => isStable(state, checkpoint, ctx),
+    broadcast: (message) => {
+      if (!isViewChange(message) && !isNewView(message))
+        throw new TypeError(
+          `ctx.broadcast needs a signed VIEW-CHANGE or NEW-VIEW with signed contents, but got ${short(message)}`,
+        );
+      sendToPeers(message, ctx);
+    },
+    enterView: (newView) => {
+      if (!isNewView(newView))
+        throw new TypeError(`ctx.enterView needs a signed NEW-VIEW with signed contents, but got ${short(newView)}`);
+      enterView(state, newView, ctx);
+    },
+    startTimer: () => {
+      if (state.timerMs === null) ctx.setTimer(TIMER, (state.timerMs = state.timeoutMs));
+    },
+    stopTimer: () => {
+      state.timerMs = null;
+      ctx.cancelTimer(TIMER);
+    },
+  } satisfies Omit<ViewChangeContext, keyof SigningContext | 'primaryOf'>);
+  return ctx;
+}
+
+function stepReplica(state: Replica, event: NodeEvent, ctx: ViewChangeContext, part: ViewChangePart): void {
+  if (event.kind === 'message') receive(state, event.message, ctx, part);
+  if (event.kind !== 'timer' || event.name !== TIMER || state.timerMs === null) return;
+  ctx.stopTimer();
+  part.onTimeout(state, ctx);
+}
+
+function receive(state: Replica, message: Message, ctx: ViewChangeContext, part: ViewChangePart): void {
+  if (isViewChange(message)) return part.onViewChange(state, message, ctx);
+  if (isNewView(message)) return part.onNewView(state, message, ctx);
+  if (isBallot(message)) receiveBallot(state, message, ctx);
+  else if (isCheckpointVote(message)) countCheckpointVote(state, message, ctx);
+  else if (isPbftMessage(message) && message.type === 'request') receiveRequest(state, message, ctx);
+  proceed(state, ctx);
+}

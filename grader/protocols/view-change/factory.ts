@@ -1,0 +1,45 @@
+import type { Lies } from '../../harness/node/behaviour.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { pbftPlayConfig } from '../pbft/factory.ts';
+import { pbftForgeries } from '../pbft/forgeries.ts';
+import { pbftView } from '../pbft/view.ts';
+import { assembleViewChange, viewChangeContext } from './assemble.ts';
+import { isNewView, isViewChange } from './messages.ts';
+import type { ViewChangeParts } from './parts.ts';
+import { describeView } from './presentation.ts';
+import { viewChangeInvariants, viewChangeRules } from './rules.ts';
+import { freshReplica, type Replica } from './state.ts';
+
+/** An equivocating replica also hides its certificates, and drops a request from its NEW-VIEW. */
+const lies: Lies = {
+  ...pbftForgeries,
+  contradict: (message, received) => {
+    if (isViewChange(message)) return message.prepared.length > 0 ? { ...message, prepared: [] } : undefined;
+    if (isNewView(message))
+      return message.prePrepares.length > 0 ? { ...message, prePrepares: message.prePrepares.slice(0, -1) } : undefined;
+    return pbftForgeries.contradict?.(message, received);
+  },
+};
+
+export const viewChangeFactory: NodeFactory = {
+  tasks: { viewChange: 'view-change' },
+  partsWith: (part) => ['pbft', part],
+  // These share the collected VIEW-CHANGE messages.
+  together: [['onTimeout', 'onViewChange', 'onNewView']],
+  programOf: (parts) => assembleViewChange(parts as unknown as ViewChangeParts),
+  benchOf: (module, parts) =>
+    fixtureProgram<Replica>(module, parts, {
+      fresh: (_id, peers) => freshReplica(peers.length + 1),
+      durable: [],
+      contextOf: viewChangeContext,
+    }),
+  shell: { lies, isSigned: true },
+  view: {
+    ...pbftView,
+    whereIs: (_request, servers) =>
+      servers.flatMap(({ id, state }) => ('status' in state ? `${id} is ${describeView(state)}` : [])).join('; '),
+    liveness: viewChangeRules.progress,
+  },
+  byHand: () => ({ ...pbftPlayConfig, checkers: viewChangeInvariants }),
+};

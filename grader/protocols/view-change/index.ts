@@ -1,0 +1,17 @@
+import type { Protocol } from '../../harness/protocol/protocol.ts';
+import { commitKept } from './commit-kept.ts';
+import { viewChangeFactory } from './factory.ts';
+import { viewChangeDiagram, viewChangeFormatter } from './presentation.ts';
+
+/** PBFT with checkpoints and view changes, for the `view-change` elective. */
+export const viewChange = {
+  name: 'PBFT view change',
+  factories: [viewChangeFactory],
+  checkers: { 'COMMIT-KEPT': commitKept },
+  presentation: {
+    recognizes: (state) => 'checkpoint' in state && 'unstable' in state,
+    formatter: viewChangeFormatter,
+    diagram: viewChangeDiagram,
+    observe: () => ({}),
+  },
+} satisfies Protocol;

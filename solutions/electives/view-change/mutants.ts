@@ -1,0 +1,133 @@
+/** Edits that introduce each common mistake into the reference. */
+export const mutants = [
+  {
+    mistake: 'VC-OMITTED',
+    edits: [
+      {
+        find: 'prepared: state.prepared }',
+        replace: 'prepared: state.prepared.filter(({ prePrepare }) => prePrepare.seq > state.lastExecuted) }',
+      },
+    ],
+  },
+  {
+    mistake: 'VC-OMITTED',
+    second: true,
+    edits: [
+      {
+        find: 'prepared: state.prepared }',
+        replace: 'prepared: state.prepared.filter(({ prePrepare }) => prePrepare.view === view - 1) }',
+      },
+    ],
+  },
+  { mistake: 'VC-NESTED', edits: [{ find: 'ctx.verify(one) && ', replace: '' }] },
+  {
+    mistake: 'VC-NESTED',
+    second: true,
+    edits: [{ find: ' && isValidCertificate(state, certificate, ctx)', replace: '' }],
+  },
+  { mistake: 'VC-COUNT', edits: [{ find: 'countSigners(votes)', replace: 'votes.length' }] },
+  { mistake: 'VC-COUNT', second: true, edits: [{ find: ' && one.signer !== ctx.primaryOf(view)', replace: '' }] },
+  { mistake: 'VC-NOT-HIGHEST', edits: [{ find: '!known || prePrepare.view > known.view', replace: '!known' }] },
+  {
+    mistake: 'VC-NOT-HIGHEST',
+    second: true,
+    edits: [{ find: '!known || prePrepare.view > known.view', replace: '!known || prePrepare.view < known.view' }],
+  },
+  {
+    mistake: 'VC-GAP',
+    edits: [{ find: 'return plan;', replace: 'return plan.filter(({ seq }) => latest.has(seq));' }],
+  },
+  {
+    mistake: 'VC-GAP',
+    second: true,
+    edits: [{ find: 'seq = stable + 1', replace: 'seq = Math.max(stable + 1, Math.min(...latest.keys()))' }],
+  },
+  {
+    mistake: 'VC-CHECKPOINT',
+    edits: [
+      {
+        find: 'Math.max(...viewChanges.map(({ checkpoint }) => checkpoint.seq))',
+        replace: 'Math.min(...viewChanges.map(({ checkpoint }) => checkpoint.seq))',
+      },
+    ],
+  },
+  {
+    mistake: 'VC-CHECKPOINT',
+    second: true,
+    edits: [
+      {
+        find: 'Math.max(...viewChanges.map(({ checkpoint }) => checkpoint.seq))',
+        replace: 'viewChanges[0]?.checkpoint.seq ?? 0',
+      },
+    ],
+  },
+  {
+    mistake: 'VC-TRUSTED',
+    edits: [
+      {
+        find: 'ctx.digest(proposed) === ctx.digest(planNewView(viewChanges))',
+        replace: 'proposed.length === planNewView(viewChanges).length',
+      },
+    ],
+  },
+  { mistake: 'VC-TRUSTED', second: true, edits: [{ find: ' && isValidNewView(state, message, ctx))', replace: ')' }] },
+  { mistake: 'VC-QUORUM', edits: [{ find: 'countSigners(viewChanges)', replace: 'viewChanges.length' }] },
+  {
+    mistake: 'VC-QUORUM',
+    second: true,
+    edits: [{ find: 'one.view === view && isValidViewChange', replace: 'isValidViewChange' }],
+  },
+  { mistake: 'VC-FORCED', edits: [{ find: '[state.config.f] ?? 0', replace: '[state.config.f - 1] ?? 0' }] },
+  {
+    mistake: 'VC-FORCED',
+    second: true,
+    edits: [{ find: 'moveTo(state, supported, ctx)', replace: 'moveTo(state, Math.max(...views), ctx)' }],
+  },
+  {
+    mistake: 'VC-REENTER',
+    edits: [
+      { find: "message.view === state.view && state.status === 'changing'", replace: 'message.view === state.view' },
+    ],
+  },
+  {
+    mistake: 'VC-REENTER',
+    second: true,
+    edits: [
+      { find: "message.view === state.view && state.status === 'changing'", replace: "state.status === 'changing'" },
+    ],
+  },
+  {
+    mistake: 'VC-NO-TIMER',
+    edits: [
+      { find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum', replace: 'false' },
+    ],
+  },
+  {
+    mistake: 'VC-NO-TIMER',
+    second: true,
+    edits: [
+      {
+        find: 'received.filter(({ view }) => view >= state.view).length >= state.config.quorum',
+        replace: 'received.filter(({ view }) => view === state.view).length >= state.config.quorum',
+      },
+    ],
+  },
+  { mistake: 'VC-EARLY-TIMER', edits: [{ find: 'ctx.stopTimer();', replace: 'ctx.stopTimer();\nctx.startTimer();' }] },
+  { mistake: 'VC-EARLY-TIMER', second: true, edits: [{ find: 'ctx.stopTimer();', replace: '' }] },
+  { mistake: 'VC-BACKOFF', edits: [{ find: 'state.timeoutMs *= 2;', replace: '' }] },
+  {
+    mistake: 'VC-BACKOFF',
+    second: true,
+    edits: [{ find: 'state.timeoutMs *= 2;', replace: 'state.timeoutMs = 400;' }],
+  },
+  { about: 'stays in normal status after a move', edits: [{ find: "state.status = 'changing';", replace: '' }] },
+  {
+    about: 'starts its view again for a late message',
+    edits: [{ find: "if (state.status !== 'changing') return;", replace: '' }],
+  },
+  {
+    about: 'stores invalid messages',
+    edits: [{ find: 'if (!isValidViewChange(state, message, ctx)) return;', replace: '' }],
+  },
+  { about: 'trusts checkpoints', edits: [{ find: ' || !ctx.isStable(message.checkpoint)', replace: '' }] },
+];

@@ -1,0 +1,164 @@
+import {
+  ballots,
+  connect,
+  heal,
+  invokes,
+  note,
+  putOp,
+  say,
+  simulate,
+  simulateAll,
+  simulationOf,
+  stepsWithin,
+  test,
+  viewChangeInvariants,
+  viewChangeRules,
+  viewChangeSpace,
+  wait,
+  type Configuration,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { NodeId } from '#tasks/electives/view-change';
+import { A, B, four } from './messages.ts';
+
+const checkers = viewChangeInvariants;
+const { until } = stepsWithin(10_000);
+const settles = { settleWithinMs: 30_000, mustAnswer: true };
+const [silent, puppet] = [{ do: 'silent' }, { do: 'puppet' }] as const;
+
+const timeout = (...nodes: readonly NodeId[]): ScriptStep[] =>
+  nodes.map((node) => ({ do: 'timeout', node, timer: 'view' }));
+
+const executes = (node: NodeId, seq: number): ScriptStep =>
+  until(
+    [{ node, field: 'lastExecuted', atLeast: seq }],
+    `${node} never executes sequence number ${seq}`,
+    viewChangeRules.progress,
+  );
+
+/** Both clients have sent their first request, A and B. The script plays the faulty replica and fires the timers. */
+function scripted(name: string, faulty: NodeId, script: readonly ScriptStep[]): Scenario {
+  return {
+    name,
+    servers: 4,
+    clients: 2,
+    adversaries: { [faulty]: puppet },
+    manualTimers: ['view'],
+    script: [invokes('C1', A.op), wait(15), invokes('C2', B.op), wait(60), ...script],
+  };
+}
+
+test('replaces faulty primaries, even two in a row', () =>
+  simulateAll({
+    checkers,
+    seeds: 2,
+    scenarios: [
+      { name: 'the primary is silent', servers: 4, clients: 1, adversaries: { S1: silent }, ...settles },
+      {
+        name: 'the primaries of views 0 and 1 are silent',
+        servers: 7,
+        clients: 1,
+        adversaries: { S1: silent, S2: silent },
+        ...settles,
+      },
+      {
+        name: 'the primary is silent, and messages take longer than the timeout',
+        servers: 4,
+        clients: 1,
+        adversaries: { S1: silent },
+        network: { delayMsMin: 300, delayMsMax: 350 },
+        ...settles,
+      },
+    ],
+  }));
+
+test('carries committed requests into the new view', () =>
+  simulateAll({
+    checkers,
+    seeds: 2,
+    scenarios: [
+      scripted('only S4 tells the new primary of a request that it has executed', 'S1', [
+        ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
+        ...say('S1', ['S4'], ballots(B).commit('S1')),
+        executes('S4', 1),
+        ...say('S1', ['S2'], four.viewChange('S1', 1)),
+        ...timeout('S4'),
+        executes('S2', 2),
+      ]),
+      scripted('the faulty primary skips sequence numbers', 'S1', [
+        ...say('S1', ['S2', 'S3', 'S4'], four.prePrepare(0, 3, B)),
+        wait(30),
+        ...timeout('S3', 'S4'),
+        executes('S3', 4),
+      ]),
+      scripted('different requests prepare at one sequence number in views 0 and 1', 'S1', [
+        note('C2’s request prepares at S3 alone'),
+        { do: 'cut', links: [['S3', 'S4']] },
+        ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
+        wait(30),
+        connect(['S1', 'S2', 'S4']),
+        note('view 1 starts without S3, and commits C1’s request'),
+        ...say('S1', ['S2', 'S4'], four.viewChange('S1', 1)),
+        ...timeout('S4'),
+        wait(40),
+        ...say('S1', ['S2', 'S4'], ballots(A, { view: 1 }).prepare('S1'), ballots(A, { view: 1 }).commit('S1')),
+        executes('S4', 1),
+        wait(20),
+        heal,
+        ...timeout('S2', 'S4'),
+        executes('S3', 2),
+      ]),
+      {
+        name: 'the new primary has missed a checkpoint',
+        servers: 4,
+        clients: 1,
+        manualTimers: ['view'],
+        script: [
+          connect(['S1', 'S3', 'S4']),
+          ...[1, 2, 3, 4, 5].flatMap((value) => [invokes('C1', putOp('x', value)), wait(60)]),
+          connect(['S2', 'S3', 'S4']),
+          invokes('C1', putOp('x', 6)),
+          wait(20),
+          ...timeout('S3', 'S4'),
+          executes('S2', 6),
+        ],
+      },
+    ],
+  }));
+
+test('lets no faulty replica take over', () => {
+  const others = ['S1', 'S3', 'S4'];
+  const own = four.viewChange('S2', 1);
+  return simulateAll({
+    checkers,
+    seeds: 1,
+    scenarios: [
+      scripted('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
+        ...say('S2', others, four.newView(1, [own, own, own]), four.prePrepare(1, 1, B)),
+        wait(50),
+      ]),
+      scripted('S2 demands one view change after another', 'S2', [
+        ...say('S2', others, own, own, four.viewChange('S2', 2), four.viewChange('S2', 5)),
+        wait(50),
+        {
+          do: 'expect',
+          all: others.map((node) => ({ node, field: 'view', is: 0 })),
+          otherwise: 'a single faulty replica caused a view change',
+          rule: viewChangeRules.leaving,
+        },
+      ]),
+    ],
+  });
+});
+
+const configurations: readonly Configuration[] = [
+  { servers: 4, levels: ['delays near the timeout'] },
+  { servers: 4, faults: ['pause'], levels: ['very late messages', 'lying primaries'], variant: 1 },
+  { servers: 4, levels: ['lost messages', 'lying successors', 'four clients'], variant: 2 },
+];
+
+test('agrees despite random delays and lies', async () => {
+  for (const configuration of configurations)
+    await simulate({ ...simulationOf(viewChangeSpace, configuration), seeds: 3 });
+});

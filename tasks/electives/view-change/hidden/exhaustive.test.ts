@@ -1,0 +1,47 @@
+import { explore, say, test, viewChangeRules } from '#harness/suite';
+import { A, B, four } from './messages.ts';
+
+test('keeps a committed request in every order of a lying view change', () => {
+  const backups = ['S3', 'S4'];
+  // S2 knows these messages from the setup.
+  const honest = backups.map((id) => four.viewChange(id, 1, [four.certificate(0, 1, A)]));
+  const own = four.viewChange('S2', 1);
+  const invented = four.viewChange('S2', 1, [four.certificate(0, 1, B, 0)]);
+  const replacement = [{ seq: 1, request: B }];
+  const lies = [
+    own,
+    four.viewChange('S2', 2),
+    four.newView(1, [own, ...honest]),
+    four.newView(1, [own, ...honest], replacement),
+    four.newView(1, [invented, ...honest], replacement),
+    four.newView(1, [own, own, own]),
+    four.prePrepare(1, 1, B),
+  ];
+  return explore({
+    name: 'S3 and S4 have left view 0, S1 is not heard, and S2 lies; messages arrive in any order, again and again, or never',
+    servers: 4,
+    clients: 2,
+    adversaries: { S2: { do: 'puppet' } },
+    network: 'reordering',
+    setup: [
+      ...say('C1', ['S1'], A),
+      { do: 'deliver' },
+      { do: 'crash', node: 'S1' },
+      ...say('C2', backups, B),
+      ...backups.map((node) => ({ do: 'fire', node, timer: 'view' }) as const),
+    ],
+    lies: lies.map((message) => ({ from: 'S2', to: backups, message })),
+    may: [{ do: 'fire', nodes: backups, timer: 'view', when: [{ field: 'view', is: 1 }] }],
+    goals: [1, 2].map((view) => ({
+      node: 'S4',
+      when: [
+        { field: 'view', is: view },
+        { field: 'status', is: 'normal' },
+      ],
+      otherwise: `S4 can never enter view ${view}`,
+      rule: viewChangeRules.progress,
+    })),
+    checkers: ['NO-EQUIV', 'COMMIT-KEPT', 'BFT-AGREE'],
+    statesMax: 50_000,
+  });
+});

@@ -1,0 +1,100 @@
+import {
+  drawList,
+  property,
+  shuffled,
+  swarm,
+  viewChangeRules,
+  viewChangeSpace,
+  type FuzzTarget,
+  type Random,
+  type Row,
+} from '#harness/suite';
+import type { Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
+import { newViewDefects, viewChangeDefects } from './defects.ts';
+import { planRow, reportRow, validityRow } from './message-rows.ts';
+import { Cluster } from './messages.ts';
+import { ReplicaHistory } from './replica-history.ts';
+
+const drawReplicas = (random: Random): Cluster => new Cluster(random.pick([1, 1, 1, 2, 2, 3]));
+
+function drawQuorum(random: Random): {
+  cluster: Cluster;
+  view: number;
+  all: Signed<ViewChange>[];
+  last: Signed<ViewChange>;
+} {
+  const cluster = drawReplicas(random);
+  const view = random.pick([1, 2, 3, 4, 11, 101]);
+  const all = cluster.drawViewChanges(random, view);
+  return { cluster, view, all, last: all.at(-1) as Signed<ViewChange> };
+}
+
+export const anyReport = property({
+  rule: viewChangeRules.report,
+  weight: 1,
+  row: (random) => {
+    const { cluster, last } = drawQuorum(random);
+    return reportRow('generated certificates', cluster, last);
+  },
+});
+
+export const anyViewChange = property({
+  rule: viewChangeRules.proof,
+  weight: 3,
+  row: (random) => {
+    const { cluster, last } = drawQuorum(random);
+    return validityRow(cluster, last, random.chance(0.6) ? random.pick(viewChangeDefects) : undefined);
+  },
+});
+
+export const anyPlan = property({
+  rule: viewChangeRules.plan,
+  weight: 3,
+  row: (random) => planRow('generated certificates', shuffled(drawQuorum(random).all, random)),
+});
+
+export const anyNewView = property({
+  rule: viewChangeRules.verification,
+  weight: 3,
+  row: (random) => {
+    const { cluster, view, all } = drawQuorum(random);
+    return validityRow(
+      cluster,
+      cluster.newView(view, all),
+      random.chance(0.6) ? random.pick(newViewDefects) : undefined,
+    );
+  },
+});
+
+function drawHistory(random: Random): Row<ViewChangeState> {
+  const cluster = drawReplicas(random);
+  const self = cluster.primary(random.between(0, 3));
+  const others = cluster.servers.filter((id) => id !== self);
+  const history = new ReplicaHistory(cluster, self).viewChanges(1, random.pick(others));
+  drawList(random, 10 + 5 * cluster.f, () => {
+    const { view: current, status, hasTimer } = history.position;
+    const view = Math.max(1, current + random.pick([status === 'normal' ? 1 : 0, 0, 0, 1, 1, 2, -1, 9]));
+    if (random.chance(0.15) && (hasTimer || status === 'normal')) return history.timeout();
+    if (random.chance(0.15) && cluster.primary(view) !== self)
+      return history.newView(view, random.pick(['valid', 'second', 'invalid'] as const));
+    if (random.chance(0.15))
+      return history.invalidViewChange(view, random.pick(others), random.pick(['signature', 'certificate'] as const));
+    return history.viewChanges(view, random.pick(others));
+  });
+  return history.row(
+    'generated',
+    'a generated series of events',
+    'f + 1 other replicas cause a move; 2f + 1, including this one, start the timer or the view.',
+  );
+}
+
+export const anyEvents = property({ rule: viewChangeRules.leaving, weight: 6, row: drawHistory });
+
+export const targets: readonly FuzzTarget[] = [
+  swarm(viewChangeSpace),
+  anyReport,
+  anyViewChange,
+  anyPlan,
+  anyNewView,
+  anyEvents,
+];

@@ -1,0 +1,112 @@
+import { canonicalText, isEqual, isSignedBy, isViewChange, mismatch, type Row } from '#harness/suite';
+import type { Assignment, NewView, NodeId, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
+import type { Defect } from './defects.ts';
+import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cluster } from './messages.ts';
+
+// Rows for the functions that build or check one message.
+
+type Report = Pick<ViewChange, 'view' | 'checkpoint' | 'prepared'>;
+
+/** Compares a replica's own VIEW-CHANGE with its state. A certificate may omit surplus prepares. */
+export function findReportProblem(
+  { f }: Cluster,
+  self: NodeId,
+  actual: unknown,
+  { view, checkpoint, prepared }: Report,
+): readonly [kind: string, text: string] | undefined {
+  if (!isViewChange(actual) || !isSignedBy(self, actual))
+    return ['malformed', `the message is not a well-formed VIEW-CHANGE signed by ${self}`];
+  if (actual.view !== view) return ['wrong-view', `the VIEW-CHANGE is for view ${actual.view}; expected ${view}`];
+  if (!isEqual(actual.checkpoint, checkpoint))
+    return ['wrong-checkpoint', 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint'];
+  const isComplete = prepared.every(({ prePrepare, prepares }) => {
+    const sent = actual.prepared.find((one) => isEqual(one.prePrepare, prePrepare))?.prepares ?? [];
+    return prepares.filter((vote) => sent.some((one) => isEqual(one, vote))).length >= 2 * f;
+  });
+  if (isComplete && actual.prepared.length === prepared.length) return undefined;
+  return [
+    actual.prepared.length < prepared.length ? 'certificate-omitted' : 'wrong-certificates',
+    `the VIEW-CHANGE has the certificates ${formatCertificates(actual.prepared)}; expected ${formatCertificates(prepared)}, each with 2f prepares`,
+  ];
+}
+
+export function reportRow(
+  name: string,
+  cluster: Cluster,
+  expected: Signed<ViewChange>,
+  lastExecuted = expected.checkpoint.seq,
+): Row<ViewChangeState> {
+  const { view, checkpoint, prepared, signer: self } = expected;
+  return {
+    name,
+    self,
+    servers: cluster.servers,
+    state: { view: view - 1, checkpoint, prepared, lastExecuted },
+    calls: [{ call: 'makeViewChange', with: view }],
+    shown: [
+      `${self} in view ${view - 1}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
+      `makeViewChange(state, ${view}, ctx)`,
+    ],
+    judge: ([outcome]) => {
+      const problem = findReportProblem(cluster, self, outcome?.result, expected);
+      return problem && mismatch(...problem);
+    },
+    because: 'This replica may be the only one in the new primary’s quorum that knows of a committed request.',
+  };
+}
+
+export function planRow(
+  name: string,
+  viewChanges: readonly Signed<ViewChange>[],
+  tag = 'generated',
+): Row<ViewChangeState> {
+  const expected = formatPlan(expectedPlan(viewChanges));
+  return {
+    name,
+    tags: ['plan', tag],
+    calls: [{ call: 'planNewView', with: viewChanges }],
+    shown: ['planNewView with the VIEW-CHANGEs of', ...viewChanges.map(formatViewChange)],
+    judge: ([outcome]) => {
+      const actual = Array.isArray(outcome?.result)
+        ? formatPlan(outcome.result as Assignment[])
+        : canonicalText(outcome?.result);
+      return actual === expected ? undefined : `it returned ${actual}; expected ${expected}`;
+    },
+    because:
+      'Above the highest checkpoint, each number gets the request from the highest view, and each gap a null request.',
+  };
+}
+
+export function validityRow<T extends ViewChange | NewView>(
+  cluster: Cluster,
+  valid: Signed<T>,
+  defect?: Defect<T>,
+  state: Partial<ViewChangeState> = {},
+): Row<ViewChangeState> {
+  const [tag = 'valid', description, apply] = defect ?? [];
+  const message = (apply?.(valid, cluster) ?? valid) as Signed<ViewChange> | Signed<NewView>;
+  const call = message.type === 'new-view' ? 'isValidNewView' : 'isValidViewChange';
+  const contents =
+    message.type === 'new-view'
+      ? [
+          `${message.signer} for view ${message.view}: proposes ${formatPlan(message.prePrepares)}, with the VIEW-CHANGEs of`,
+          ...message.viewChanges.map(formatViewChange),
+        ]
+      : [formatViewChange(message)];
+  return {
+    name: description ?? `a valid ${message.type.toUpperCase()}`,
+    tags: [message.type, tag],
+    servers: cluster.servers,
+    state,
+    calls: [{ call, with: message }],
+    shown: [
+      `f = ${cluster.f}; S1 is in view ${state.view ?? 0} with checkpoint ${state.checkpoint?.seq ?? 0}`,
+      `${call} with the message of`,
+      ...contents,
+    ],
+    returns: !defect,
+    because: defect
+      ? `No correct replica sends this message: ${description}.`
+      : 'A correct replica can send this message.',
+  };
+}

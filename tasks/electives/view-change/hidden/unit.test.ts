@@ -1,0 +1,249 @@
+import { sample, table, test, viewChangeRules } from '#harness/suite';
+import type { NodeId, PreparedCertificate } from '#tasks/electives/view-change';
+import { newViewDefects, viewChangeDefects } from './defects.ts';
+import { anyEvents, anyNewView, anyPlan, anyViewChange } from './fuzz.ts';
+import { planRow, reportRow, validityRow } from './message-rows.ts';
+import { A, B, C, four, seven } from './messages.ts';
+import { ReplicaHistory } from './replica-history.ts';
+
+const certificate = four.certificate.bind(four);
+
+/** The VIEW-CHANGEs of S3, S4 and S1 for view 2. */
+const quorumWith = (prepared: readonly (readonly PreparedCertificate[])[], checkpoints: readonly number[] = []) =>
+  four.quorumOf(2).map((id, i) => four.viewChange(id, 2, prepared[i], checkpoints[i]));
+
+const replica = (self: NodeId, cluster = four): ReplicaHistory => new ReplicaHistory(cluster, self);
+
+/** A receiver that is ahead of the message. */
+const ahead = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
+
+test('reports its checkpoint and every certificate', () =>
+  table({
+    rule: viewChangeRules.report,
+    rows: [
+      reportRow('nothing has prepared', four, four.viewChange('S3', 1)),
+      reportRow(
+        'two requests with a gap',
+        four,
+        four.viewChange('S3', 1, [certificate(0, 3, B), certificate(0, 1, A)]),
+      ),
+      reportRow('a request that it has executed', four, four.viewChange('S3', 1, [certificate(0, 5, A)], 4), 5),
+      reportRow(
+        'certificates from several views',
+        four,
+        four.viewChange('S3', 3, [certificate(0, 3, A), certificate(1, 1, null), certificate(2, 2, B)]),
+      ),
+    ],
+  }));
+
+test('accepts a VIEW-CHANGE only with complete proofs', async () => {
+  const valid = four.viewChange('S4', 2, [certificate(1, 5, null, 3), certificate(0, 6, A)], 4);
+  const large = seven.viewChange('S4', 3, [seven.certificate(1, 1, A)]);
+  await table({
+    rule: viewChangeRules.proof,
+    rows: [
+      validityRow(four, four.viewChange('S2', 1)),
+      validityRow(four, valid),
+      validityRow(four, valid, undefined, ahead),
+      validityRow(seven, large),
+      ...viewChangeDefects.map((defect) => validityRow(four, valid, defect)),
+      ...viewChangeDefects.filter(([tag]) => tag === 'count').map((defect) => validityRow(seven, large, defect)),
+    ],
+  });
+  await sample(anyViewChange, 8);
+});
+
+test('proposes the latest prepared requests, and fills the gaps', async () => {
+  const [old, newer] = [[certificate(0, 1, A)], [certificate(1, 1, B)]];
+  await table({
+    rule: viewChangeRules.plan,
+    rows: [
+      planRow('nothing has prepared', quorumWith([]), 'simple'),
+      planRow('one replica knows of a request', quorumWith([[], [], old]), 'simple'),
+      planRow(
+        'each replica knows of another',
+        quorumWith([[certificate(0, 3, C)], old, [certificate(0, 2, B)]]),
+        'simple',
+      ),
+      planRow('two old certificates and a newer one', quorumWith([old, newer, old]), 'conflict'),
+      planRow('a null request is the newest', quorumWith([old, [certificate(1, 1, null)], old]), 'conflict'),
+      planRow('a gap between requests', quorumWith([old, [certificate(0, 4, B)]]), 'gap'),
+      planRow('a gap before the first request', quorumWith([[certificate(0, 2, A)]]), 'gap'),
+      planRow(
+        'different checkpoints',
+        quorumWith([[certificate(0, 4, A), certificate(0, 5, B)]], [0, 4]),
+        'checkpoints',
+      ),
+      planRow('a checkpoint above all certificates', quorumWith([old], [0, 12, 8]), 'checkpoints'),
+    ],
+  });
+  await sample(anyPlan, 12);
+});
+
+test('accepts a NEW-VIEW only if it follows from a quorum', async () => {
+  const viewChanges = quorumWith([[], [certificate(0, 1, A)], [certificate(1, 2, B)]]);
+  const valid = four.newView(2, viewChanges);
+  const withGap = four.newView(2, quorumWith([[], [], [certificate(0, 2, A)]]));
+  await table({
+    rule: viewChangeRules.verification,
+    rows: [
+      validityRow(four, valid),
+      validityRow(four, withGap),
+      validityRow(four, valid, undefined, ahead),
+      validityRow(four, four.newView(2, quorumWith([]))),
+      validityRow(four, four.newView(2, [...viewChanges, four.viewChange('S2', 2, [certificate(0, 3, C)])])),
+      ...newViewDefects.map((defect) => validityRow(four, valid, defect)),
+      validityRow(four, valid, [
+        'proposals',
+        'it replaces a prepared request with a null request',
+        () =>
+          four.newView(2, viewChanges, [
+            { seq: 1, request: null },
+            { seq: 2, request: B },
+          ]),
+      ]),
+      validityRow(four, withGap, [
+        'proposals',
+        'it fills a gap with a client’s request',
+        () =>
+          four.newView(2, withGap.viewChanges, [
+            { seq: 1, request: C },
+            { seq: 2, request: A },
+          ]),
+      ]),
+    ],
+  });
+  await sample(anyNewView, 6);
+});
+
+test('leaves a view on a timeout or with f + 1 others', async () => {
+  const tooFew = 'Up to f replicas may be faulty, and must not be able to depose a correct primary.';
+  const enough = 'One of f + 1 replicas is correct, so the view that they have all reached is justified.';
+  await table({
+    rule: viewChangeRules.leaving,
+    rows: [
+      replica('S3')
+        .timeout()
+        .row('timeout', 'a timeout', 'The replica moves to the next view, and waits for a quorum.'),
+      replica('S1').timeout().row('timeout', 'a timeout at the primary', 'The old primary moves like any replica.'),
+      replica('S3')
+        .viewChanges(1, 'S4', 'S4')
+        .viewChanges(3, 'S4')
+        .viewChanges(900, 'S4')
+        .row('too-few', 'one replica asks again and again', tooFew),
+      replica('S3', seven).viewChanges(1, 'S4', 'S5').row('too-few', 'two of seven ask', tooFew),
+      replica('S3')
+        .viewChanges(1, 'S4')
+        .invalidViewChange(1, 'S1', 'signature')
+        .invalidViewChange(5, 'S2', 'certificate')
+        .viewChanges(1, 'S2')
+        .row('invalid', 'invalid messages', 'An invalid message neither counts nor displaces a valid one.'),
+      replica('S3', seven).viewChanges(1, 'S4', 'S5', 'S6').row('join', 'three of seven ask', enough),
+      replica('S3')
+        .viewChanges(900, 'S4')
+        .viewChanges(3, 'S2')
+        .row('mixed', 'two replicas ask for different views', enough),
+      replica('S3')
+        .viewChanges(4, 'S4')
+        .viewChanges(1, 'S4')
+        .viewChanges(4, 'S2')
+        .row('late', 'an old message arrives after a newer one', enough),
+      replica('S3').timeout().viewChanges(3, 'S1', 'S2').row('join', 'the others are a view change ahead', enough),
+      replica('S3')
+        .viewChanges(3, 'S4')
+        .timeout()
+        .newView(1)
+        .viewChanges(3, 'S1')
+        .row('kept', 'a message for a future view arrives early', enough),
+    ],
+  });
+  await sample(anyEvents, 20);
+});
+
+test('starts and enters each view once', () => {
+  const starts =
+    'The primary starts its view once, when it has VIEW-CHANGEs for exactly that view from 2f + 1 replicas, including itself.';
+  const enters = 'A backup enters a view that it is changing to, or a later one, if the NEW-VIEW is valid.';
+  return table({
+    rule: viewChangeRules.entering,
+    rows: [
+      replica('S2')
+        .timeout()
+        .viewChanges(1, 'S3', 'S3', 'S2', 'S4', 'S1')
+        .row('primary', 'the new primary collects a quorum', starts),
+      replica('S2').viewChanges(1, 'S3', 'S4').row('primary', 'the primary’s own move completes the quorum', starts),
+      replica('S2')
+        .timeout()
+        .viewChanges(2, 'S3')
+        .viewChanges(1, 'S4', 'S1')
+        .row('primary', 'one message is for a later view', starts),
+      replica('S2', seven).viewChanges(8, 'S1', 'S3', 'S4', 'S5', 'S6').row('primary', 'a primary of seven', starts),
+      replica('S3').timeout().newView(1).row('backup', 'the awaited NEW-VIEW', enters),
+      replica('S3').newView(3).timeout().newView(5).row('backup', 'a NEW-VIEW for a later view', enters),
+      replica('S3')
+        .timeout()
+        .newView(1, 'invalid')
+        .newView(3, 'invalid')
+        .newView(1)
+        .row('unverified', 'a NEW-VIEW without VIEW-CHANGEs', enters),
+      replica('S3')
+        .newView(1)
+        .newView(1, 'second')
+        .row(
+          'stale',
+          'two NEW-VIEWs for one view',
+          'Accepting both would make this replica prepare two requests for one sequence number.',
+        ),
+      replica('S4')
+        .timeout()
+        .viewChanges(1, 'S1', 'S3')
+        .timeout()
+        .newView(1)
+        .row(
+          'stale',
+          'a NEW-VIEW for a view that it has left',
+          'Its VIEW-CHANGE for view 2 promised that it prepares nothing more in view 1.',
+        ),
+    ],
+  });
+});
+
+test('starts its timer with a quorum, and doubles it', () => {
+  const because = 'During a view change, the timer runs once 2f + 1 replicas have reached or passed this view.';
+  return table({
+    rule: viewChangeRules.timer,
+    rows: [
+      replica('S3', seven)
+        .timeout()
+        .viewChanges(1, 'S4', 'S5', 'S6', 'S6', 'S3', 'S7')
+        .row('timer', 'a quorum forms', because),
+      replica('S3')
+        .timeout()
+        .viewChanges(1, 'S4')
+        .viewChanges(3, 'S1')
+        .row('timer', 'a replica has skipped the view', because),
+      replica('S3')
+        .timeout()
+        .newView(1)
+        .viewChanges(1, 'S1', 'S2', 'S4')
+        .row(
+          'timer',
+          'the quorum arrives after the NEW-VIEW',
+          'The view has started and no request is waiting, so a timer would depose a correct primary.',
+        ),
+      replica('S1')
+        .timeout()
+        .viewChanges(1, 'S3', 'S4')
+        .timeout()
+        .viewChanges(2, 'S2', 'S4')
+        .timeout()
+        .viewChanges(5, 'S2', 'S4')
+        .viewChanges(6, 'S2', 'S4')
+        .row(
+          'timer',
+          'several views fail in a row',
+          'The timeout doubles with each move, so that it eventually exceeds the network’s delays.',
+        ),
+    ],
+  });
+});

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-BACKOFF',
+  title: 'the timeout does not double with each move',
+  symptom: 'On a slow network, every view is abandoned before it can execute a request.',
+  why: 'A fixed timeout works as long as messages are fast.',
+  fix: 'Double state.timeoutMs whenever you move to a later view.',
+  hints: [
+    'A view needs one second to execute a request. When does your timeout exceed that?',
+    'Each further view change waits twice as long (§4.5.2).',
+    'Double the timeout on every move, also when you join others. The node resets it.',
+  ],
+  source: 'Castro & Liskov 1999, §4.5.2',
+  affects: ['onTimeout', 'onViewChange', 'onNewView'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'timeoutMs grows too slowly',
+      seen: ({ rows }) => rows({ kind: 'no-backoff' }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-EARLY-TIMER',
+  title: 'the timer runs before a quorum has moved',
+  symptom: 'A lone replica runs through one view after another, and the others never meet it there.',
+  why: 'A Raft candidate restarts its timer at once.',
+  fix: 'Stop the timer when you move, and start it only with a quorum.',
+  hints: [
+    'Only you suspect the primary. In which view are you a minute later?',
+    'A replica waits for 2f + 1 VIEW-CHANGE messages before it starts its timer (§4.5.2).',
+    'Call ctx.stopTimer on every move, and ctx.startTimer only after counting 2f + 1 different replicas.',
+  ],
+  source: 'Castro & Liskov 1999, §4.5.2',
+  affects: ['onTimeout', 'onViewChange', 'onNewView'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the timer runs right after a move without a quorum',
+      seen: ({ rows }) => rows({ tag: ['timeout', 'join'], kind: 'timer-running' }).length > 0,
+    },
+  ],
+};

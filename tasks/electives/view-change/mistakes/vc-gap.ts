@@ -1,0 +1,23 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-GAP',
+  title: 'gaps get no null request',
+  symptom: 'The view starts, but nothing after the gap is ever executed.',
+  why: 'Iterating over the certificates skips the numbers that have none.',
+  fix: 'Iterate over the whole range of sequence numbers.',
+  hints: [
+    'Only number 3 has prepared. When can a replica execute it?',
+    'Each number between the checkpoint and the highest certificate gets a pre-prepare, with the null request if necessary (§4.4).',
+    'Loop from the highest checkpoint plus one, and use null where there is no certificate.',
+  ],
+  source: 'Castro & Liskov 1999, §4.4',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the plan is wrong when there is a gap',
+      seen: ({ rows }) => rows({ tag: 'gap' }).length > 0 && rows({ tag: ['simple', 'checkpoints'] }).length === 0,
+    },
+  ],
+};

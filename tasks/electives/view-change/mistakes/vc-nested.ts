@@ -1,0 +1,29 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-NESTED',
+  title: 'signatures inside a certificate are not verified',
+  symptom: 'A faulty replica invents a certificate from a high view, and it replaces a committed request.',
+  why: 'The outer signature is valid, but it only proves who assembled the message.',
+  fix: 'Verify the pre-prepare and each prepare that you count.',
+  hints: [
+    'A faulty replica signs its VIEW-CHANGE properly. What does that prove about the prepares in it?',
+    'A certificate consists of a valid pre-prepare and 2f valid prepares (§4.4).',
+    'Call ctx.verify on every nested message too.',
+  ],
+  source: 'Castro & Liskov 1999, §4.4',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a certificate with a forged signature is accepted',
+      seen: ({ rows }) => rows({ tag: 'inner-signature' }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'a forged VIEW-CHANGE is accepted too',
+      seen: ({ rows }) => rows({ tag: 'outer-signature' }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-NO-TIMER',
+  title: 'the timer does not start although a quorum has moved',
+  symptom: 'If the new primary is faulty too, the replicas wait for its NEW-VIEW for ever.',
+  why: 'One view change is enough in most runs.',
+  fix: 'Start the timer when 2f + 1 replicas have reached or passed your view.',
+  hints: [
+    'The primaries of views 0 and 1 are both silent. What takes you to view 2?',
+    'With 2f + 1 VIEW-CHANGE messages, a replica starts its timer (§4.5.2).',
+    'Count your own message and those for later views, and check again after each move.',
+  ],
+  source: 'Castro & Liskov 1999, §4.5.2',
+  affects: ['onTimeout', 'onViewChange', 'onNewView'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the timer is stopped despite a quorum',
+      seen: ({ rows }) => rows({ tag: 'timer', kind: 'timer-stopped' }).length > 0,
+    },
+  ],
+};

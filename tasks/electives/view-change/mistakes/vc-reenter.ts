@@ -1,0 +1,32 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-REENTER',
+  title: 'a NEW-VIEW is accepted for a view that was already entered or left',
+  symptom:
+    'The replica prepares two requests for one number, or prepares a request that its VIEW-CHANGE did not report.',
+  why: 'The message is valid, and validity looks like the only condition.',
+  fix: 'Also compare the message’s view with your own view and status.',
+  hints: [
+    'What have you promised by entering view 1, and what by sending a VIEW-CHANGE for view 2?',
+    'A replica accepts one pre-prepare per view and number, and none from a view that it has left (§4.2, §4.4).',
+    'Enter only a higher view, or your own view while the status is changing.',
+  ],
+  source: 'Castro & Liskov 1999, §4.2, §4.4',
+  affects: ['onTimeout', 'onViewChange', 'onNewView'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a second or outdated NEW-VIEW is entered',
+      seen: ({ rows }) =>
+        rows({ tag: 'stale', kind: ['entered-again', 'view-too-low'], details: { call: 'onNewView' } }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'a first NEW-VIEW is mishandled too',
+      seen: ({ rows }) => rows({ tag: 'backup' }).length > 0,
+    },
+  ],
+};

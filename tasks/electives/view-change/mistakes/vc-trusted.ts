@@ -1,0 +1,32 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VC-TRUSTED',
+  title: 'the NEW-VIEW’s pre-prepares are not fully verified',
+  symptom: 'A faulty new primary drops or replaces a committed request, and the backups prepare its version.',
+  why: 'After replacing a faulty primary, it is easy to assume that the next one is correct.',
+  fix: 'Recompute the pre-prepares, and enter the view only if they match.',
+  hints: [
+    'The VIEW-CHANGEs are genuine. What stops the primary from attaching other pre-prepares?',
+    'A backup checks the set O by repeating the primary’s computation (§4.4).',
+    'Compare the length, and each number and request, with your own plan. Call isValidNewView before entering.',
+  ],
+  source: 'Castro & Liskov 1999, §4.4',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a NEW-VIEW with wrong proposals is accepted',
+      seen: ({ rows }) =>
+        rows({ tag: 'proposals' }).length > 0 ||
+        rows({ tag: 'unverified', kind: ['status-normal', 'view-too-high'], details: { call: 'onNewView' } }).length >
+          0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the plan itself is wrong',
+      seen: ({ rows }) => rows({ tag: 'plan' }).length > 0,
+    },
+  ],
+};
