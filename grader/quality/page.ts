@@ -97,7 +97,10 @@ function electiveSection(): readonly string[] {
     'For each elective, a model that saw the statement but not the tests wrote three solutions, and eight copies of the first with one bug each. They are **model-labelled**, and were graded once at the commit shown. A bug is located if its line is among the three marked. The rejected solutions and missed bugs were then used to fix the tests, and two solutions became accepted designs.',
     table(
       ['Elective', 'Commit', 'Solutions accepted', 'Bugs found', 'Bugs located'],
-      [['membership', '5ebd34c4', '1 of 3', '6 of 8', '6 of 8']],
+      [
+        ['membership', '5ebd34c4', '1 of 3', '6 of 8', '6 of 8'],
+        ['view-change', 'acee7c8a', '3 of 3', '8 of 8', '5 of 8'],
+      ],
     ),
   ];
 }
