@@ -190,5 +190,16 @@ export type {
 } from '../protocols/view-change/messages.ts';
 export type { Assignment, ViewChangeContext, ViewChangePart } from '../protocols/view-change/parts.ts';
 export type { ViewChangeState } from '../protocols/view-change/state.ts';
+export type {
+  DoViewChange,
+  Received,
+  Recovery,
+  RecoveryResponse,
+  StartView,
+  StartViewChange,
+  VrMessage,
+} from '../protocols/viewstamped/messages.ts';
+export type { VrContext, VrPart } from '../protocols/viewstamped/parts.ts';
+export type { VrState } from '../protocols/viewstamped/state.ts';
 export type { Signed, Signer, SigningContext } from '../harness/node/signing.ts';
 export { countCopy as $countCopy, countIteration as $countIteration } from '../harness/cluster/step-limits.ts';

@@ -139,6 +139,8 @@ export { isNewView, isViewChange } from '../protocols/view-change/messages.ts';
 export { viewChangeInvariants, viewChangeRules } from '../protocols/view-change/rules.ts';
 export { viewChangeSpace } from '../protocols/view-change/space.ts';
 export { initialCheckpoint } from '../protocols/view-change/state.ts';
+export { vrInvariants, vrRules } from '../protocols/viewstamped/rules.ts';
+export { vrSpace } from '../protocols/viewstamped/space.ts';
 
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;

@@ -8,3 +8,4 @@ export { pbft } from './pbft/index.ts';
 export { raft } from './raft/index.ts';
 export { tendermint } from './tendermint/index.ts';
 export { viewChange } from './view-change/index.ts';
+export { viewstamped } from './viewstamped/index.ts';

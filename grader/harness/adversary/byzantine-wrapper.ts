@@ -61,8 +61,8 @@ export function wrapByzantine(
     new ByzantineWrapper((state as WrappedState).shell, behaviour, { lore: forgery, words: strategy }, context);
   return {
     ...program,
-    fresh: (id, peers) =>
-      Object.assign(program.fresh(id, peers), {
+    fresh: (id, peers, incarnation) =>
+      Object.assign(program.fresh(id, peers, incarnation), {
         shell: { heard: [], said: [], held: {}, asked: {}, count: 0 } satisfies WrapperState,
       }),
     step: (state, event, context) => {

@@ -118,7 +118,7 @@ export class LiveNode implements HostedNode {
       this.#recorder = new CallRecorder(() => frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state'), files);
     this.#calls = trial && new TrialCalls(trial, this.#recorder);
     setActiveTrialCalls(this.#calls);
-    this.#state = Object.assign(program.fresh(node, this.peers), thawedCopy(contents));
+    this.#state = Object.assign(program.fresh(node, this.peers, life), thawedCopy(contents));
     this.born = this.#snapshot = frozenCopy(this.#state, undefined, 'the state') as StateCopy;
     this.durable = durablePart(program, this.born);
   }

@@ -83,8 +83,11 @@ export type NodeEvent =
  * and the disk.
  */
 export interface NodeProgram<State extends object> {
-  /** Returns the initial state of a node that has never run. */
-  readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
+  /**
+   * Returns a node's state before its disk is loaded. `incarnation` counts its crashes (default 0), so that a node without
+   * a disk can tell a restart from its first start.
+   */
+  readonly fresh: (id: NodeId, peers: readonly NodeId[], incarnation?: number) => State;
   /** The fields that `persist()` writes. Only these survive a restart. */
   readonly durable: readonly string[];
   /** Called after every step, once its promise callbacks have run. `before` is the state at the start of the step. */

@@ -1,0 +1,62 @@
+import { isEqual } from '../../harness/kernel/plain.ts';
+import type { NodeId } from '../../harness/node/node.ts';
+import { Broken, type Checker } from '../../harness/trace/checker.ts';
+import type { Command } from '../raft/state.ts';
+import { describeStatus, formatLog } from './presentation.ts';
+import { vrRules } from './rules.ts';
+import type { Replica } from './state.ts';
+
+/** An operation, and the replica and view in which it was first seen to be committed. */
+interface Committed {
+  readonly command: Command;
+  readonly by: NodeId;
+  readonly view: number;
+}
+
+const WATCHED_FIELDS = new Set(['view', 'status', 'log', 'commitNumber']);
+
+const operationKept: Checker<readonly Committed[]> = {
+  ...vrRules.survival,
+  hears: ['step'],
+  start: [],
+  step(committed, event) {
+    if (event.kind !== 'step' || !event.changed.some((field) => WATCHED_FIELDS.has(field))) return committed;
+    const { node } = event;
+    const { view, status, log, commitNumber } = event.after as unknown as Replica;
+    const at = committed.findIndex(
+      (known, i) => (i < commitNumber || (status === 'normal' && view > known.view)) && !isEqual(log[i], known.command),
+    );
+    const lost = committed[at];
+    if (lost)
+      return new Broken({
+        summary: `${node} is in view ${view} without operation ${at + 1}, which ${lost.by} committed in view ${lost.view}`,
+        got: `log ${formatLog(log)}`,
+        expected: `a log that starts with ${formatLog(committed.slice(0, at + 1).map(({ command }) => command))}`,
+        nodes: [...new Set([lost.by, node])],
+      });
+    const added = log.slice(committed.length, commitNumber).map((command) => ({ command, by: node, view }));
+    return added.length === 0 ? committed : [...committed, ...added];
+  },
+};
+
+const recoverFirst: Checker = {
+  ...vrRules.abstention,
+  hears: ['step'],
+  start: null,
+  step(memory, step) {
+    if (step.kind !== 'step' || step.before['status'] !== 'recovering' || !step.changed.includes('status'))
+      return memory;
+    const { node, event, after } = step;
+    const learnedOfRestart = step.changed.includes('crashVector') && after['status'] === 'normal';
+    // Forgetting a restarted replica's response can also complete a recovery.
+    if (learnedOfRestart || (event.kind === 'message' && event.message.type === 'RecoveryResponse')) return memory;
+    return new Broken({
+      summary: `${node} lost its state in a crash, and rejoins without having recovered`,
+      got: describeStatus(after as unknown as Replica),
+      expected: 'recovering, until it has f + 1 responses',
+      nodes: [node],
+    });
+  },
+};
+
+export const vrCheckers = { 'RECOVER-FIRST': recoverFirst, 'OPERATION-KEPT': operationKept as Checker } as const;

@@ -1,0 +1,42 @@
+import type { ProtocolView } from '../../harness/cluster/scenario.ts';
+import type { NodeId, NodeProgram } from '../../harness/node/node.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { put } from '../raft/script.ts';
+import { raftView } from '../raft/view.ts';
+import { assembleViewstamped, vrContext } from './assemble.ts';
+import { isActivePrimary } from './normal-operation.ts';
+import type { VrParts } from './parts.ts';
+import { describeStatus } from './presentation.ts';
+import { vrInvariants, vrRules } from './rules.ts';
+import { freshReplica, type Replica } from './state.ts';
+
+type States = ReadonlyMap<NodeId, Replica>;
+
+const view = {
+  leader: (states: States): NodeId | undefined =>
+    [...states].filter(([id, state]) => isActivePrimary(state, id)).sort(([, a], [, b]) => b.view - a.view)[0]?.[0],
+  // With more than f replicas recovering, none of them ever can, so no progress is owed.
+  members: (states: States): readonly NodeId[] | undefined =>
+    2 * [...states.values()].filter(({ status }) => status === 'recovering').length > states.size ? [] : undefined,
+  holds: ({ executed }: Replica, _request: unknown, appliedAt = Infinity): boolean => executed >= appliedAt,
+  isOf: raftView.isOf,
+  lastRequest: raftView.lastRequest,
+  explainLack: (node: NodeId, states: States): string =>
+    `${node} does not execute a new operation; ${[...states].map(([id, state]) => `${id} is ${describeStatus(state)}`).join(', ')}`,
+  liveness: vrRules.progress,
+};
+
+export const viewstampedFactory: NodeFactory = {
+  tasks: { viewstamped: 'viewstamped' },
+  partsWith: (part) => ['machine', part],
+  // These share the collected messages.
+  together: [
+    ['onTimeout', 'onStartViewChange', 'onDoViewChange', 'onStartView', 'onRecoveryResponse', 'onPeerRestarted'],
+  ],
+  programOf: (parts) => assembleViewstamped(parts as unknown as VrParts) as NodeProgram<object>,
+  benchOf: (module, parts) =>
+    fixtureProgram<Replica>(module, parts, { fresh: freshReplica, durable: [], contextOf: vrContext }),
+  view: view as unknown as ProtocolView,
+  byHand: () => ({ servers: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
+};

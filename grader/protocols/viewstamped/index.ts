@@ -1,0 +1,17 @@
+import type { Protocol } from '../../harness/protocol/protocol.ts';
+import { vrCheckers } from './checkers.ts';
+import { viewstampedFactory } from './factory.ts';
+import { vrDiagram, vrFormatter } from './presentation.ts';
+
+/** Viewstamped Replication without a disk, for the `viewstamped` elective. */
+export const viewstamped = {
+  name: 'Viewstamped Replication',
+  factories: [viewstampedFactory],
+  checkers: vrCheckers,
+  presentation: {
+    recognizes: (state) => 'lastNormalView' in state,
+    formatter: vrFormatter,
+    diagram: vrDiagram,
+    observe: () => ({}),
+  },
+} satisfies Protocol;

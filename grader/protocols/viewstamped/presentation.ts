@@ -1,0 +1,84 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import type { Message } from '../../harness/node/node.ts';
+import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import { isStamped } from './messages.ts';
+import { isActivePrimary } from './normal-operation.ts';
+import type { Replica } from './state.ts';
+
+const OPERATIONS_SHOWN = 8;
+
+/** Formats a log by its operations' keys. */
+export function formatLog(log: unknown): string {
+  if (!Array.isArray(log)) return short(log);
+  const keys = log
+    .slice(-OPERATIONS_SHOWN)
+    .map((command: unknown) => short(isRecord(command) ? command['key'] : command));
+  return `[${log.length > keys.length ? `(${log.length - keys.length} more) ` : ''}${keys.join(' ')}]`;
+}
+
+export function describeStatus({ status, view }: Replica): string {
+  return status === 'recovering' ? status : `${status === 'normal' ? 'in' : 'changing to'} view ${view}`;
+}
+
+const formatValue = (value: unknown): string => (Array.isArray(value) ? formatLog(value) : short(value));
+
+const MESSAGE_FIELDS = ['view', 'nonce', 'after', 'operations', 'opNumber', 'log', 'lastNormalView', 'commitNumber'];
+
+function describeMessage(message: Message, fields: readonly string[]): string | undefined {
+  if (!isStamped(message) || !isRecord(message)) return undefined;
+  const values = fields.flatMap((field) =>
+    message[field] === undefined ? [] : `${field} ${formatValue(message[field])}`,
+  );
+  return `${message.type}(${values.join(', ')})`;
+}
+
+const changesStatus = ({ changed }: StepEvent): boolean => changed.includes('view') || changed.includes('status');
+
+function describeChanges(step: StepEvent): string[] {
+  const [before, after] = [step.before, step.after] as unknown as [Replica, Replica];
+  const restarted = Object.keys(after.crashVector).filter((id) => after.crashVector[id] !== before.crashVector[id]);
+  const fields = (['log', 'commitNumber', 'lastNormalView'] as const).filter((field) => step.changed.includes(field));
+  return [
+    ...restarted.sort().map((id) => `learns that ${id} has restarted`),
+    ...fields.map((field) => `${field} ${formatValue(before[field])} → ${formatValue(after[field])}`),
+    ...(changesStatus(step) ? [`is ${describeStatus(after)}`] : []),
+  ].map((line) => `  ${step.node} ${line}`);
+}
+
+function coverageLabels(step: StepEvent): string[] {
+  if (!changesStatus(step) || step.after['status'] !== 'normal') return [];
+  return [step.before['status'] === 'recovering' ? 'recoveries' : 'views entered'];
+}
+
+export const vrFormatter: TraceFormatter = {
+  toldFields: ['view', 'status', 'log', 'commitNumber', 'lastNormalView', 'crashVector'],
+  freeFields: ['own', 'machine', 'waiting'],
+  value: (field, value) =>
+    field === 'log' && Array.isArray(value) && isRecord(value[0]) && 'op' in value[0] ? formatLog(value) : undefined,
+  disk: () => 'nothing',
+  changes: describeChanges,
+  isTurningPoint: (step) => changesStatus(step) || step.changed.includes('commitNumber'),
+  isProgress: (step) => !changesStatus(step),
+  reached: coverageLabels,
+  sent: ({ type }) => (type === 'GetState' ? ['state transfers'] : []),
+  message: (message) => describeMessage(message, MESSAGE_FIELDS),
+};
+
+export const vrDiagram: DiagramAdapter = {
+  fields: (state) =>
+    Object.fromEntries(
+      ['status', 'view', 'lastNormalView', 'log', 'commitNumber']
+        .filter((field) => field in state)
+        .map((field) => [field, formatValue(state[field])]),
+    ),
+  standing: (state, eraOf, node) => {
+    const replica = state as unknown as Replica;
+    if (!('status' in state)) return undefined;
+    const era = eraOf(`view ${replica.view}`);
+    if (isActivePrimary(replica, node)) return { era, role: 'leads', text: `primary of view ${replica.view}` };
+    return { era, role: replica.status === 'normal' ? 'follows' : 'runs', text: describeStatus(replica) };
+  },
+  label: (message) => describeMessage(message, ['view', 'nonce', 'operations', 'opNumber']),
+};

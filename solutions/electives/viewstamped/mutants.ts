@@ -1,0 +1,138 @@
+/** Edits that introduce each common mistake into the reference. */
+export const mutants = [
+  {
+    mistake: 'VR-LONGEST',
+    edits: [
+      { find: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;', replace: '' },
+    ],
+  },
+  {
+    mistake: 'VR-LONGEST',
+    second: true,
+    edits: [
+      {
+        find: 'if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;',
+        replace: 'if (a.view !== b.view) return a.view > b.view;',
+      },
+    ],
+  },
+  {
+    mistake: 'VR-LAST-NORMAL',
+    edits: [{ find: 'state.view = view;', replace: 'state.lastNormalView = state.view;\nstate.view = view;' }],
+  },
+  { mistake: 'VR-LAST-NORMAL', second: true, edits: [{ find: 'state.lastNormalView = source.view;', replace: '' }] },
+  {
+    mistake: 'VR-TRUNCATED',
+    edits: [
+      {
+        find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        replace:
+          "_state.log = _state.log.slice(0, _state.commitNumber);\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+      },
+    ],
+  },
+  {
+    mistake: 'VR-TRUNCATED',
+    second: true,
+    edits: [
+      {
+        find: 'view, log, lastNormalView, commitNumber };',
+        replace: 'view, log: log.slice(0, commitNumber), lastNormalView, commitNumber };',
+      },
+    ],
+  },
+  {
+    mistake: 'VR-OLD-START-VIEW',
+    edits: [
+      { find: "message.view > state.view || state.status === 'view-change'", replace: 'message.view >= state.view' },
+    ],
+  },
+  {
+    mistake: 'VR-OLD-START-VIEW',
+    second: true,
+    edits: [{ find: ' || message.view < state.view) return;', replace: ') return;' }],
+  },
+  { mistake: 'VR-OLD-VOTES', edits: [{ find: "delete state.own['collected'];", replace: '' }] },
+  {
+    mistake: 'VR-OLD-VOTES',
+    second: true,
+    edits: [{ find: 'return view === state.view &&', replace: 'return view <= state.view &&' }],
+  },
+  {
+    mistake: 'VR-DUPLICATE',
+    edits: [{ find: 'joined.add(message.replica);', replace: 'joined.add(String(joined.size));' }],
+  },
+  {
+    mistake: 'VR-DUPLICATE',
+    second: true,
+    edits: [
+      {
+        find: 'logs.set(message.replica, message);',
+        replace: 'logs.set(logs.has(message.replica) ? String(logs.size) : message.replica, message);',
+      },
+    ],
+  },
+  {
+    mistake: 'VR-PARTICIPATES',
+    puzzle: {
+      name: 'amnesiac-replica',
+      wrong: 'This Viewstamped Replication lets a restarted replica join a view change before it has recovered.',
+      goal: 'Start a view that lacks a committed operation.',
+      breaks: 'OPERATION-KEPT',
+      setup: [{ do: 'ask', node: 'S1' }],
+    },
+    edits: [{ find: " && state.status !== 'recovering') {", replace: ') {' }],
+  },
+  {
+    mistake: 'VR-PARTICIPATES',
+    second: true,
+    edits: [
+      { find: "state.status === 'recovering' || message.view < state.view", replace: 'message.view < state.view' },
+    ],
+  },
+  { mistake: 'VR-NONCE', edits: [{ find: ' || message.nonce !== state.nonce', replace: '' }] },
+  {
+    mistake: 'VR-NONCE',
+    second: true,
+    edits: [{ find: 'message.nonce !== state.nonce', replace: 'message.nonce > state.nonce' }],
+  },
+  { mistake: 'VR-COUNTS-ITSELF', edits: [{ find: 'responses.size <= ctx.f', replace: 'responses.size < ctx.f' }] },
+  { mistake: 'VR-COUNTS-ITSELF', second: true, edits: [{ find: 'if (responses.size <= ctx.f) return;', replace: '' }] },
+  { mistake: 'VR-OLD-PRIMARY', edits: [{ find: 'primary?.view === view', replace: 'primary' }] },
+  {
+    mistake: 'VR-OLD-PRIMARY',
+    second: true,
+    edits: [{ find: 'Math.max(...[...responses.values()].map((response) => response.view))', replace: 'message.view' }],
+  },
+  {
+    mistake: 'VR-RESTARTED-PEER',
+    edits: [{ find: 'collected(state).logs.delete(replica)', replace: 'collected(state).joined.delete(replica)' }],
+  },
+  {
+    mistake: 'VR-RESTARTED-PEER',
+    second: true,
+    edits: [{ find: "if (state.status === 'recovering') collected(state).responses.delete(replica);", replace: '' }],
+  },
+  {
+    about: 'adopts the view and truncates before a state transfer, as the paper does',
+    edits: [
+      {
+        find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+        replace:
+          "enter(_state, { view, log: _state.log.slice(0, _state.commitNumber), commitNumber: 0 });\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+      },
+    ],
+  },
+  {
+    about: 'answers a recovery during a view change',
+    edits: [{ find: "state.status !== 'normal'", replace: "state.status === 'recovering'" }],
+  },
+  {
+    about: 'ignores its own log',
+    edits: [{ find: '[ownReport(state), ...logs.values()]', replace: '[...logs.values()]' }],
+  },
+  {
+    about: 'lowers its commit number',
+    edits: [{ find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' }],
+  },
+];

@@ -1,0 +1,89 @@
+import { drawList, property, shuffled, swarm, vrRules, vrSpace, type FuzzTarget, type Random } from '#harness/suite';
+import { ReplicaHistory, type LogShape } from './replica-history.ts';
+
+const drawShape = (random: Random, view: number): LogShape => [
+  view,
+  random.pick([2, 3, 4, 9, 10]),
+  random.between(0, 2),
+];
+
+/** Draws any event but a DoViewChange or RecoveryResponse. */
+function drawEvent(random: Random, history: ReplicaHistory): void {
+  const { position, others } = history;
+  const view = Math.max(1, position.view + random.pick([0, 0, 1, -1, 2]));
+  const isBackupIn = (one: number): boolean => others.includes(history.primary(one));
+  if (position.status === 'normal' && random.chance(0.3)) history.append();
+  if (random.chance(0.15)) history.recovery(random.pick(others));
+  else if (random.chance(0.15) && (position.status !== 'normal' || isBackupIn(position.view))) history.timeout();
+  else if (random.chance(0.25) && isBackupIn(view)) history.startView(drawShape(random, view));
+  else if (random.chance(0.1) && isBackupIn(view) && view > position.view && position.status !== 'recovering')
+    history.missedView(view);
+  else history.startViewChange(view, random.pick(others));
+}
+
+export const anyBackup = property({
+  rule: vrRules.viewChange,
+  weight: 4,
+  row: (random) => {
+    const history = new ReplicaHistory(
+      random.between(1, 3),
+      random.pick(['S1', 'S2', 'S3']),
+      drawShape(random, random.pick([0, 8, 98])),
+    );
+    drawEvent(random, history);
+    drawList(random, 14, () => drawEvent(random, history));
+    return history.row(
+      'generated',
+      'a generated series of events',
+      'Only messages for the view that a replica is changing to, or a later one, count.',
+    );
+  },
+});
+
+export const anyPrimary = property({
+  rule: vrRules.newLog,
+  weight: 4,
+  row: (random) => {
+    const f = random.between(1, 3);
+    const base = random.pick([0, 8, 98]);
+    const drawLog = (): LogShape => drawShape(random, base + random.between(0, 2));
+    const history = new ReplicaHistory(f, 'S1', drawLog());
+    const first = Math.ceil((base + 3) / (2 * f + 1)) * (2 * f + 1);
+    for (const view of [first, first + 2 * f + 1]) {
+      history.startViewChange(view, ...history.others);
+      for (const from of shuffled(history.others, random).slice(0, random.between(f - 1, f + 1))) {
+        const shape = drawLog();
+        history.doViewChange(view, from, shape);
+        if (random.chance(0.2)) history.doViewChange(view, from, shape);
+        if (random.chance(0.2)) history.peerRestarted(from);
+      }
+    }
+    return history.row(
+      'generated',
+      'generated logs',
+      'Among f + 1 current reports, the highest lastNormalView wins, and then the longest log.',
+    );
+  },
+});
+
+export const anyRecovery = property({
+  rule: vrRules.recovery,
+  weight: 4,
+  row: (random) => {
+    const history = new ReplicaHistory(random.between(1, 3), random.pick(['S1', 'S2', 'S3']), 'recovering');
+    let view = random.pick([0, 8, 98]);
+    drawList(random, 16, () => {
+      if (random.chance(0.15)) view += random.pick([1, history.others.length + 1]);
+      if (random.chance(0.15)) drawEvent(random, history);
+      else if (random.chance(0.1)) history.peerRestarted(random.pick(history.others));
+      else history.response(random.pick(history.others), view, random.chance(0.15) ? { nonce: 1, length: 2 } : {});
+    });
+    return history.row(
+      'generated',
+      'generated responses',
+      'Recovery ends with f + 1 current responses, one of them from the primary of their highest view.',
+    );
+  },
+});
+
+export const targets: readonly FuzzTarget[] = [swarm(vrSpace), anyBackup, anyPrimary, anyRecovery];

@@ -1,0 +1,65 @@
+import { canonicalText, isEqual, type Call, type CallOutcome } from '#harness/suite';
+import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
+
+export type Position = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
+
+export interface Send {
+  readonly to: NodeId;
+  readonly message: VrMessage;
+}
+
+/** A call, and its required outcome. */
+export interface Step {
+  readonly call: Call;
+  readonly text: string;
+  readonly after: Position;
+  readonly required: readonly Send[];
+  /** Messages that are still true, and may be repeated. */
+  readonly optional: readonly Send[];
+}
+
+export function format(value: unknown): string {
+  if (!Array.isArray(value)) return typeof value === 'string' ? value : canonicalText(value);
+  return `[${(value as (Extract<Command, { op: 'put' }> | null)[]).map((command) => command?.key ?? '?').join(' ')}]`;
+}
+
+export function formatFields(fields: object): string {
+  const shown = Object.entries(fields).filter(([name]) => !['type', 'replica', 'crashVector'].includes(name));
+  return shown.map(([name, value]) => `${name} ${format(value)}`).join(', ');
+}
+
+export const formatMessage = (message: { readonly type: string }): string =>
+  `${message.type}(${formatFields(message)})`;
+
+/** Returns the first expected field that differs. Additional fields are allowed. */
+const findDifference = (actual: object, expected: object): string | undefined =>
+  Object.entries(expected).find(([name, value]) => !isEqual(Reflect.get(actual, name), value))?.[0];
+
+export function judgeStep(
+  { after, required, optional }: Step,
+  { state, effects }: CallOutcome<VrState>,
+): readonly [kind: string, text: string] | undefined {
+  const field = findDifference(state, after.status === 'recovering' ? { status: after.status } : after) as
+    | keyof Position
+    | undefined;
+  if (field)
+    return [
+      field === 'status' ? `status-${state.status}` : field,
+      `${field} is ${format(state[field])}; expected ${format(after[field])}`,
+    ];
+  const sent = effects.filter((effect) => effect.kind === 'send');
+  for (const { to, message } of sent) {
+    const allowed = [...required, ...optional].find((one) => one.to === to && one.message.type === message.type);
+    const action = `it sent ${formatMessage(message)} to ${to}`;
+    if (!allowed) return [`unexpected-${message.type}`, `${action}; expected no such message`];
+    const wrong = findDifference(message, allowed.message);
+    if (wrong !== undefined)
+      return [`${message.type}-${wrong}`, `${action}; expected ${formatMessage(allowed.message)}`];
+  }
+  const missing = required.find(
+    ({ to, message }) => !sent.some((one) => one.to === to && one.message.type === message.type),
+  );
+  return (
+    missing && [`missing-${missing.message.type}`, `it did not send ${formatMessage(missing.message)} to ${missing.to}`]
+  );
+}

@@ -1,0 +1,248 @@
+import { sample, table, test, vrRules } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/viewstamped';
+import { anyBackup, anyPrimary, anyRecovery } from './fuzz.ts';
+import { ReplicaHistory, type LogShape } from './replica-history.ts';
+
+const ofThree = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(1, self, log);
+const ofFive = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(2, self, log);
+const recovering = (self: NodeId, f = 1): ReplicaHistory => new ReplicaHistory(f, self, 'recovering');
+
+test('joins a view change, and reports its whole log', () => {
+  const moves = 'A replica announces each move, and keeps its log and lastNormalView.';
+  const reports = 'The DoViewChange follows StartViewChanges for this view from f different replicas.';
+  return table({
+    rule: vrRules.viewChange,
+    rows: [
+      ofThree('S3').timeout().timeout().row('move', 'two timeouts', moves),
+      ofThree('S3').timeout().startViewChange(1, 'S2').row('report', 'another replica joins', reports),
+      ofThree('S1').startViewChange(4, 'S3').row('report', 'the primary hears of a later view', reports),
+      ofFive('S2').doViewChange(1, 'S3', [0, 2, 1]).row('move', 'a DoViewChange arrives first', moves),
+      ofFive('S4').startViewChange(1, 'S3', 'S3', 'S5').row('duplicate', 'a duplicate', reports),
+      ofFive('S4')
+        .startViewChange(1, 'S2')
+        .timeout()
+        .startViewChange(2, 'S5')
+        .startViewChange(1, 'S1')
+        .startViewChange(2, 'S2')
+        .row('old-view', 'messages for two views', reports),
+      ofFive('S4')
+        .startViewChange(1, 'S2')
+        .startViewChange(2, 'S5', 'S1')
+        .row('old-view', 'another replica moves on first', reports),
+      ofThree('S1')
+        .startViewChange(1, 'S3')
+        .timeout()
+        .startViewChange(2, 'S2')
+        .row('report', 'view 1 never starts', moves),
+      ofThree('S3')
+        .startView([1, 3, 1])
+        .startViewChange(1, 'S1')
+        .row('late', 'a message for a view that has started', 'That view change is over.'),
+    ],
+  });
+});
+
+test('starts the view from the most recent log', async () => {
+  const choose = (own: LogShape, other: LogShape): ReplicaHistory =>
+    ofThree('S3', own).startViewChange(2, 'S1').doViewChange(2, 'S1', other);
+  const recent = 'A later view began with everything committed before it, and may have committed more.';
+  const longest = 'Within one view, the longer log contains the shorter, and any of its operations may be committed.';
+  const quorum = 'The view starts once, with DoViewChanges for it from f different other replicas.';
+  const fiveWithOne = (): ReplicaHistory =>
+    ofFive('S2').startViewChange(1, 'S3', 'S4').doViewChange(1, 'S3', [0, 4, 1]);
+  await table({
+    rule: vrRules.newLog,
+    rows: [
+      choose([0, 3, 1], [0, 4, 1]).row('same-view', 'the other log is longer', longest),
+      choose([0, 4, 1], [0, 3, 1]).row('same-view', 'its own log is longer', longest),
+      choose([1, 3, 1], [0, 5, 1]).row('different-views', 'a longer log from an older view', recent),
+      choose([0, 5, 1], [1, 3, 1]).row('different-views', 'a shorter log from a newer view', recent),
+      choose([0, 4, 0], [0, 2, 2]).row(
+        'commit',
+        'the shorter log has the higher commit number',
+        'The commit number is the highest of all reports.',
+      ),
+      choose([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorum),
+      choose([0, 3, 1], [0, 3, 1])
+        .append()
+        .doViewChange(2, 'S2', [0, 5, 1])
+        .row('late', 'a report arrives after the start', quorum),
+      fiveWithOne()
+        .doViewChange(1, 'S3', [0, 4, 1])
+        .doViewChange(1, 'S4', [0, 2, 1])
+        .row('duplicate', 'a duplicate report', quorum),
+      fiveWithOne()
+        .startViewChange(6, 'S4', 'S5')
+        .doViewChange(6, 'S4', [0, 2, 1])
+        .doViewChange(1, 'S5', [0, 2, 1])
+        .doViewChange(6, 'S5', [2, 3, 1])
+        .row('old-view', 'reports for an earlier turn as primary', quorum),
+      ofFive('S2')
+        .doViewChange(1, 'S3', [0, 4, 1])
+        .startViewChange(1, 'S4', 'S5')
+        .doViewChange(1, 'S4', [0, 2, 1])
+        .row('first', 'the report that caused the move', quorum),
+    ],
+  });
+  await sample(anyPrimary, 20);
+});
+
+test('replaces its log only when it enters a later view', async () => {
+  const enters = 'Entering a view replaces the log and lastNormalView, and never lowers the commit number.';
+  const keeps =
+    'Another view change may come before the answer, and this log may hold its only copy of a committed operation.';
+  await table({
+    rule: vrRules.startView,
+    rows: [
+      ofThree('S3').timeout().startView([1, 4, 2]).row('enter', 'the awaited StartView', enters),
+      ofThree('S1', [0, 5, 2]).startView([2, 3, 1]).row('enter', 'a shorter log and a lower commit number', enters),
+      ofThree('S3').timeout().startView([4, 3, 1]).row('enter', 'a StartView for a still later view', enters),
+      ofThree('S3')
+        .startView([1, 3, 1])
+        .append()
+        .startView([1, 3, 1])
+        .row(
+          'repeated',
+          'a duplicate StartView',
+          'The replica has acknowledged another operation since, which may be committed.',
+        ),
+      ofThree('S1')
+        .startViewChange(2, 'S2')
+        .startView([1, 3, 1])
+        .row(
+          'repeated',
+          'a StartView for a view that it has left',
+          'Its DoViewChange promised that it accepts nothing more in view 1.',
+        ),
+      ofThree('S3')
+        .missedView(1)
+        .missedView(1)
+        .startView([1, 4, 2])
+        .row('missed', 'a view has started without it', keeps),
+      ofThree('S3').timeout().missedView(1).row('missed', 'the StartView was lost', keeps),
+    ],
+  });
+  await sample(anyBackup, 30);
+});
+
+test('answers a recovery only in normal status', () => {
+  const because =
+    'A replica in normal status returns its view and the request’s nonce. The primary adds its whole log.';
+  return table({
+    rule: vrRules.recovery,
+    rows: [
+      ofThree('S2', [1, 4, 2]).recovery('S3').recovery('S3').row('answer', 'the primary', because),
+      ofThree('S1', [1, 4, 2]).recovery('S3').recovery('S2').row('answer', 'a backup', because),
+      ofThree('S2')
+        .timeout()
+        .recovery('S3')
+        .row('not-normal', 'during a view change', 'This replica has the new view’s number, but not yet its log.'),
+    ],
+  });
+});
+
+test('takes no part while it recovers', () => {
+  const because = 'This replica has forgotten what it acknowledged, so its empty log must not count towards a quorum.';
+  return table({
+    rule: vrRules.abstention,
+    rows: [
+      recovering('S3').timeout().row('abstains', 'a timeout', because),
+      recovering('S3').startViewChange(1, 'S2').row('abstains', 'a StartViewChange', because),
+      recovering('S2').doViewChange(1, 'S3', [0, 2, 1]).row('abstains', 'a DoViewChange', because),
+      recovering('S3')
+        .startView([1, 2, 1])
+        .row(
+          'abstains',
+          'a StartView',
+          'The message may be older than operations that this replica acknowledged before its crash.',
+        ),
+      recovering('S1').recovery('S3').row('abstains', 'another replica’s Recovery', because),
+    ],
+  });
+});
+
+test('recovers from f + 1 fresh responses and the latest primary', async () => {
+  const quorum = 'Only f + 1 other replicas are sure to include one that knows of the latest view.';
+  const primary = 'Only the primary of the latest view is sure to have everything that this replica acknowledged.';
+  const stale = { nonce: 1, length: 2 };
+  await table({
+    rule: vrRules.recovery,
+    rows: [
+      recovering('S3').response('S1', 0).response('S2', 0).row('quorum', 'the primary responds first', quorum),
+      recovering('S3')
+        .response('S2', 0)
+        .timeout()
+        .response('S1', 0, { length: 0 })
+        .row('retry', 'an empty log after a retry', quorum),
+      recovering('S3').response('S1', 0).response('S1', 0).row('duplicate', 'a duplicate response', quorum),
+      recovering('S3')
+        .response('S1', 0, stale)
+        .response('S2', 0)
+        .response('S1', 0)
+        .row(
+          'nonce',
+          'a response to an earlier recovery',
+          'The replica may have acknowledged more operations between its two crashes.',
+        ),
+      recovering('S5', 2)
+        .response('S2', 0)
+        .response('S3', 0)
+        .response('S4', 0)
+        .response('S1', 0)
+        .row('primary', 'three backups respond first', primary),
+      recovering('S5', 2)
+        .response('S1', 0)
+        .response('S3', 1)
+        .response('S4', 0)
+        .response('S2', 1)
+        .row('primary', 'a deposed primary responds', primary),
+      recovering('S3')
+        .response('S1', 0)
+        .response('S2', 3)
+        .response('S1', 3)
+        .row('primary', 'the primary responded in an earlier turn', primary),
+      recovering('S1')
+        .response('S2', 0)
+        .response('S3', 0)
+        .response('S2', 1)
+        .row('primary', 'it was the primary itself', primary),
+      recovering('S3')
+        .response('S2', 0)
+        .response('S1', 0)
+        .append()
+        .response('S1', 0)
+        .response('S2', 0)
+        .row('late', 'responses after the recovery', 'Their log is older than its own by now.'),
+    ],
+  });
+  await sample(anyRecovery, 30);
+});
+
+test('discards the promises of a replica that has restarted', () => {
+  const because =
+    'The restarted replica has forgotten its message, and may now contradict it. The others’ messages still count.';
+  const withReport = (): ReplicaHistory =>
+    ofFive('S2').startViewChange(1, 'S3', 'S4', 'S5').doViewChange(1, 'S3', [0, 5, 1]);
+  return table({
+    rule: vrRules.restarts,
+    rows: [
+      withReport()
+        .peerRestarted('S3')
+        .doViewChange(1, 'S4', [0, 2, 1])
+        .doViewChange(1, 'S5', [0, 4, 1])
+        .row('restarted', 'it had sent a DoViewChange', because),
+      withReport()
+        .peerRestarted('S1')
+        .doViewChange(1, 'S4', [0, 2, 1])
+        .row('unrelated', 'it had sent nothing', because),
+      recovering('S5', 2)
+        .response('S1', 0)
+        .response('S2', 0)
+        .peerRestarted('S2')
+        .response('S3', 0)
+        .response('S2', 0)
+        .row('restarted', 'it had sent a RecoveryResponse', because),
+      ofThree('S3').peerRestarted('S2').row('unrelated', 'in normal status', because),
+    ],
+  });
+});

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-COUNTS-ITSELF',
+  title: 'recovery ends with fewer than f + 1 responses',
+  symptom: 'The replica recovers from a deposed primary, and forgets a later view in which it took part.',
+  why: 'In every other quorum, a replica counts itself.',
+  fix: 'Wait for f + 1 other replicas.',
+  hints: [
+    'What does the recovering replica itself know about the latest view?',
+    'It waits for f + 1 responses from different replicas (§4.3, step 3).',
+    'Require more than f stored responses, even if a primary has answered.',
+  ],
+  source: 'VR Revisited §4.3',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'one response ends the recovery of a cluster of three',
+      seen: ({ rows }) =>
+        rows({ tag: 'quorum', kind: 'status-normal', details: { call: 'onRecoveryResponse' } }).length > 0,
+    },
+  ],
+};

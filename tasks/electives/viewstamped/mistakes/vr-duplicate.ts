@@ -1,0 +1,29 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-DUPLICATE',
+  title: 'a repeated message counts twice',
+  symptom: 'Fewer than f + 1 replicas form a “quorum”, which can miss a committed operation.',
+  why: 'A counter or list works until the network duplicates a message.',
+  fix: 'Store messages by their sender.',
+  hints: [
+    'The same message arrives twice. How many replicas have you heard from?',
+    'The messages must come from different replicas (§4.2, §4.3).',
+    'Key each collection by message.replica.',
+  ],
+  source: 'VR Revisited §4.2, §4.3',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a duplicate completes a quorum',
+      seen: ({ rows }) => rows({ tag: 'duplicate', kind: ['unexpected-DoViewChange', 'status-normal'] }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the quorum is too small even without duplicates',
+      seen: ({ rows }) => rows({ tag: ['old-view', 'quorum'] }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,23 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-LAST-NORMAL',
+  title: 'lastNormalView does not name the view of the log',
+  symptom: 'An old log is reported as recent, or a recent one as old, and the wrong one wins the next view change.',
+  why: 'view and lastNormalView are equal until a view change fails.',
+  fix: 'Set lastNormalView exactly when you enter a view.',
+  hints: [
+    'Views 1 and 2 never started. Which primary wrote your log?',
+    'A DoViewChange carries the latest view in which the status was normal (§4.2, step 2).',
+    'Update lastNormalView together with the log, also after a recovery, and send it unchanged.',
+  ],
+  source: 'VR Revisited §4.2',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'lastNormalView is wrong in the state or in a DoViewChange',
+      seen: ({ rows }) => rows({ kind: ['lastNormalView', 'DoViewChange-lastNormalView'] }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-LONGEST',
+  title: 'logs are not compared by lastNormalView first',
+  symptom: 'A deposed primary’s uncommitted operations replace those that a later view committed.',
+  why: 'Within one view the longest log is the best, and all the messages carry the same new view.',
+  fix: 'Compare lastNormalView first, and length only on a tie.',
+  hints: [
+    'A primary was cut off, and kept appending. How many of those operations are committed?',
+    'The new primary takes the log with the latest normal view, and only then looks at the length (§4.2, step 3).',
+    'Order the DoViewChanges by lastNormalView, not by view or length alone.',
+  ],
+  source: 'VR Revisited §4.2',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the wrong log wins only if the last normal views differ',
+      seen: ({ rows }) =>
+        rows({ tag: 'different-views', kind: 'log' }).length > 0 && rows({ tag: 'same-view' }).length === 0,
+    },
+  ],
+};

@@ -1,0 +1,24 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-NONCE',
+  title: 'a response to an earlier recovery is accepted',
+  symptom: 'After a second crash, the replica recovers an old log, without operations that it acknowledged in between.',
+  why: 'With a single restart, every response has the right nonce.',
+  fix: 'Ignore responses whose nonce is not yours.',
+  hints: [
+    'You crash twice, and a response to the first recovery arrives now. What is missing from it?',
+    'All counted responses must contain the nonce of the current request (§4.3, step 3).',
+    'Compare message.nonce with state.nonce before storing the response.',
+  ],
+  source: 'VR Revisited §4.3',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a response with an old nonce completes the recovery',
+      seen: ({ rows }) =>
+        rows({ tag: 'nonce', kind: 'status-normal' }).length > 0 && rows({ tag: 'quorum' }).length === 0,
+    },
+  ],
+};

@@ -1,0 +1,25 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-OLD-PRIMARY',
+  title: 'recovery does not wait for the latest view’s primary',
+  symptom: 'The replica recovers an outdated log, and later reports it as recent.',
+  why: 'Any response with a log looks like the primary’s.',
+  fix: 'Use only a log that was sent in the highest view among the responses.',
+  hints: [
+    'S1 responded as primary of view 0, and S2 is in view 3, whose primary is S1 again. Is S1’s log good enough?',
+    'One response must come from the primary of the latest view that the responses mention (§4.3, step 3).',
+    'Find the highest view, and check both the sender and the view of the response that you use.',
+  ],
+  source: 'VR Revisited §4.3',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the recovery ends without the latest primary’s response',
+      seen: ({ rows }) =>
+        rows({ tag: 'primary', kind: 'status-normal' }).length > 0 &&
+        rows({ tag: ['quorum', 'duplicate'] }).length === 0,
+    },
+  ],
+};

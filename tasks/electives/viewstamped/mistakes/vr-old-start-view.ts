@@ -1,0 +1,23 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-OLD-START-VIEW',
+  title: 'a duplicate or outdated StartView is accepted',
+  symptom: 'A backup loses operations that it has acknowledged, or returns to a view that it promised to leave.',
+  why: 'The paper describes only the first StartView that a replica gets.',
+  fix: 'Enter each view once, and never a lower one.',
+  hints: [
+    'A copy of the StartView arrives a second later. What has happened to your log in between?',
+    'Within a view, a backup’s log only grows (§4.1).',
+    'Accept a StartView for a higher view, or for your own view while the status is view-change.',
+  ],
+  source: 'VR Revisited §4.1, §4.2',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a StartView that should be ignored changes the state',
+      seen: ({ rows }) => rows({ tag: 'repeated', details: { step: 2 } }).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,26 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'VR-TRUNCATED',
+  title: 'the log is cut before a new one has arrived',
+  symptom: 'A view change hears only from replicas that lack a committed operation, and loses it.',
+  why: 'Operations beyond the commit number look uncommitted. The paper’s state transfer also discards them.',
+  fix: 'Keep and report the whole log until you enter a view.',
+  hints: [
+    'You acknowledged operation 3, and your commit number is 2. Can operation 3 be committed?',
+    'A committed operation survives because f + 1 replicas keep it. Truncating as in §5.2 breaks that.',
+    'Don’t shorten the log when you move or send GetState, and put all of it into the DoViewChange.',
+  ],
+  source: 'VR Revisited §4.2, §5.2',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the log changes although no view is entered',
+      seen: ({ rows }) =>
+        rows({ tag: ['missed', 'move', 'report'], kind: ['log', 'DoViewChange-log'] }).some(
+          ({ details }) => details['call'] !== 'onStartView',
+        ),
+    },
+  ],
+};
