@@ -4,7 +4,7 @@ import { mapInBatches } from '../harness/suite/in-batches.ts';
 import { searchForFailure } from '../runner/fuzz.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { realBundle } from '../testing/workbook.ts';
-import { designsIn } from '../workbook/designs-in.ts';
+import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';
 import { hasFuzzTargets, withFuzzTest } from '../workbook/fuzz-targets.ts';
 import { gradingInputs, type MeasurementCache } from './cache.ts';
@@ -29,25 +29,30 @@ export async function measureFuzzing(
     await gradingInputs(root, id),
     ...designs.map(([, file]) => readFileSync(file, 'utf8')),
   ];
-  return cached(`${id}-fuzz`, inputs.join('\n'), async () => {
+  return cached(`${id}-fuzzing`, inputs.join('\n'), async () => {
     const toolkit = toolkitIn(realBundle());
     const failed: string[] = [];
     let runs = 0;
     await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
       const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
-      const { cases, failingSeed, result } = await searchForFailure({
+      const request = {
         root,
         toolkit,
         task: withFuzzTest({ ...task, submission }),
         workers: 1,
         firstSeed: SEEDS.first + i * SEEDS.perDesign,
-        seeds: null,
         savedSeeds: [],
-        isTimeUp: () => performance.now() >= endsAt,
-      });
+      };
+      const isTimeUp = (): boolean => performance.now() >= endsAt;
+      const { cases, failingSeed, result } = await searchForFailure({ ...request, seeds: null, isTimeUp });
       if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
       else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
       runs += cases;
+      if (name !== REFERENCE) return;
+      // A case that the reference fails is discarded, and only a search that runs to its end reports those.
+      const repeated = await searchForFailure({ ...request, seeds: cases });
+      for (const { seed } of repeated.result.tasks[0]?.tests.at(-1)?.suiteFaults ?? [])
+        failed.push(`${name}: seed ${seed}`);
     });
     log(`${id}: ${runs} generated cases; failures: ${failed.join(', ') || 'none'}`);
     return { designs: designs.length, tests: designs.length, runs, failed };
