@@ -8,7 +8,7 @@ const NONCE = 2;
 function logIn(view: number, length: number): Command[] {
   return Array.from({ length }, (_, i) => ({
     op: 'put',
-    key: String.fromCharCode(97 + i) + (i < 2 ? '' : view),
+    key: String.fromCharCode(97 + i) + (i < 2 ? '' : String(view)),
     value: i,
   }));
 }
