@@ -16,6 +16,8 @@ export interface TraceFormatter {
   readonly value?: (field: string, value: unknown) => string | undefined;
   /** Summarizes a node's persistent state. */
   readonly disk: (state: StateCopy) => string;
+  /** Set if the protocol's nodes have no disk, so that a restart is described without one. */
+  readonly isDiskless?: true;
   /** Describes a step's state changes, one per line. */
   readonly changes: (event: StepEvent) => string[];
   /** Returns the changed field that labels the step in a diagram. The default label is the last line of `changes`. */

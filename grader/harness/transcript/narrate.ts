@@ -1,6 +1,6 @@
 import { canonicalText } from '../kernel/plain.ts';
 import { isClient, type NodeEvent } from '../node/node.ts';
-import type { EmittedEffect, Link, TraceEvent } from '../trace/events.ts';
+import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
 import { short } from '../kernel/short.ts';
 import { type StepEvent } from '../protocol/trace-formatter.ts';
@@ -14,6 +14,7 @@ import {
   describeRequest,
   formatterOf,
 } from './describe.ts';
+import { presentationOf } from '../protocol/registry.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
 export function narrate(event: TraceEvent): string[] {
@@ -32,7 +33,7 @@ export function narrate(event: TraceEvent): string[] {
     case 'crash':
       return [`${event.node} crashes${event.unsent > 0 ? `; ${event.unsent} of its effects had not left` : ''}`];
     case 'restart':
-      return [`${event.node} restarts from its disk: ${describeDisk(event.state)}`];
+      return [`${event.node} ${describeRestart(event.state)}`];
     case 'pause':
       return [`${event.node} pauses`];
     case 'resume':
@@ -217,4 +218,10 @@ function isTurningPoint(event: TraceEvent): boolean {
     default:
       return event.kind !== 'network' && event.kind !== 'written';
   }
+}
+
+function describeRestart(state: StateCopy): string {
+  return presentationOf(state).formatter.isDiskless
+    ? 'restarts with an empty memory'
+    : `restarts from its disk: ${describeDisk(state)}`;
 }

@@ -1,7 +1,7 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
-import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
 import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import { isStamped } from './messages.ts';
 import { isActivePrimary } from './normal-operation.ts';
@@ -58,6 +58,7 @@ export const vrFormatter: TraceFormatter = {
   value: (field, value) =>
     field === 'log' && Array.isArray(value) && isRecord(value[0]) && 'op' in value[0] ? formatLog(value) : undefined,
   disk: () => 'nothing',
+  isDiskless: true,
   changes: describeChanges,
   isTurningPoint: (step) => changesStatus(step) || step.changed.includes('commitNumber'),
   isProgress: (step) => !changesStatus(step),
@@ -67,12 +68,13 @@ export const vrFormatter: TraceFormatter = {
 };
 
 export const vrDiagram: DiagramAdapter = {
-  fields: (state) =>
-    Object.fromEntries(
-      ['status', 'view', 'lastNormalView', 'log', 'commitNumber']
-        .filter((field) => field in state)
-        .map((field) => [field, formatValue(state[field])]),
-    ),
+  fields: ({ status, view, lastNormalView, log, commitNumber }) => ({
+    'status': formatIfDefined(status),
+    'view': formatIfDefined(view),
+    'last normal': formatIfDefined(lastNormalView),
+    'log': log === undefined ? undefined : formatLog(log),
+    'committed': formatIfDefined(commitNumber),
+  }),
   standing: (state, eraOf, node) => {
     const replica = state as unknown as Replica;
     if (!('status' in state)) return undefined;

@@ -20,6 +20,7 @@ import { fieldsOf, eraRoleOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
 import { MessageTracker } from './message-tracker.ts';
 import '../../protocols/index.ts';
+import { presentationOf } from '../../harness/protocol/registry.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type RowDraft = { -readonly [Field in keyof DiagramRow]: DiagramRow[Field] } & { lines: string[] };
@@ -100,7 +101,11 @@ class DiagramBuilder {
         this.#show(event.node, 'state', {});
         return this.#show(event.node, 'disk', event.disk);
       case 'restart':
-        this.#startRow(event, 'restart', 'restarts from its disk');
+        this.#startRow(
+          event,
+          'restart',
+          presentationOf(event.state).formatter.isDiskless ? 'restarts' : 'restarts from its disk',
+        );
         return this.#show(event.node, 'state', event.state);
       default:
         this.#startRow(event, event.kind, event.kind === 'pause' ? 'pauses' : 'resumes');
