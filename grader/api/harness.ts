@@ -201,5 +201,16 @@ export type {
 } from '../protocols/viewstamped/messages.ts';
 export type { VrContext, VrPart } from '../protocols/viewstamped/parts.ts';
 export type { VrState } from '../protocols/viewstamped/state.ts';
+export type {
+  Expire,
+  LockCommand,
+  LockEntry,
+  LockRequest,
+  LockResult,
+  StorageRead,
+  StorageReply,
+  StorageWrite,
+} from '../protocols/lock-service/messages.ts';
+export type { LockServicePart, LockState, StorageState } from '../protocols/lock-service/parts.ts';
 export type { Signed, Signer, SigningContext } from '../harness/node/signing.ts';
 export { countCopy as $countCopy, countIteration as $countIteration } from '../harness/cluster/step-limits.ts';

@@ -141,6 +141,11 @@ export { viewChangeSpace } from '../protocols/view-change/space.ts';
 export { initialCheckpoint } from '../protocols/view-change/state.ts';
 export { vrInvariants, vrRules } from '../protocols/viewstamped/rules.ts';
 export { vrSpace } from '../protocols/viewstamped/space.ts';
+export { increment } from '../protocols/lock-service/client.ts';
+export { formatLockCommand } from '../protocols/lock-service/presentation.ts';
+export { lockInvariants, lockRules } from '../protocols/lock-service/rules.ts';
+export { lockSpace } from '../protocols/lock-service/space.ts';
+export { checkLockResult, noLocks } from '../protocols/lock-service/specification.ts';
 
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;

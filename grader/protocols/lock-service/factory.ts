@@ -1,0 +1,31 @@
+import type { ProtocolView } from '../../harness/cluster/scenario.ts';
+import { frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { raftView } from '../raft/view.ts';
+import { assembleLockService } from './assemble.ts';
+import { increment } from './client.ts';
+import { createFixture } from './fixture.ts';
+import type { LockServiceParts } from './parts.ts';
+import { lockInvariants, lockRules } from './rules.ts';
+
+export const lockServiceFactory: NodeFactory = {
+  tasks: { lockService: 'lock-service' },
+  partsWith: (part) => ['leader', 'follower', 'commitment', 'machine', 'election', 'live', 'noop', 'snapshots', part],
+  // Each pair shares a data format.
+  together: [
+    ['applyEntry', 'findExpired'],
+    ['onRead', 'onWrite'],
+  ],
+  programOf: (parts) => assembleLockService(parts as unknown as LockServiceParts),
+  benchOf: createFixture,
+  view: {
+    ...(raftView as unknown as ProtocolView),
+    // Progress means that every client completes an increment.
+    members: () => [],
+    lastOperations: [frozenCopy(increment('a'))],
+    isSuccess: (answer) => isRecord(answer) && answer['ok'] === true,
+    doublesClients: true,
+    liveness: lockRules.progress,
+  },
+  byHand: () => ({ servers: 4, clients: 2, requests: () => [increment('a')], checkers: lockInvariants }),
+};

@@ -1,0 +1,17 @@
+import type { Protocol } from '../../harness/protocol/protocol.ts';
+import { lockCheckers } from './checkers.ts';
+import { lockServiceFactory } from './factory.ts';
+import { lockDiagram, lockFormatter } from './presentation.ts';
+
+/** Leases and fencing tokens on Raft, for the `lock-service` elective. */
+export const lockService = {
+  name: 'Lock service',
+  factories: [lockServiceFactory],
+  checkers: lockCheckers,
+  presentation: {
+    recognizes: (state) => 'fences' in state || 'lockPhase' in state,
+    formatter: lockFormatter,
+    diagram: lockDiagram,
+    observe: () => ({}),
+  },
+} satisfies Protocol;

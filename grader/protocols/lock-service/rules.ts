@@ -1,0 +1,26 @@
+import type { Rule } from '../../harness/trace/checker.ts';
+
+export const lockRules = {
+  results: {
+    id: 'LOCK-RESULTS',
+    name: 'The log alone decides who holds a lock',
+    source: 'Raft §2; Burrows 2006, §2.4',
+  },
+  tokens: { id: 'RISING-TOKENS', name: 'Each grant of a lock has a higher token', source: 'Burrows 2006, §2.4' },
+  retries: { id: 'LOCK-ONCE', name: 'A retried request takes effect once', source: 'Raft thesis §6.3' },
+  lease: {
+    id: 'FULL-LEASE',
+    name: 'A lease expires when its time has passed, and not before',
+    source: 'Burrows 2006, §2.8, §2.9',
+  },
+  fencing: {
+    id: 'FENCING',
+    name: 'A resource refuses tokens below the highest that it has seen',
+    source: 'Burrows 2006, §2.4',
+  },
+  updates: { id: 'NO-LOST-UPDATE', name: 'No increment under the lock is lost', source: 'Burrows 2006, §2.4' },
+  progress: { id: 'LIVE', name: 'Progress', source: 'Burrows 2006, §2.8' },
+} as const satisfies Record<string, Rule>;
+
+/** The checkers that every correct solution satisfies, causes before their consequences. */
+export const lockInvariants: readonly string[] = ['LOCK-RESULTS', 'FULL-LEASE', 'FENCING', 'NO-LOST-UPDATE'];

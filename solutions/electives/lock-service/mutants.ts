@@ -1,0 +1,144 @@
+/** Edits that introduce each common mistake into the reference. */
+export const mutants = [
+  {
+    mistake: 'LS-LOCAL-CLOCK',
+    edits: [
+      {
+        find: "if (command.op === 'expire') return execute(state, entry);",
+        replace:
+          "if (command.op === 'expire') return execute(state, entry);\nfor (const { lock } of findExpired(state, _ctx)) leasesOf(state).delete(lock);",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-LOCAL-CLOCK',
+    second: true,
+    edits: [
+      {
+        find: 'return expired;',
+        replace: 'for (const { lock } of expired) leasesOf(state).delete(lock);\nreturn expired;',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    edits: [{ find: 'lease?.client !== command.client || lease.token !== command.token', replace: '!lease' }],
+  },
+  {
+    mistake: 'LS-NOT-OWNER',
+    second: true,
+    edits: [
+      {
+        find: 'lease?.client !== command.client || lease.token !== command.token',
+        replace: 'lease?.client !== command.client',
+      },
+    ],
+  },
+  { mistake: 'LS-RETRY', edits: [{ find: 'if (last?.seq === command.seq) return last.result;', replace: '' }] },
+  {
+    mistake: 'LS-RETRY',
+    second: true,
+    edits: [{ find: "state.machine['sessions']", replace: "state.own['sessions']" }],
+  },
+  {
+    mistake: 'LS-TOKEN-RESET',
+    edits: [{ find: 'const token = index;', replace: 'const token = (leases.get(command.lock)?.token ?? 0) + 1;' }],
+  },
+  {
+    mistake: 'LS-TOKEN-RESET',
+    second: true,
+    edits: [{ find: 'const token = index;', replace: 'const token = command.seq;' }],
+  },
+  {
+    mistake: 'LS-LOCAL-TOKEN',
+    edits: [
+      {
+        find: 'const token = index;',
+        replace: "const token = Number(state.own['token'] ?? 0) + 1;\nstate.own['token'] = token;",
+      },
+    ],
+  },
+  {
+    mistake: 'LS-LOCAL-TOKEN',
+    second: true,
+    edits: [
+      { find: 'const token = index;', replace: "const token = index - Number((state.own['first'] ??= index)) + 1;" },
+    ],
+  },
+  { mistake: 'LS-STALE-EXPIRY', edits: [{ find: 'lease?.since !== command.since', replace: '!lease' }] },
+  { mistake: 'LS-STALE-EXPIRY', second: true, edits: [{ find: '{ ...lease, since: index,', replace: '{ ...lease,' }] },
+  {
+    mistake: 'LS-INHERITED',
+    edits: [
+      { find: "(state.own['deadlines']", replace: "(state.machine['deadlines']" },
+      { find: "state.own['deadlines'] =", replace: "state.machine['deadlines'] =" },
+    ],
+  },
+  {
+    mistake: 'LS-INHERITED',
+    second: true,
+    edits: [
+      {
+        find: "if (command.op === 'expire') return execute(state, entry);",
+        replace: "state.own['hasApplied'] = true;\nif (command.op === 'expire') return execute(state, entry);",
+      },
+      {
+        find: 'const expired: Expire[] = [];',
+        replace: "const expired: Expire[] = [];\nif (!state.own['hasApplied']) return expired;",
+      },
+    ],
+  },
+  { mistake: 'LS-OLD-DEADLINE', edits: [{ find: 'const key = lease.since;', replace: 'const key = lease.token;' }] },
+  {
+    mistake: 'LS-OLD-DEADLINE',
+    second: true,
+    edits: [{ find: '{ ...lease, since: index, ttlMs: command.ttlMs }', replace: '{ ...lease, since: index }' }],
+  },
+  {
+    mistake: 'LS-UNFENCED',
+    edits: [{ find: 'return token < Number(state.fences[lock] ?? 0);', replace: 'return false;' }],
+  },
+  {
+    mistake: 'LS-UNFENCED',
+    second: true,
+    edits: [
+      {
+        find: 'return token < Number(state.fences[lock] ?? 0);',
+        replace: 'return String(token) < String(state.fences[lock] ?? 0);',
+      },
+    ],
+  },
+  {
+    mistake: 'LS-READ-UNFENCED',
+    edits: [
+      { find: '  raiseFence(state, request, ctx);\n  return { ok: true, value', replace: '  return { ok: true, value' },
+    ],
+  },
+  {
+    mistake: 'LS-READ-UNFENCED',
+    second: true,
+    edits: [
+      {
+        find: '  raiseFence(state, request, ctx);\n  return { ok: true, value',
+        replace: '  state.fences[request.lock] ??= request.token;\n  return { ok: true, value',
+      },
+    ],
+  },
+  { mistake: 'LS-NOT-PERSISTED', edits: [{ find: 'void ctx.persist();', replace: '' }] },
+  {
+    mistake: 'LS-NOT-PERSISTED',
+    second: true,
+    edits: [
+      {
+        find: '  state.fences[lock] = token;\n  void ctx.persist();',
+        replace: '  void ctx.persist();\n  state.fences[lock] = token;',
+      },
+    ],
+  },
+  { about: 'refuses the current token', edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
+  { about: 'never reports an expiry', edits: [{ find: 'known[key] ?? ', replace: '' }] },
+  {
+    about: 'expires a lease at a quarter of its time',
+    edits: [{ find: 'ctx.now() + lease.ttlMs', replace: 'ctx.now() + lease.ttlMs / 4' }],
+  },
+];

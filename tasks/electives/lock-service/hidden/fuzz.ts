@@ -1,0 +1,74 @@
+import {
+  drawCounter,
+  drawList,
+  edgeValues,
+  lockRules,
+  lockSpace,
+  property,
+  swarm,
+  type FuzzTarget,
+  type Random,
+} from '#harness/suite';
+import type { LockRequest } from '#tasks/electives/lock-service';
+import { LogHistory } from './log-history.ts';
+import { read, storageRow, write, type StorageEvent } from './storage-rows.ts';
+
+const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
+const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);
+const drawTtl = (random: Random): number => random.pick([400, 100, 2000]);
+
+/** Draws a command, which mostly refers to a recent request for a lease. */
+function drawCommand(random: Random, history: LogHistory): LogHistory {
+  const op = random.pick(['acquire', 'release', 'renew', 'expire', 'expire', 'retry'] as const);
+  if (op === 'acquire') return history.acquire(drawClient(random), drawLock(random), drawTtl(random));
+  const { commands } = history;
+  if (op === 'retry') return history.retry(random.between(Math.max(1, commands.length - 3), commands.length));
+  const entries = commands.flatMap((one, i) =>
+    one.op === 'acquire' || (op === 'expire' && one.op === 'renew') ? i + 1 : [],
+  );
+  const entry = random.pick(entries.slice(-3));
+  const { lock, client: requester } = commands[entry - 1] as LockRequest;
+  if (op === 'expire') return history.expire(entry, lock);
+  const client = random.chance(0.2) ? drawClient(random) : requester;
+  return op === 'renew' ? history.renew(client, entry, lock, drawTtl(random)) : history.release(client, entry, lock);
+}
+
+export const anyLog = property({
+  rule: lockRules.results,
+  row: (random) => {
+    const history = new LogHistory(drawCounter(random) % 1000).acquire('C1');
+    drawList(random, 20, () => {
+      if (random.chance(0.1)) history.failOver(random.pick([0, 20_000, -20_000]));
+      if (random.chance(0.3)) history.wait(random.pick([50, 350, 450, 2500]));
+      return random.chance(0.35) ? history.poll() : drawCommand(random, history);
+    });
+    return history.row(
+      'generated',
+      'a generated log',
+      'Results depend only on the entries, and each lease lasts its ttlMs on this server’s clock.',
+    );
+  },
+});
+
+export const anyAccesses = property({
+  rule: lockRules.fencing,
+  weight: 4,
+  row: (random) => {
+    const base = drawCounter(random, 1);
+    const drawEvent = (): StorageEvent => {
+      const token = base + random.between(0, 4);
+      if (random.chance(0.2)) return 'restart';
+      return random.chance(0.5)
+        ? write(token, random.pick(edgeValues), drawLock(random))
+        : read(token, drawLock(random));
+    };
+    return storageRow(
+      'generated',
+      'generated accesses',
+      [...drawList(random, 12, drawEvent), read(base + 4)],
+      'Only a token below the highest one for that lock is refused, even after a restart.',
+    );
+  },
+});
+
+export const targets: readonly FuzzTarget[] = [swarm(lockSpace), anyLog, anyAccesses];

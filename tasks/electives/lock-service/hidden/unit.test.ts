@@ -1,0 +1,235 @@
+import { lockRules, sample, table, test } from '#harness/suite';
+import { anyAccesses, anyLog } from './fuzz.ts';
+import { LogHistory } from './log-history.ts';
+import { read, storageRow, write } from './storage-rows.ts';
+
+/** C1 has acquired the lock `a` in entry 1. */
+const held = (): LogHistory => new LogHistory().acquire('C1');
+
+test('grants a lock to one client at a time', () => {
+  const holder = 'Only the holder, with its current token, may renew or release a lock.';
+  return table({
+    rule: lockRules.results,
+    rows: [
+      held()
+        .acquire('C2')
+        .acquire('C1')
+        .acquire('C2', 'b')
+        .row('basic', 'competing acquires', 'A lock has one holder, and locks are independent.'),
+      held().renew('C1', 1).acquire('C2').release('C1', 1).row('basic', 'a renewal and a release', holder),
+      held().release('C1', 1).release('C1', 1).renew('C1', 1).release('C1', 1, 'b').row('free', 'a free lock', holder),
+      held()
+        .release('C2', 1)
+        .renew('C2', 1)
+        .acquire('C3')
+        .row('not-owner', 'another client with the right token', holder),
+      held()
+        .expire(1)
+        .acquire('C2')
+        .release('C1', 1)
+        .renew('C1', 1)
+        .acquire('C3')
+        .row('not-owner', 'a former holder', holder),
+      held()
+        .expire(1)
+        .acquire('C1')
+        .release('C1', 1)
+        .renew('C1', 1)
+        .acquire('C3')
+        .row('not-owner', 'the holder with its previous token', holder),
+    ],
+  });
+});
+
+test('raises the token with every grant', () => {
+  const because = 'The storage server can tell the new holder from the old one only by a higher token.';
+  return table({
+    rule: lockRules.tokens,
+    rows: [
+      held()
+        .release('C1', 1)
+        .acquire('C2')
+        .release('C2', 3)
+        .acquire('C2')
+        .row('same-server', 'after a release', because),
+      held().expire(1).acquire('C2').row('same-server', 'after an expiry', because),
+      held()
+        .release('C1', 1)
+        .acquire('C2')
+        .release('C2', 3)
+        .failOver(-20_000)
+        .acquire('C3')
+        .row('new-server', 'after a change of leader', because),
+    ],
+  });
+});
+
+test('answers a retry as it did the first time', () => {
+  const because =
+    'A copy of a client’s latest request gets the original result, and an older one gets stale. Neither has an effect.';
+  return table({
+    rule: lockRules.retries,
+    rows: [
+      held().retry(1).row('retry', 'an acquire whose reply was lost', because),
+      held().expire(1).retry(1).acquire('C2').row('retry', 'an acquire whose lease has expired since', because),
+      held().acquire('C2').release('C1', 1).retry(2).row('retry', 'an acquire that had failed', because),
+      held().release('C1', 1).retry(2).row('retry', 'a release', because),
+      held()
+        .release('C1', 1)
+        .retry(1)
+        .retry(2)
+        .acquire('C2')
+        .row('retry', 'an acquire that arrives after its release', because),
+      held().acquire('C1', 'b').retry(1).row('retry', 'an older request for another lock', because),
+      held().failOver().retry(1).row('retry', 'a retry at a new leader', because),
+      held().renew('C1', 1).retry(2).expire(2).row('retried-renewal', 'a renewal', because),
+    ],
+  });
+});
+
+test('ends a lease only by an expire entry for it', () => {
+  const clock = 'Other replicas apply these entries at other times, and must get the same results.';
+  const stale = 'The leader proposed this expiry for a lease that has ended since.';
+  return table({
+    rule: lockRules.results,
+    rows: [
+      held().expire(1).expire(1).expire(1, 'b').renew('C1', 1).row('expire', 'an expiry', 'It frees the lock once.'),
+      held()
+        .poll()
+        .wait(5000)
+        .acquire('C2')
+        .renew('C1', 1)
+        .row('clock', 'a replica that applies the entries slowly', clock),
+      held()
+        .poll()
+        .wait(5000)
+        .poll()
+        .acquire('C2')
+        .release('C1', 1)
+        .row('clock', 'an expiry is proposed, but not applied', clock),
+      held()
+        .renew('C1', 1)
+        .expire(1)
+        .acquire('C2')
+        .expire(2)
+        .row('stale-expiry', 'a renewal is ahead of the expiry', stale),
+      held()
+        .release('C1', 1)
+        .acquire('C2')
+        .expire(1)
+        .acquire('C3')
+        .row('stale-expiry', 'the lock has a new holder', stale),
+    ],
+  });
+});
+
+test('reports a lease when its time has passed', async () => {
+  const full = 'Each lease lasts its own ttlMs, and is reported from then until it ends.';
+  const local = 'This server doesn’t know how old the lease is, so it counts the whole ttlMs on its own clock.';
+  await table({
+    rule: lockRules.lease,
+    rows: [
+      new LogHistory()
+        .poll()
+        .acquire('C1')
+        .poll()
+        .wait(399)
+        .poll()
+        .wait(2)
+        .poll()
+        .wait(50)
+        .poll()
+        .expire(1)
+        .poll()
+        .row('plain-lease', 'one lease', full),
+      held()
+        .acquire('C2', 'b', 100)
+        .acquire('C3', 'c', 2000)
+        .poll()
+        .wait(150)
+        .poll()
+        .wait(300)
+        .poll()
+        .row('plain-lease', 'three leases', full),
+      held()
+        .poll()
+        .wait(300)
+        .renew('C1', 1, 'a', 800)
+        .poll()
+        .wait(750)
+        .poll()
+        .wait(100)
+        .poll()
+        .row('next-lease', 'a longer renewal', full),
+      held().poll().renew('C1', 1, 'a', 100).poll().wait(150).poll().row('next-lease', 'a shorter renewal', full),
+      held()
+        .poll()
+        .wait(300)
+        .release('C1', 1)
+        .acquire('C2')
+        .poll()
+        .wait(350)
+        .poll()
+        .row('next-lease', 'a new holder', full),
+      held()
+        .poll()
+        .wait(300)
+        .retry(1)
+        .acquire('C2')
+        .renew('C2', 1)
+        .poll()
+        .wait(150)
+        .poll()
+        .row('no-extension', 'a retry and failed requests', full),
+      ...[20_000, -20_000].map((offsetMs) =>
+        held()
+          .poll()
+          .failOver(offsetMs)
+          .poll()
+          .wait(350)
+          .poll()
+          .wait(100)
+          .poll()
+          .row('inherited', `a new leader whose clock is ${offsetMs > 0 ? 'ahead' : 'behind'}`, local),
+      ),
+    ],
+  });
+  await sample(anyLog, 60);
+});
+
+test('refuses outdated tokens at the storage server', () => {
+  const because = 'Only a token below the highest one seen for that lock is refused, and a refusal changes nothing.';
+  return table({
+    rule: lockRules.fencing,
+    rows: [
+      storageRow('same-token', 'one holder', [read(3), write(3, 1), write(3, 0), read(3)], because),
+      storageRow(
+        'after-write',
+        'a late write',
+        [write(9, 'x'), write(10, 'y'), write(9, 'z'), write(9, 'z'), read(10)],
+        because,
+      ),
+      storageRow('after-write', 'a late read', [write(5, 'x'), read(3), write(4, 'y')], because),
+      storageRow(
+        'after-read',
+        'the new holder has only read',
+        [read(1), read(2), write(1, 1), write(2, 1)],
+        'The new holder’s write is based on what it read, and would overwrite the late one.',
+      ),
+      storageRow('two-locks', 'two locks', [write(7, 'x'), write(2, 'y', 'b'), read(7), read(2, 'b')], because),
+    ],
+  });
+});
+
+test('keeps tokens and values through a storage crash', async () => {
+  const because = 'The reply promised this, so it must be on disk.';
+  await table({
+    rule: lockRules.fencing,
+    rows: [
+      storageRow('restart', 'after a write', [write(2, 'x'), 'restart', write(1, 'y'), read(2)], because),
+      storageRow('restart', 'after a read', [write(1, 'x'), read(2), 'restart', write(1, 'y')], because),
+      storageRow('restart', 'after a write with a known token', [read(2), write(2, 'x'), 'restart', read(2)], because),
+    ],
+  });
+  await sample(anyAccesses, 30);
+});

@@ -1,0 +1,26 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'LS-NOT-PERSISTED',
+  title: 'the storage server forgets a token or value in a crash',
+  symptom: 'After a restart it accepts a former holder, or has lost an acknowledged write.',
+  why: 'Reads don’t usually write to disk, and persist saves only what has changed before the call.',
+  fix: 'Persist after every change to fences or values.',
+  hints: [
+    'The server restarts right after your reply. What is on its disk?',
+    'A reply may promise only what survives a crash, like a vote in Raft (Fig. 2).',
+    'In both handlers, change state.fences and state.values first, and call ctx.persist last.',
+  ],
+  source: 'Burrows 2006, §2.4',
+  affects: ['onRead', 'onWrite'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'replies are wrong only after a restart',
+      seen: ({ rows }) =>
+        rows({ tag: 'restart' }).length > 0 &&
+        rows({ tag: ['same-token', 'after-write', 'after-read', 'two-locks'] }).length === 0,
+    },
+  ],
+};

@@ -1,0 +1,25 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'LS-OLD-DEADLINE',
+  title: 'a new lease is timed like the one before it',
+  symptom: 'A holder loses its lock right after a successful renewal.',
+  why: 'The lock and the token are unchanged, so it looks like the same lease.',
+  fix: 'Start a new deadline, with the new ttlMs, for each successful acquire and renew.',
+  hints: [
+    'C1 renews 10 ms before its deadline. When should the leader propose an expiry?',
+    'A renewal moves the end of the lease (Burrows 2006, §2.8).',
+    'Store the renewal’s ttlMs, and tie each deadline to the index of the lease’s entry.',
+  ],
+  source: 'Burrows 2006, §2.8',
+  affects: ['applyEntry', 'findExpired'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a second lease on a lock ends too early',
+      seen: ({ rows }) =>
+        rows({ tag: 'next-lease', kind: 'early' }).length > 0 && rows({ tag: 'plain-lease' }).length === 0,
+    },
+  ],
+};

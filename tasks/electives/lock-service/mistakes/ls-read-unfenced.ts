@@ -1,0 +1,26 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'LS-READ-UNFENCED',
+  title: 'a read does not raise the highest token',
+  symptom: 'The old holder’s write lands between the new holder’s read and write, and is lost.',
+  why: 'A read changes no data, so it seems to need no record.',
+  fix: 'Record and persist the token of every accepted request.',
+  hints: [
+    'C2 has read the counter, and C1’s late write arrives. What will C2 write?',
+    'The resource compares with the latest sequencer that it has seen, in any request (Burrows 2006, §2.4).',
+    'Store the token in onRead as you do in onWrite.',
+  ],
+  source: 'Burrows 2006, §2.4',
+  affects: ['onRead', 'onWrite'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a lower token is accepted only after a read',
+      seen: ({ rows }) =>
+        rows({ tag: 'after-read', kind: 'ok', details: { isAccepted: true } }).length > 0 &&
+        rows({ tag: 'after-write' }).length === 0,
+    },
+  ],
+};
