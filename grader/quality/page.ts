@@ -101,6 +101,7 @@ function electiveSection(): readonly string[] {
         ['membership', '5ebd34c4', '1 of 3', '6 of 8', '6 of 8'],
         ['view-change', 'acee7c8a', '3 of 3', '8 of 8', '5 of 8'],
         ['viewstamped', '345d6a11', '3 of 3', '8 of 8', '6 of 8'],
+        ['lock-service', '9a691f59', '3 of 3', '7 of 8', '5 of 8'],
       ],
     ),
   ];

@@ -103,6 +103,15 @@ export const mutants = [
     second: true,
     edits: [
       {
+        find: "  if (isOutdated(state, request)) return { ok: false, error: 'fenced' };\n  state.values",
+        replace: '  state.values',
+      },
+    ],
+  },
+  {
+    about: 'compares tokens as text',
+    edits: [
+      {
         find: 'return token < Number(state.fences[lock] ?? 0);',
         replace: 'return String(token) < String(state.fences[lock] ?? 0);',
       },

@@ -55,12 +55,11 @@ export const anyAccesses = property({
   weight: 4,
   row: (random) => {
     const base = drawCounter(random, 1);
+    const values = [random.pick(edgeValues), random.pick(edgeValues)];
     const drawEvent = (): StorageEvent => {
       const token = base + random.between(0, 4);
       if (random.chance(0.2)) return 'restart';
-      return random.chance(0.5)
-        ? write(token, random.pick(edgeValues), drawLock(random))
-        : read(token, drawLock(random));
+      return random.chance(0.5) ? write(token, random.pick(values), drawLock(random)) : read(token, drawLock(random));
     };
     return storageRow(
       'generated',

@@ -227,6 +227,12 @@ test('keeps tokens and values through a storage crash', async () => {
     rule: lockRules.fencing,
     rows: [
       storageRow('restart', 'after a write', [write(2, 'x'), 'restart', write(1, 'y'), read(2)], because),
+      storageRow(
+        'restart',
+        'after a write of the same value',
+        [write(1, 'x'), write(2, 'x'), 'restart', read(1)],
+        because,
+      ),
       storageRow('restart', 'after a read', [write(1, 'x'), read(2), 'restart', write(1, 'y')], because),
       storageRow('restart', 'after a write with a known token', [read(2), write(2, 'x'), 'restart', read(2)], because),
     ],
