@@ -69,8 +69,11 @@ export function stepClient(state: LockClient, event: NodeEvent, ctx: Context): v
 
 function receive(state: LockClient, { ok, error, token, value, leaderId }: Reply, ctx: Context): void {
   if (error === 'not-leader' || error === 'unknown') return redirect(state, leaderId, ctx);
-  // The timer will send a new request.
-  if (error === 'held') return void state.seq++;
+  if (error === 'held') {
+    // The timer will send a new request.
+    state.seq++;
+    return;
+  }
   if (state.lockPhase === 'release') return finish(state, { ok: true, value: state.value }, ctx);
   if (!ok) return finish(state, { ok: false, error: String(error) }, ctx);
   if (state.lockPhase === 'acquire') state.token = token ?? 0;
