@@ -38,8 +38,10 @@ export function resolveStage(
   task: Pick<Task, 'id' | 'manifest'>,
   { servers: count, byzantine }: StageArguments,
 ): Stage | undefined {
+  const { part } = task.manifest;
+  const { serversMin = 1 } = nodeFactoryOf(part).byHand?.(part) ?? {};
   const size: Stage | undefined =
-    count === undefined ? undefined : { servers: requireInteger('--servers', count, 1, NODES_MAX) };
+    count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMin, NODES_MAX) };
   return byzantine === undefined ? size : { ...size, ...byzantineStage(task, byzantine, size) };
 }
 

@@ -44,6 +44,8 @@ export interface NodeFactory {
 
 export interface ManualPlaySetup {
   readonly servers: number;
+  /** The lowest value of `--servers`. Defaults to 1. */
+  readonly serversMin?: number;
   /** The number of client nodes. Omitted if requests are injected directly into servers. */
   readonly clients?: number;
   /** Returns the client requests that the player can send, given how many were sent before. */

@@ -27,5 +27,5 @@ export const lockServiceFactory: NodeFactory = {
     doublesClients: true,
     liveness: lockRules.progress,
   },
-  byHand: () => ({ servers: 4, clients: 2, requests: () => [increment('a')], checkers: lockInvariants }),
+  byHand: () => ({ servers: 4, serversMin: 2, clients: 2, requests: () => [increment('a')], checkers: lockInvariants }),
 };

@@ -41,5 +41,5 @@ export const viewChangeFactory: NodeFactory = {
       servers.flatMap(({ id, state }) => ('status' in state ? `${id} is ${describeView(state)}` : [])).join('; '),
     liveness: viewChangeRules.progress,
   },
-  byHand: () => ({ ...pbftPlayConfig, checkers: viewChangeInvariants }),
+  byHand: () => ({ ...pbftPlayConfig, serversMin: 4, checkers: viewChangeInvariants }),
 };

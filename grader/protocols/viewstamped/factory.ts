@@ -38,5 +38,5 @@ export const viewstampedFactory: NodeFactory = {
   benchOf: (module, parts) =>
     fixtureProgram<Replica>(module, parts, { fresh: freshReplica, durable: [], contextOf: vrContext }),
   view: view as unknown as ProtocolView,
-  byHand: () => ({ servers: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
+  byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
 };
