@@ -4,17 +4,18 @@ import { lastIndexOf, termOf } from '../raft/accessors.ts';
 import { dispatch, finishStep, notifyOnApply } from '../raft/assemble.ts';
 import { lastDurableIndex } from '../raft/replication.ts';
 import { adaptParts, type ServerContext } from './adapt-parts.ts';
-import { withCheckedResults } from './checked-part.ts';
+import { withCheckedAppend, withCheckedResults } from './checked-part.ts';
 import { isChangeRequest, type MembershipPart, type MembershipParts } from './parts.ts';
 import { freshMembershipState, membershipDurableFields, type ServerState } from './state.ts';
 
 /** Builds a Raft server, with no-ops and snapshots, whose membership part decides who counts and who is contacted. */
 export function assembleMembership(supplied: MembershipParts): NodeProgram<ServerState> {
   const membership = withCheckedResults(supplied.membership);
+  const log = withCheckedAppend(supplied.snapshots.log);
   const parts = adaptParts({ ...supplied, membership });
 
   const contextOf = (state: ServerState, context: Context): ServerContext => {
-    const ctx = Object.assign(context, { log: supplied.snapshots.log }) as ServerContext;
+    const ctx = Object.assign(context, { log }) as ServerContext;
     notifyOnApply(state, ctx, parts);
     return ctx;
   };

@@ -1,11 +1,16 @@
 import { short } from '../../harness/kernel/short.ts';
 import type { MembershipPart } from './parts.ts';
-import type { Configuration } from './state.ts';
+import type { Configuration, MembershipEntry } from './state.ts';
+import { requireSynchronous } from '../../harness/node/eventually.ts';
+import type { LogAccess } from '../raft/log.ts';
 
-/** Validates the results that the node stores or iterates over, so that an error names the function responsible. */
+/** Validates the results that the node relies on, so that an error names the function responsible. */
 export function withCheckedResults(part: MembershipPart): MembershipPart {
   return {
     ...part,
+    isQuorum: (...args) => requireSynchronous('isQuorum', part.isQuorum(...args)),
+    mayCampaign: (...args) => requireSynchronous('mayCampaign', part.mayCampaign(...args)),
+    admitsVote: (...args) => requireSynchronous('admitsVote', part.admitsVote(...args)),
     currentConfiguration: (state, ctx) =>
       copyConfiguration(part.currentConfiguration(state, ctx), 'currentConfiguration'),
     snapshotConfiguration: (state, ctx) =>
@@ -23,4 +28,17 @@ function copyConfiguration(result: Configuration | undefined, name: string): Con
   if (typeof result?.index !== 'number' || !Array.isArray(result.servers))
     throw new TypeError(`${name} must return { index, servers }, but returned ${short(result)}`);
   return { index: result.index, servers: result.servers.toSorted() };
+}
+
+/** Rejects a malformed configuration where it is appended, instead of where it is first read. */
+export function withCheckedAppend(log: LogAccess): LogAccess {
+  return {
+    ...log,
+    append(state, ...entries) {
+      for (const { command } of entries as readonly Partial<MembershipEntry>[])
+        if (command?.op === 'configure' && !Array.isArray(command.servers))
+          throw new TypeError(`A configure command needs an array in \`servers\`, but this one is ${short(command)}`);
+      log.append(state, ...entries);
+    },
+  };
 }

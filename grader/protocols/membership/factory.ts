@@ -11,6 +11,7 @@ import type { MembershipParts } from './parts.ts';
 import { membershipInvariants, membershipRules } from './rules.ts';
 import { addServer, removeServer } from './script.ts';
 import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
+import { withCheckedAppend } from './checked-part.ts';
 
 export const membershipFactory: NodeFactory = {
   tasks: { membership: 'membership' },
@@ -33,7 +34,7 @@ function createFixture(module: LoadedModule, parts: MembershipParts): NodeProgra
     ...fixtureProgram<MembershipState>(module, parts, {
       fresh: freshMembershipState,
       durable: membershipDurableFields,
-      contextOf: (_state, context) => Object.assign(context, { log: parts.snapshots.log }),
+      contextOf: (_state, context) => Object.assign(context, { log: withCheckedAppend(parts.snapshots.log) }),
     }),
     afterStep: (state, before) => {
       const server = state as MembershipState;

@@ -28,6 +28,7 @@ export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> 
 }
 
 export function viewChangeContext(state: Replica, context: Context): ViewChangeContext {
+  const viewBefore = state.view;
   const ctx: ViewChangeContext = Object.assign(pbftContext(state, context), {
     isStable: (checkpoint) => isStable(state, checkpoint, ctx),
     broadcast: (message) => {
@@ -40,6 +41,9 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
     enterView: (newView) => {
       if (!isNewView(newView))
         throw new TypeError(`ctx.enterView needs a signed NEW-VIEW with signed contents, but got ${short(newView)}`);
+      // This replica sent no VIEW-CHANGE, so the others may lack the quorum that starts their timers. If a faulty primary
+      // withheld its NEW-VIEW from them, they would wait for ever.
+      if (viewBefore < newView.view && newView.signer !== ctx.id) sendToPeers(newView, ctx);
       enterView(state, newView, ctx);
     },
     startTimer: () => {

@@ -10,6 +10,8 @@ import type { ViewChangeParts } from './parts.ts';
 import { describeView } from './presentation.ts';
 import { viewChangeInvariants, viewChangeRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
+import type { Context } from '../../harness/node/node.ts';
+import { withOverrides } from '../../harness/node/with-overrides.ts';
 
 /** An equivocating replica also hides its certificates, and drops a request from its NEW-VIEW. */
 const lies: Lies = {
@@ -22,6 +24,14 @@ const lies: Lies = {
   },
 };
 
+/** Counts the timer's starts in the state, because a table's judge can't see timer effects. */
+function fixtureContext(state: Replica & { timerStarts?: number }, context: Context): Context {
+  const setTimer = (): void => {
+    state.timerStarts = (state.timerStarts ?? 0) + 1;
+  };
+  return viewChangeContext(state, withOverrides(context, { setTimer }));
+}
+
 export const viewChangeFactory: NodeFactory = {
   tasks: { viewChange: 'view-change' },
   partsWith: (part) => ['pbft', part],
@@ -32,7 +42,7 @@ export const viewChangeFactory: NodeFactory = {
     fixtureProgram<Replica>(module, parts, {
       fresh: (_id, peers) => freshReplica(peers.length + 1),
       durable: [],
-      contextOf: viewChangeContext,
+      contextOf: fixtureContext,
     }),
   shell: { lies, isSigned: true },
   view: {

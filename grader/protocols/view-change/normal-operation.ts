@@ -35,9 +35,6 @@ export function receiveBallot(state: Replica, ballot: Signed<Ballot>, ctx: ViewC
 
 export function enterView(state: Replica, newView: Signed<NewView>, ctx: ViewChangeContext): void {
   const { view, viewChanges, prePrepares } = newView;
-  // This replica sent no VIEW-CHANGE, so the others may lack the quorum that starts their timers. If a faulty primary
-  // withheld its NEW-VIEW from them, they would wait for ever.
-  if (state.view < view) sendToPeers(newView, ctx);
   state.view = view;
   state.status = 'normal';
   for (const { checkpoint } of viewChanges)

@@ -71,7 +71,7 @@ function coverageLabels(step: StepEvent): string[] {
 /** Normal operation's messages fall through to PBFT's formatter. */
 export const viewChangeFormatter: TraceFormatter = {
   toldFields: ['view', 'status', 'prepared', 'checkpoint', 'lastExecuted'],
-  freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs'],
+  freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts'],
   disk: pbftFormatter.disk,
   changes: describeChanges,
   isTurningPoint: (step) => changesView(step) || step.changed.includes('lastExecuted'),

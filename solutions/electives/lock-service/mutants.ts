@@ -150,4 +150,8 @@ export const mutants = [
     about: 'expires a lease at a quarter of its time',
     edits: [{ find: 'ctx.now() + lease.ttlMs', replace: 'ctx.now() + lease.ttlMs / 4' }],
   },
+  {
+    about: 'makes applyEntry async',
+    edits: [{ find: 'export function applyEntry', replace: 'export async function applyEntry' }],
+  },
 ];

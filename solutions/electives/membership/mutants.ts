@@ -267,4 +267,12 @@ export const mutants = [
     about: 'keeps the old configuration with a new snapshot',
     edits: [{ find: 'return configurationAt(state, state.lastApplied);', replace: 'return state.baseConfiguration;' }],
   },
+  {
+    about: 'makes isQuorum async',
+    edits: [{ find: 'export function isQuorum', replace: 'export async function isQuorum' }],
+  },
+  {
+    about: 'misnames a configuration’s field',
+    edits: [{ find: "{ op: 'configure', servers }", replace: "{ op: 'configure', members: servers }" }],
+  },
 ];

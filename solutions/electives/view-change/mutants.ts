@@ -130,4 +130,8 @@ export const mutants = [
     edits: [{ find: 'if (!isValidViewChange(state, message, ctx)) return;', replace: '' }],
   },
   { about: 'trusts checkpoints', edits: [{ find: ' || !ctx.isStable(message.checkpoint)', replace: '' }] },
+  {
+    about: 'restarts a running timer',
+    edits: [{ find: 'ctx.startTimer();', replace: '{ ctx.stopTimer(); ctx.startTimer(); }' }],
+  },
 ];

@@ -88,7 +88,7 @@ function checkLog(
   if (term !== currentTerm || command?.op !== 'configure' || !isSameMembership(command.servers, appends))
     return [
       'wrong-entry',
-      `the leader appended ${canonicalText(first.entry)}; expected the configuration ${formatSet(appends)} in term ${currentTerm}`,
+      `the leader appended ${canonicalText(first.entry)}; expected ${canonicalText({ term: currentTerm, command: { op: 'configure', servers: appends } })}`,
     ];
   const isWritten = outcomes.some(
     ({ effects }, at) =>

@@ -14,6 +14,8 @@ import { A, altered, B, C, forged, formatPlan, type Cluster } from './messages.t
 
 type Outcome = CallOutcome<ViewChangeState>;
 type Problem = readonly [kind: string, text: string];
+/** The fixture adds `timerStarts`. */
+type TimerState = Pick<ViewChangeState, 'view' | 'timerMs'> & { readonly timerStarts?: number };
 type Position = Pick<ViewChangeState, 'view' | 'status'> & { readonly hasTimer: boolean };
 
 /** A call, and its required outcome. */
@@ -118,7 +120,8 @@ export class ReplicaHistory {
       ],
       judge: (outcomes) => {
         for (const [i, step] of steps.entries()) {
-          const [kind, text] = this.#check(step, outcomes[i] as Outcome, outcomes[i - 1]?.state.view ?? 0) ?? [];
+          const [kind, text] =
+            this.#check(step, outcomes[i] as Outcome, outcomes[i - 1]?.state ?? { view: 0, timerMs: TIMEOUT_MS }) ?? [];
           if (kind !== undefined)
             return mismatch(kind, `after step ${i + 1} (${step.text}), ${text}`, { call: step.call.call });
         }
@@ -158,14 +161,16 @@ export class ReplicaHistory {
     return this;
   }
 
-  #check(step: Step, outcome: Outcome, viewBefore: number): Problem | undefined {
+  #check(step: Step, outcome: Outcome, before: TimerState): Problem | undefined {
     const { state } = outcome;
     if (state.view !== step.view || state.status !== step.status) {
       const kind =
         state.view === step.view ? `status-${state.status}` : state.view > step.view ? 'view-too-high' : 'view-too-low';
       return [kind, `${this.#self} is ${describe(state)}; expected: ${describe(step)}`];
     }
-    return this.#checkMove(step, outcome, viewBefore) ?? this.#checkEntry(step, outcome) ?? checkTimer(step, state);
+    return (
+      this.#checkMove(step, outcome, before.view) ?? this.#checkEntry(step, outcome) ?? checkTimer(step, before, state)
+    );
   }
 
   #checkMove({ doublings, view }: Step, outcome: Outcome, viewBefore: number): Problem | undefined {
@@ -221,7 +226,13 @@ export class ReplicaHistory {
   }
 }
 
-function checkTimer({ hasTimer }: Step, { timerMs }: ViewChangeState): Problem | undefined {
+function checkTimer(
+  { hasTimer }: Step,
+  before: TimerState,
+  { view, timerMs, timerStarts }: TimerState,
+): Problem | undefined {
+  if (hasTimer && before.timerMs !== null && view === before.view && timerStarts !== before.timerStarts)
+    return ['timer-restarted', 'the running timer was restarted, which postpones the timeout'];
   if (hasTimer === (timerMs !== null)) return undefined;
   return hasTimer
     ? ['timer-stopped', 'the timer is not running, but should be']

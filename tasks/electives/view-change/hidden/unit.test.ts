@@ -215,7 +215,7 @@ test('starts its timer with a quorum, and doubles it', () => {
     rows: [
       replica('S3', seven)
         .timeout()
-        .viewChanges(1, 'S4', 'S5', 'S6', 'S6', 'S3', 'S7')
+        .viewChanges(1, 'S4', 'S5', 'S6', 'S6', 'S3', 'S7', 'S7', 'S1')
         .row('timer', 'a quorum forms', because),
       replica('S3')
         .timeout()

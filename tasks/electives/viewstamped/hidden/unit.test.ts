@@ -242,6 +242,13 @@ test('discards the promises of a replica that has restarted', () => {
         .response('S3', 0)
         .response('S2', 0)
         .row('restarted', 'it had sent a RecoveryResponse', because),
+      recovering('S5', 2)
+        .response('S3', 1)
+        .peerRestarted('S3')
+        .response('S1', 0)
+        .response('S2', 0)
+        .response('S4', 0)
+        .row('restarted', 'its response had the highest view', because),
       ofThree('S3').peerRestarted('S2').row('unrelated', 'in normal status', because),
     ],
   });
