@@ -137,6 +137,10 @@ try {
     'one core, retry storm': { ...(await gradeBug(solved, 'a retry storm')), hasOneCore: true },
     'grade task-03 --isolated': grade('task-03', '--isolated', '--unsafe'),
     'grade task-10': grade('task-10'),
+    'grade lock-service': grade('lock-service'),
+    'grade membership': grade('membership'),
+    'grade view-change': grade('view-change'),
+    'grade viewstamped': grade('viewstamped'),
     'grade all': grade('all'),
     'grade all, cached': gradeCommand(solved, 'all'),
   };
