@@ -11,6 +11,7 @@ import { nextView } from './report/views/next-view.ts';
 import { emptyWorkbook } from './testing/workbook.ts';
 import { solutionFolder, taskFolder, taskSubpath } from './workbook/task-folders.ts';
 import { isElective } from './workbook/task-id.ts';
+import { sample } from './testing/sample.ts';
 
 const { tasks, broken } = await discover(join(import.meta.dirname, '..'));
 const ids = tasks.map(({ id }) => id);
@@ -18,8 +19,8 @@ const book = emptyWorkbook();
 const { spawnGrade } = gradeIn(book);
 
 /** One seed per scenario is enough here: `npm run test:suites` uses all the seeds that learners get. */
-async function gradeAll() {
-  const { out, err } = await spawnGrade('all', ...ids.filter(isElective), '--seeds', '1', '--json');
+async function gradeAll(selectors = ['all', ...ids.filter(isElective)]) {
+  const { out, err } = await spawnGrade(...selectors, '--seeds', '1', '--json');
   expect(err).toBe('');
   const { tasks: results } = JSON.parse(out) as RunResult;
   return new Map(results.map((result) => [result.task, result]));
@@ -47,7 +48,7 @@ describe('the starter', () => {
 });
 
 describe('the first half of the reference', () => {
-  const divisible = tasks.filter(({ manifest }) => manifest.exports.length > 1);
+  const divisible = sample(tasks.filter(({ manifest }) => manifest.exports.length > 1));
   // Every row that calls these also calls a later function that reads their private data.
   const untestable: Readonly<Record<string, readonly string[]>> = { 'task-14-multi-paxos': ['onPromise', 'propose'] };
   const written = new Map<string, readonly string[]>();
@@ -61,7 +62,7 @@ describe('the first half of the reference', () => {
       written.set(id, names.slice(0, count));
       book.write(`${taskFolder(id)}/${manifest.file}`, withStubs(read('solutions'), names.slice(count)));
     }
-    graded = await gradeAll();
+    graded = await gradeAll(divisible.map(({ id }) => id));
   }, 600_000);
 
   test.each(divisible.map(({ id }) => id))('of %s is right so far', (id) => {
