@@ -81,7 +81,7 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
     return isUsableTrace(failure, events) ? [[test, events]] : [];
   });
   const observations = protocols.map(({ presentation }) =>
-    presentation?.observe({
+    presentation?.observe?.({
       traces: traces.filter(([, events]) => presentationOfTrace(events) === presentation),
       rows,
     }),

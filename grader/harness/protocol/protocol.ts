@@ -33,7 +33,7 @@ export interface Presentation {
   /**
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
    */
-  readonly observe: (input: ObservationInput) => object;
+  readonly observe?: (input: ObservationInput) => object;
 }
 
 /** A protocol that uses the deprecated field names. */
@@ -43,7 +43,7 @@ interface LegacyProtocol extends Omit<ProtocolDefinition, 'factories' | 'present
     readonly knows: Presentation['recognizes'];
     readonly lore: TraceFormatter;
     readonly look: DiagramAdapter;
-    readonly read: Presentation['observe'];
+    readonly read: NonNullable<Presentation['observe']>;
   };
 }
 

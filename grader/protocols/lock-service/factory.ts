@@ -7,10 +7,11 @@ import { increment } from './client.ts';
 import { createFixture } from './fixture.ts';
 import type { LockServiceParts } from './parts.ts';
 import { lockInvariants, lockRules } from './rules.ts';
+import { electiveBaseParts } from '../raft/factory.ts';
 
 export const lockServiceFactory: NodeFactory = {
   tasks: { lockService: 'lock-service' },
-  partsWith: (part) => ['leader', 'follower', 'commitment', 'machine', 'election', 'live', 'noop', 'snapshots', part],
+  partsWith: (part) => [...electiveBaseParts, part],
   // Each pair shares a data format.
   together: [
     ['applyEntry', 'findExpired'],

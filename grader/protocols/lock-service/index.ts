@@ -12,6 +12,5 @@ export const lockService = {
     recognizes: (state) => 'fences' in state || 'lockPhase' in state,
     formatter: lockFormatter,
     diagram: lockDiagram,
-    observe: () => ({}),
   },
 } satisfies Protocol;

@@ -1,5 +1,5 @@
 import type { NodeEvent, NodeId } from '../../harness/node/node.ts';
-import { Broken, type Checker, type Rule } from '../../harness/trace/checker.ts';
+import { Broken, type Checker, type Rule, type Violation } from '../../harness/trace/checker.ts';
 import { lastIndexOf, termOf } from '../raft/accessors.ts';
 import type { RaftMessage } from '../raft/messages.ts';
 import { configurationAt, formatConfiguration, formatMembers, isSameMembership } from './configuration.ts';
@@ -13,11 +13,7 @@ interface Step {
   readonly after: ServerState;
 }
 
-interface Problem {
-  readonly summary: string;
-  readonly got: string;
-  readonly expected: string;
-}
+type Problem = Omit<Violation, 'nodes'>;
 
 /** Builds a checker that judges each step on its own. */
 function stepChecker(rule: Rule, check: (step: Step) => Problem | undefined): Checker {

@@ -12,10 +12,11 @@ import { membershipInvariants, membershipRules } from './rules.ts';
 import { addServer, removeServer } from './script.ts';
 import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
 import { withCheckedAppend } from './checked-part.ts';
+import { electiveBaseParts } from '../raft/factory.ts';
 
 export const membershipFactory: NodeFactory = {
   tasks: { membership: 'membership' },
-  partsWith: (part) => ['leader', 'follower', 'commitment', 'machine', 'election', 'live', 'noop', 'snapshots', part],
+  partsWith: (part) => [...electiveBaseParts, part],
   // These share the record of the change in progress.
   together: [['replicationTargets', 'onChangeRequest', 'advanceChange', 'onSteppedDown']],
   programOf: (parts) => assembleMembership(parts as unknown as MembershipParts) as NodeProgram<object>,

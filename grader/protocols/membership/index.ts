@@ -12,7 +12,5 @@ export const membership = {
     recognizes: (state) => 'baseConfiguration' in state,
     formatter: membershipFormatter,
     diagram: membershipDiagram,
-    // The mistakes' signals need only failed rows and violated rules.
-    observe: () => ({}),
   },
 } satisfies Protocol;

@@ -104,3 +104,6 @@ function withAsyncReplyHandler(parts: RaftParts): RaftParts {
   };
   return { ...parts, leader: { ...leader, onAppendEntriesReply } };
 }
+
+/** The reference parts that electives build on: Raft with no-ops and snapshots, but without sessions or the store. */
+export const electiveBaseParts = partOrder.filter((part) => part !== 'channel' && part !== 'store');

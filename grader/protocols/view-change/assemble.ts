@@ -21,7 +21,7 @@ export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> 
     step: (state, event, context) => {
       if (!isClient(context.id))
         return stepReplica(state as Replica, event, viewChangeContext(state as Replica, context), parts.viewChange);
-      const send: Context['send'] = (_primary, request) => context.peers.forEach((peer) => context.send(peer, request));
+      const send: Context['send'] = (_primary, request) => sendToPeers(request, context);
       return client.step(state, event, event.kind === 'client' ? withOverrides(context, { send }) : context);
     },
   };

@@ -12,6 +12,5 @@ export const viewChange = {
     recognizes: (state) => 'checkpoint' in state && 'unstable' in state,
     formatter: viewChangeFormatter,
     diagram: viewChangeDiagram,
-    observe: () => ({}),
   },
 } satisfies Protocol;

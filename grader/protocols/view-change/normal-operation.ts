@@ -1,4 +1,4 @@
-import type { Message } from '../../harness/node/node.ts';
+import type { Context, Message } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { applyMachineOp } from '../pbft/machine.ts';
@@ -131,6 +131,6 @@ const isAuthentic = (request: Signed<PbftRequest>, ctx: ViewChangeContext): bool
 const isExecuted = ({ sessions }: Replica, { client, timestamp }: PbftRequest): boolean =>
   timestamp <= (sessions[client]?.timestamp ?? 0);
 
-export function sendToPeers(message: Message, ctx: ViewChangeContext): void {
+export function sendToPeers(message: Message, ctx: Context): void {
   for (const peer of ctx.peers) ctx.send(peer, message);
 }

@@ -12,6 +12,5 @@ export const viewstamped = {
     recognizes: (state) => 'lastNormalView' in state,
     formatter: vrFormatter,
     diagram: vrDiagram,
-    observe: () => ({}),
   },
 } satisfies Protocol;

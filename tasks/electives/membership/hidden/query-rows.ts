@@ -7,6 +7,7 @@ import {
   drawSubset,
   isSameMembership,
   mismatch,
+  replicasOf,
   shuffled,
   type Random,
   type Row,
@@ -27,7 +28,7 @@ type QueryRow = Row<MembershipState>;
 /** `ids(1, 2)` is `['S1', 'S2']`. */
 export const ids = (...numbers: readonly number[]): NodeId[] => numbers.map((number) => `S${number}`);
 
-export const machines = ids(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
+export const machines = replicasOf(12);
 
 export const formatSet = (servers: readonly NodeId[]): string => `{${servers.join(' ')}}`;
 
