@@ -55,7 +55,10 @@ const lockResults: Checker<{ readonly model: LockModel; readonly results: Readon
   },
 };
 
-/** Remembers until when each request's lease must last, by client and sequence number and then by index. */
+/**
+ * Checks that no lease expires early. The state maps a request (client and sequence number), and later its entry's
+ * index, to the earliest time at which its lease may end.
+ */
 const fullLease: Checker<Readonly<Record<string, Milliseconds>>> = {
   ...lockRules.lease,
   hears: ['leave'],

@@ -11,7 +11,7 @@ const SEQS_PER_INCARNATION = 10_000;
 export const increment = (lock: string): { readonly increment: string } => ({ increment: lock });
 
 export interface LockClient {
-  /** The request that it is waiting for. An increment goes through them in this order. */
+  /** The client's pending request. An increment goes through these phases in order. */
   lockPhase: 'idle' | 'acquire' | 'read' | 'renew' | 'write' | 'release';
   lock: string;
   token: number;

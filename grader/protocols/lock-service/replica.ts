@@ -12,7 +12,7 @@ import type { LockEntry } from './messages.ts';
 import type { LockServicePart, LockServiceParts } from './parts.ts';
 import { requireSynchronous } from '../../harness/node/eventually.ts';
 
-/** The distance between two servers' clock readings, which makes comparing them a visible mistake. */
+/** The offset between consecutive servers' clocks. It exposes code that compares readings from different servers. */
 const CLOCK_OFFSET_MS = 100_000;
 
 /** Builds a Raft server, with no-ops and snapshots, whose state machine is the lock service. */

@@ -13,7 +13,7 @@ export const lockRules = {
     name: 'A lease expires when its time has passed, and not before',
     source: 'Burrows 2006, §2.8, §2.9',
   },
-  leases: {
+  resultsAndExpiry: {
     id: 'LEASES',
     name: 'The log decides who holds a lock, and the leader times each lease',
     source: 'Burrows 2006, §2.4, §2.8',

@@ -39,6 +39,7 @@ function adaptElection({ election, membership }: MembershipParts): ElectionPart 
       const votes = state.votesGranted.length;
       const { role } = state;
       void election.onVoteReply(state, answer, ctx);
+      // Task 5 also counts after a duplicate vote, which must not change the role.
       if (state.votesGranted.length > votes) recount(state, ctx);
       else if (state.role === 'leader') state.role = role;
     },

@@ -22,12 +22,14 @@ export function assembleMembership(supplied: MembershipParts): NodeProgram<Serve
 
   /** Runs `action`. If that changes the log, updates the configuration; a leader replicates a new one at once. */
   const trackLog = (state: ServerState, ctx: ServerContext, action: () => unknown): unknown => {
-    const [lastIndex, { index }] = [lastIndexOf(state), state.configuration];
+    const configurationIndex = state.configuration.index;
+    const lastIndex = lastIndexOf(state);
     const lastTerm = termOf(state, lastIndex);
     const result = action();
     if (lastIndexOf(state) === lastIndex && termOf(state, lastIndex) === lastTerm) return result;
     state.configuration = membership.currentConfiguration(state, ctx);
-    if (state.role === 'leader' && state.configuration.index !== index) void parts.live.replicate(state, ctx, parts);
+    if (state.role === 'leader' && state.configuration.index !== configurationIndex)
+      void parts.live.replicate(state, ctx, parts);
     return result;
   };
 

@@ -45,5 +45,5 @@ export function freshMembershipState(id: NodeId, peers: readonly NodeId[]): Memb
   };
 }
 
-/** The state under both types. Raft's parts treat commands as opaque, so they accept `configure` entries. */
+/** A server's state, typed for both the membership part and Raft's parts. Raft's parts treat commands as opaque, so they accept `configure` entries. */
 export type ServerState = MembershipState & RaftState;

@@ -47,7 +47,9 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
       enterView(state, newView, ctx);
     },
     startTimer: () => {
-      if (state.timerMs === null) ctx.setTimer(TIMER, (state.timerMs = state.timeoutMs));
+      if (state.timerMs !== null) return;
+      state.timerMs = state.timeoutMs;
+      ctx.setTimer(TIMER, state.timerMs);
     },
     stopTimer: () => {
       state.timerMs = null;

@@ -35,7 +35,7 @@ export interface StableCheckpoint {
   readonly proof: readonly Signed<CheckpointVote>[];
 }
 
-/** A replica has left all views below `view`. Its signature identifies it. §4.4. */
+/** Announces that its signer has left all views below `view`. §4.4. */
 export interface ViewChange {
   readonly type: 'view-change';
   readonly view: number;
@@ -44,7 +44,7 @@ export interface ViewChange {
   readonly prepared: readonly PreparedCertificate[];
 }
 
-/** The primary of `view` starts it. §4.4. */
+/** The message by which the primary of `view` starts that view. §4.4. */
 export interface NewView {
   readonly type: 'new-view';
   readonly view: number;

@@ -89,8 +89,11 @@ function vote(state: Replica, slot: Slot, ctx: ViewChangeContext): void {
   const fields = { view, seq, digest: prePrepare.digest, replica: ctx.id };
   if (slot.phase === 'waiting') {
     slot.phase = 'pre-prepared';
-    if (ctx.id !== ctx.primaryOf(view))
-      sendToPeers((slot.prepares[ctx.id] = ctx.sign({ type: 'prepare' as const, ...fields })), ctx);
+    if (ctx.id !== ctx.primaryOf(view)) {
+      const prepare = ctx.sign({ type: 'prepare' as const, ...fields });
+      slot.prepares[ctx.id] = prepare;
+      sendToPeers(prepare, ctx);
+    }
   }
   if (slot.phase === 'pre-prepared') {
     const prepares = sortedValues(slot.prepares).filter(({ digest }) => digest === fields.digest);

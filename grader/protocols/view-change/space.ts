@@ -20,7 +20,7 @@ function faultyFrom(view: number, kinds: readonly Behaviour['do'][]): Level {
   });
 }
 
-/** Replicas neither restart nor retransmit, so progress is owed only if no message is lost. */
+/** Replicas neither restart nor retransmit, so progress is required only if no message is lost. */
 export const viewChangeSpace: ConfigurationSpace = {
   servers: [4, 4, 4, 4, 4, 7],
   faults: ['pause', 'retry'],

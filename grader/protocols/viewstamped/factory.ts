@@ -16,7 +16,7 @@ type States = ReadonlyMap<NodeId, Replica>;
 const view = {
   leader: (states: States): NodeId | undefined =>
     [...states].filter(([id, state]) => isActivePrimary(state, id)).sort(([, a], [, b]) => b.view - a.view)[0]?.[0],
-  // With more than f replicas recovering, none of them ever can, so no progress is owed.
+  // If more than f replicas are recovering, none can get f + 1 responses, so progress is not required.
   members: (states: States): readonly NodeId[] | undefined =>
     2 * [...states.values()].filter(({ status }) => status === 'recovering').length > states.size ? [] : undefined,
   holds: ({ executed }: Replica, _request: unknown, appliedAt = Infinity): boolean => executed >= appliedAt,

@@ -48,7 +48,7 @@ export interface RecoveryResponse {
   readonly commitNumber?: number;
 }
 
-/** The operations after the first `after`. Without any, it serves as the paper's Commit message. §4.1. */
+/** Carries the operations that follow op-number `after`. An empty one serves as the paper's Commit message. §4.1. */
 export interface VrPrepare {
   readonly type: 'Prepare';
   readonly view: number;

@@ -51,7 +51,7 @@ export function receivePrepareOk(state: Replica, { replica, opNumber }: Received
   state.commitNumber = Math.max(state.commitNumber, stored);
 }
 
-/** Adjusts to a new view or status. */
+/** Resets timers, acknowledgements and waiting clients after a change of view or status. */
 export function resetRole(state: Replica, ctx: VrContext): void {
   for (const request of Object.values(state.waiting)) ctx.reply({ ok: false, error: 'unknown' }, request);
   state.waiting = {};

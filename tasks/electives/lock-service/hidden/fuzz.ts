@@ -34,7 +34,7 @@ function drawCommand(random: Random, history: LogHistory): LogHistory {
 }
 
 export const anyLog = property({
-  rule: lockRules.leases,
+  rule: lockRules.resultsAndExpiry,
   row: (random) => {
     const history = new LogHistory(drawCounter(random) % 1000).acquire('C1');
     drawList(random, 20, () => {
