@@ -61,6 +61,24 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 
+  test.each([
+    { votesGranted: ['S1'], termOnDisk: 1, isAllowed: true },
+    { votesGranted: ['S1'], termOnDisk: 2, isAllowed: false },
+    { votesGranted: ['S1', 'S2'], termOnDisk: 1, isAllowed: false },
+  ])(
+    'lets only a leader without other voters reuse a term that a crash lost: %o',
+    ({ votesGranted, termOnDisk, isAllowed }) => {
+      const leader = { role: 'leader' as const, currentTerm: 2, votesGranted };
+      const trace = new TraceBuilder({ S1: {}, S2: {} })
+        .step('S1', { ...leader, log: [entry(2, 'x')] })
+        // The builder's crash keeps the current values of the persistent fields.
+        .step('S1', { role: 'follower', currentTerm: termOnDisk, log: [] })
+        .crashAndRestart('S1')
+        .step('S1', { ...leader, log: [entry(2, 'y')] });
+      expect(trace.violation(logMatching) === undefined).toBe(isAllowed);
+    },
+  );
+
   test('ignores the order of an entry’s fields', () => {
     const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] })

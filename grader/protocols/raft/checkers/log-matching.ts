@@ -1,12 +1,19 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { asRaftStep } from './raft-events.ts';
 
-/** For each (index, term) seen so far: its command, the previous entry's term, and the first node that had it. */
-type SeenEntries = Readonly<
-  Record<string, { readonly command: string; readonly prevTerm: number | undefined; readonly node: string }>
->;
+interface SeenEntry {
+  readonly command: string;
+  readonly prevTerm: number | undefined;
+  /** The first node that had the entry. */
+  readonly node: string;
+  /** The entry's term, if that node won it with its own vote alone, and so without waiting for the disk. */
+  readonly unopposedTerm?: number;
+}
+
+/** The entries seen so far, by index and term. */
+type SeenEntries = Readonly<Record<string, SeenEntry>>;
 
 /**
  * If two logs contain an entry with the same index and term, they are identical up through that index. A leader creates
@@ -14,14 +21,14 @@ type SeenEntries = Readonly<
  * each (index, term) always has the same command and previous term.
  *
  * A single server is not checked, and has the state null. It leads before its term is on disk, so after a crash it may
- * use that term again.
+ * use that term again. So may the only member of a larger cluster, whose entries of that term are then forgotten.
  */
 export const logMatching: Checker<SeenEntries | null> = {
   id: 'LM',
   name: 'Log Matching',
   source: 'Raft §5.3, Fig. 3',
   // The kinds of trace event passed to `step`.
-  hears: ['begin', 'step'],
+  hears: ['begin', 'step', 'crash'],
   start: {},
   step(seen, event) {
     if (seen === null) return null;
@@ -35,11 +42,23 @@ export const logMatching: Checker<SeenEntries | null> = {
       }
       return updated;
     }
+    if (event.kind === 'crash') return withoutLostTerms(seen, event.node, (event.disk as RaftDisk).currentTerm);
     const step = asRaftStep(event);
     if (!step?.changed.includes('log')) return seen;
     return checkEntries(seen, step.node, step.after, firstDifference(step.before, step.after));
   },
 };
+
+/** No message of a term leaves before the term is on disk, so no other node has these entries. */
+function withoutLostTerms(seen: SeenEntries, crashed: string, termOnDisk: number): SeenEntries {
+  const entries = Object.entries(seen);
+  const kept = entries.filter(([, { node, unopposedTerm = 0 }]) => !(node === crashed && unopposedTerm > termOnDisk));
+  return kept.length === entries.length ? seen : Object.fromEntries(kept);
+}
+
+function isUnopposedLeader({ role, votesGranted }: RaftCopy): boolean {
+  return role === 'leader' && votesGranted.length === 1;
+}
 
 function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: number): SeenEntries | Broken {
   let updated = seen;
@@ -51,7 +70,8 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: nu
     const prevTerm = termOf(state, index - 1);
     const known = updated[key];
     if (!known) {
-      updated = { ...updated, [key]: { command, prevTerm, node } };
+      const unopposed = isUnopposedLeader(state) && { unopposedTerm: entry.term };
+      updated = { ...updated, [key]: { command, prevTerm, node, ...unopposed } };
     } else if (known.command !== command) {
       return new Broken({
         summary: `${known.node} and ${node} have different commands in entry ${index} of term ${entry.term}`,
