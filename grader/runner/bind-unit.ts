@@ -3,6 +3,7 @@ import type { TestLine } from '../harness/suite/outcome.ts';
 import { ChildCodeHost, type ChildCodeHostOptions } from '../isolate/child-code-host.ts';
 import { urlOfInstance, type SuiteBinding } from '../harness/suite/binding.ts';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
+import { shortenTexts } from '../harness/suite/shorten-texts.ts';
 import type { HostedCode, Script } from '../isolate/protocol.ts';
 import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
@@ -61,7 +62,11 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
       kind === 'sign' ? sendHeartbeat() : writeLine({ kind, unit: unitIndex }),
     );
   const logs = caseLogsFor(job, unit);
-  const writeTestLine = (line: TestLine): void => writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line });
+  const writeTestLine = (line: TestLine): void => {
+    // An author needs the whole stack trace of a faulty suite.
+    const isSuiteError = 'verdict' in line && line.verdict === 'grader-error';
+    writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line: isSuiteError ? line : shortenTexts(line) });
+  };
   let pendingTests = suite.tests.length;
   /** The parent stops this process at the last `end` line, so that line waits for the search for the faulty lines. */
   let deferredEnd: TestLine | undefined;
@@ -129,7 +134,8 @@ async function reportFaultyLines(job: Job, unit: JobUnit, binding: SuiteBinding,
     url: unit.submission,
     openSandbox:
       isolation && ((code) => new ChildCodeHost({ ...isolation, code: withProbes(code), onStatus: sendHeartbeat })),
-    onFindings: (test, findings) => writeLine({ kind: 'located', unit: units.indexOf(unit), test, findings }),
+    onFindings: (test, findings) =>
+      writeLine({ kind: 'located', unit: units.indexOf(unit), test, findings: shortenTexts(findings) }),
   });
 }
 
