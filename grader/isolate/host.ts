@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
-import { installCompartmentGuard, takeGuardViolation, takeOutput } from '../harness/cluster/guard.ts';
+import { takeOutput } from '../harness/cluster/console/output.ts';
+import { installCompartmentGuard, takeGuardViolation } from '../harness/cluster/guard.ts';
 import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../harness/cluster/hosted-node.ts';
 import { createGuardedGlobals } from '../harness/cluster/guarded-globals.ts';
 import * as harness from '../api/harness.ts';

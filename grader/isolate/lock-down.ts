@@ -26,6 +26,11 @@ function formatErrorHeader(error: Error): string {
   }
 }
 
+// `lockdown` turns configurable `constructor` properties into accessors, and Node.js 20 can't name such a value's class
+// when it prints it.
+for (const { prototype } of [Map, Set, Promise])
+  Reflect.defineProperty(prototype, 'constructor', { configurable: false });
+
 lockdown({
   // Allow legitimate overrides such as `this.toString = …` or `error.name = …`.
   // Case D11 in `testing/hostile.ts` has more examples.

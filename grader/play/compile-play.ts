@@ -225,16 +225,17 @@ async function bundleForBrowser(root: string, lines: readonly string[]): Promise
   return outputFiles[0]?.text.trim() ?? '';
 }
 
-/** Resolves `node:crypto` to a browser shim and `#harness` to its source file. */
+/** Resolves Node.js's modules to browser shims, and `#harness` to its source file. */
 function browserAliases(root: string): Plugin {
   const aliases: Readonly<Record<string, string>> = {
     'node:crypto': 'grader/web/play/node-crypto.ts',
+    'node:util': 'grader/web/play/node-util.ts',
     '#harness': 'grader/api/harness.ts',
   };
   return {
     name: 'stand-ins',
     setup: (setup) => {
-      setup.onResolve({ filter: /^(node:crypto|#harness)$/ }, ({ path }) => ({
+      setup.onResolve({ filter: /^(node:crypto|node:util|#harness)$/ }, ({ path }) => ({
         path: join(root, aliases[path] ?? ''),
       }));
     },

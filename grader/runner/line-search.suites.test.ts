@@ -1,49 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { adviceFor } from '../diagnosis/advice.ts';
-import { diagnose } from '../diagnosis/diagnose.ts';
-import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { counterexampleLines } from '../report/terminal/counterexample-lines.ts';
 import { plain } from '../report/terminal/paint.ts';
 import { counterexampleView } from '../report/views/counterexample-view.ts';
 import { hintsForCounterexample } from '../report/views/hint-sequence.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
-import { discover } from '../workbook/discover.ts';
-import { run } from './run.ts';
-import type { RunnerRequest } from './runner.ts';
-import { toolkitIn } from './toolkit.ts';
-
-const root = join(import.meta.dirname, '../..');
-const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {
-  findBundle: (root: string) => Promise<string>;
-};
-const toolkit = toolkitIn(await findBundle(root));
-const sandbox = await sandboxForTests(toolkit.host);
-
-/** Grades `code` with the task's table tests, unless `request` selects others. */
-async function grade(id: string, code: string, request: Partial<RunnerRequest> = {}) {
-  const task = (await discover(root)).tasks.find((one) => one.id === id);
-  if (!task) throw new Error(`There is no ${id}.`);
-  const folder = mkdtempSync(join(tmpdir(), 'lines-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const submission = join(folder, 'solution.ts');
-  writeFileSync(submission, code);
-  const graded = await run({
-    root,
-    toolkit,
-    tasks: [{ ...task, submission }],
-    options: { seeds: 1, firstSeed: 1 },
-    wanted: (name) => task.manifest.tests.some((one) => one.name === name && one.suite === 'unit'),
-    ...request,
-  });
-  expect(graded.graderError).toBeUndefined();
-  const [result] = (await diagnose(graded, { root, mistakes: [], withCode: false })).tasks;
-  if (!result) throw new Error('Nothing was graded.');
-  return { result, failure: counterexampleOf(result)?.failure };
-}
+import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
 
 // Forcing the loop's condition to true makes it infinite, which the search has to survive.
 const halfIsEnough = `function isMajority(count, size) {
@@ -61,7 +25,7 @@ export function nextCommitIndex(view) {
 }`;
 
 test('marks a wrong comparison in a helper, and gives three different hints about that row', async () => {
-  const { result, failure } = await grade('task-03-commitment', halfIsEnough);
+  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough);
   expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
   expect(result.cause?.lines).toContain(2);
   expect(failure?.frame?.marks).toContainEqual({
@@ -79,16 +43,16 @@ test('marks a wrong comparison in a helper, and gives three different hints abou
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
-  const local = await grade('task-03-commitment', halfIsEnough);
-  const isolated = await grade('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
+  const local = await gradeCode('task-03-commitment', halfIsEnough);
+  const isolated = await gradeCode('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
   expect(local.failure?.frame).toBeDefined();
   expect(isolated.failure?.frame).toEqual(local.failure?.frame);
 });
 
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {
   const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
-  const { result, failure } = await grade('task-03-commitment', hanging, { limits: { silenceMsMax: 2000 } });
-  const expected = await grade('task-03-commitment', halfIsEnough);
+  const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { silenceMsMax: 2000 } });
+  const expected = await gradeCode('task-03-commitment', halfIsEnough);
   expect(failure?.frame).toBeUndefined();
   expect(result.tests.map(({ verdict, runs }) => [verdict, runs])).toEqual(
     expected.result.tests.map(({ verdict, runs }) => [verdict, runs]),
@@ -99,7 +63,7 @@ test('marks the statement that stores a wrong value, as the README shows', async
   const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
   const code = reference.replace('...entries.slice(firstNew)', '...entries');
   const line = code.split('\n').findIndex((text) => text.includes('ctx.log.append')) + 1;
-  const { result, failure } = await grade('task-02-log-matching', code);
+  const { result, failure } = await gradeCode('task-02-log-matching', code);
   expect(failure?.frame?.marks.find((mark) => mark.line === line)?.notes.at(-1)).toMatch(/^log \[.*\] → \[.*\]$/);
   const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
   const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');
@@ -114,7 +78,7 @@ test('shows the private state and the condition that block a stalled run, even i
   return applyAll(state, ...rest);
 }
 ${reference.replace(/export (async )?function applyCommitted/, '$1function applyAll')}`;
-  const { failure } = await grade('task-04-state-machine', code, {
+  const { failure } = await gradeCode('task-04-state-machine', code, {
     wanted: (name) => name === 'applies nothing that another leader replaces',
   });
   expect(failure?.stalledState?.[0]).toContain('own.isParked = true');
@@ -123,8 +87,8 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
 });
 
 test('finds the same lines when the failing test runs in a process of its own', async () => {
-  const { result, failure } = await grade('task-03-commitment', halfIsEnough);
-  const split = await grade('task-03-commitment', halfIsEnough, {
+  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough);
+  const split = await gradeCode('task-03-commitment', halfIsEnough, {
     runsSeparately: ({ name }) => name === result.counterexample,
   });
   expect(failure?.frame).toBeDefined();
@@ -154,36 +118,39 @@ test.each([
   ['a cluster run', /Figure 8 when the old/],
 ])('stops an endless loop in %s, and marks it instead of the loop that it calls', async (_, names) => {
   const request = { wanted: (name: string) => names.test(name), limits: { silenceMsMax: 600_000 } };
-  const { result, failure } = await grade('task-03-commitment', stuckSearch, request);
+  const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
   expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9, 10, 11] });
   expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^low = \d+,high = \d+,condition true$/);
   if (!sandbox) return;
-  const isolated = await grade('task-03-commitment', stuckSearch, { ...request, host: sandbox });
+  const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
   expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
 });
 
-test('treats a loop that reaches the output limit first as endless', async () => {
+test('stops an endless loop that prints by its counter, and shows its first prints', async () => {
   const printing = stuckSearch.replace('const middle', "console.log('searching', low, high, view); $&");
-  const { result, failure } = await grade('task-03-commitment', printing, {
+  const { result, failure } = await gradeCode('task-03-commitment', printing, {
     wanted: (name) => name.startsWith('finds the highest'),
   });
-  expect(counterexampleOf(result)?.verdict).toBe('output-limit');
+  expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure?.output).toContainEqual(expect.stringContaining('searching 0 1024'));
   expect(result.cause?.lines).toContain(11);
 });
 
 test('stops a loop that appends to the log, whose iterations get ever slower', async () => {
   const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
-  const { failure } = await grade('task-02-log-matching', reference.replace('ctx.log.append(', 'while (index > 0) $&'));
+  const { failure } = await gradeCode(
+    'task-02-log-matching',
+    reference.replace('ctx.log.append(', 'while (index > 0) $&'),
+  );
   expect(failure?.finding).toBe('ENDLESS-LOOP');
   expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/log \(\d+ items\) → \(\d+ items\)/);
 });
 
 test('allows a linear scan of a large input', async () => {
   const scan = readFileSync(join(root, 'solutions/task-03-commitment/accepted/followers-alone.ts'), 'utf8');
-  const { result } = await grade('task-03-commitment', scan, {
+  const { result } = await gradeCode('task-03-commitment', scan, {
     wanted: (name) => name.startsWith('finds the highest'),
   });
   expect(result.tests[0]?.verdict).toBe('pass');
@@ -192,7 +159,7 @@ test('allows a linear scan of a large input', async () => {
 test('explains a retry storm by its ballots', async () => {
   const reference = readFileSync(join(root, 'solutions/task-11-paxos-prepare/paxos-prepare.ts'), 'utf8');
   const impatient = reference.replace('100 + Math.floor(ctx.random() * 200)', '1');
-  const { failure } = await grade('task-11-paxos-prepare', impatient, {
+  const { failure } = await gradeCode('task-11-paxos-prepare', impatient, {
     wanted: (name) => name.startsWith('agrees through'),
   });
   expect(failure?.finding).toBe('MESSAGE-STORM');

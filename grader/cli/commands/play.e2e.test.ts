@@ -106,6 +106,19 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await tab.evaluate('addressThen')).toMatch(/^#.+/);
   });
 
+  test('shows what the code prints, formatted as in the terminal', async () => {
+    const prints =
+      'console.count("campaigns"); console.log(new Map([[ctx.id, undefined]])); process.stdout.write("x");';
+    write(reference.replace('state.votesGranted = [ctx.id];', `$& ${prints}`));
+    await grade('play', '5');
+    const { page: tab, complaints } = await openPage(page);
+    await choose(tab, 'S1 election');
+    expect(await tab.locator('.told').textContent()).toMatch(
+      /S1 prints: campaigns: 1.*S1 prints: Map\(1\) \{ 'S1' => undefined \}.*S1 prints: x/s,
+    );
+    expect(complaints).toEqual([]);
+  });
+
   test("stays usable when the learner's code hangs", async () => {
     write(
       reference.replace(

@@ -1,6 +1,6 @@
 import { NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
-import { ExitError, NondeterminismError, OutputError, printable, SearchError, StepLimitError } from './guard.ts';
+import { ExitError, NondeterminismError, printable, SearchError, StepLimitError } from './guard.ts';
 
 /** A position in the learner's file. Lines and columns are 1-based. */
 export interface SourceLocation {
@@ -96,8 +96,6 @@ function classify(thrown: unknown): Fault {
   if (thrown instanceof NondeterminismError)
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
-  if (thrown instanceof OutputError)
-    return { verdict: 'output-limit', summary: thrown.message, ...(thrown.isFromLoop && { finding: 'ENDLESS-LOOP' }) };
   if (thrown instanceof StepLimitError) return { verdict: 'timeout', summary: thrown.message, finding: 'ENDLESS-LOOP' };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };
   if (isFrozenBuiltinWrite(thrown)) return frozenBuiltinFault(thrown);

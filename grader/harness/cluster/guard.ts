@@ -1,3 +1,6 @@
+import { setLearnerFiles } from './console/format-values.ts';
+import { nodeConsole, nodeOutputStream } from './console/node-console.ts';
+
 /**
  * Guards determinism. Node code (the protocol code that runs on a simulated node) must get time and randomness from its
  * context, or the same seed would not give the same run. While node code runs, the global alternatives throw, and the
@@ -25,18 +28,6 @@ export class ExitError extends Error {
   }
 }
 
-/** Node code exceeded the output limit. */
-export class OutputError extends Error {
-  /** Whether the output came from many calls, as opposed to a few huge values. */
-  readonly isFromLoop: boolean;
-
-  constructor(calls = 1) {
-    super('The code printed more than 1 MiB while it handled one event');
-    this.name = 'OutputError';
-    this.isFromLoop = calls > MAX_OUTPUT_LINES;
-  }
-}
-
 /** A state-space search written by the learner exceeded its step limit. */
 export class SearchError extends Error {
   constructor(stepsMax: number) {
@@ -49,14 +40,16 @@ export class SearchError extends Error {
 
 /** Node code exceeded a limit on the work of one step. */
 export class StepLimitError extends Error {
-  constructor(limit: number, unit: string) {
-    super(`Endless loop: the code was stopped after ${limit.toLocaleString('en-US')} ${unit} in one call.`);
+  /** `items` is the size of the input, if it was large enough to raise the limit. */
+  constructor(limit: number, unit: string, items?: number) {
+    const orSlow = items === undefined ? '' : `, or too slow for an input of ${items.toLocaleString('en-US')} items`;
+    super(`Endless loop${orSlow}: the code was stopped after ${limit.toLocaleString('en-US')} ${unit} in one call.`);
     this.name = 'StepLimitError';
   }
 }
 
 /** The error classes that the guard throws into node code. */
-export const sharedErrors = [NondeterminismError, ExitError, OutputError, SearchError, StepLimitError] as const;
+export const sharedErrors = [NondeterminismError, ExitError, SearchError, StepLimitError] as const;
 
 const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
@@ -71,16 +64,8 @@ const contextAlternatives: Record<string, string> = {
   setImmediate: 'ctx.setTimer',
 };
 
-/** Output limits per step. */
-const MAX_OUTPUT_LINES = 200;
-const MAX_OUTPUT_CHARACTERS = 1024 * 1024;
-
 /** Nesting depth of node code. Also positive while its microtasks run. */
 let depth = 0;
-let output: string[] = [];
-/** Characters printed, and calls that printed, since the output was last taken. */
-let printed = 0;
-let printCalls = 0;
 let violation: Error | null = null;
 let unhandledRejection: { readonly error: unknown } | null = null;
 let nodeFiles: readonly string[] = [];
@@ -158,17 +143,6 @@ export function waitForMicrotasks(): Promise<void> {
   return inAsyncNodeCode(() => new Promise((resolve) => void setImmediate(resolve)));
 }
 
-/** Returns and clears the captured output. */
-export function takeOutput(): readonly string[] {
-  printed = 0;
-  printCalls = 0;
-  if (output.length === 0) return noOutput;
-  const lines = output;
-  output = [];
-  return lines;
-}
-const noOutput: readonly string[] = [];
-
 /** Returns and clears the first guard violation, even if the code caught its error. */
 export function takeGuardViolation(): Error | null {
   const found = violation;
@@ -198,6 +172,7 @@ export function installCompartmentGuard(): void {
  */
 export function installGuard(files: readonly string[]): void {
   nodeFiles = files;
+  setLearnerFiles(files);
   if (installed) return;
   installed = true;
   guardFunction(Date, 'now', 'Date.now');
@@ -212,6 +187,8 @@ export function installGuard(files: readonly string[]): void {
   guardDate();
   guardExit();
   captureConsole();
+  captureStream('stdout');
+  captureStream('stderr');
   trackRejections();
 }
 
@@ -288,22 +265,20 @@ function guardExit(): void {
 }
 
 function captureConsole(): void {
-  for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const) {
-    const original = console[name].bind(console);
-    console[name] = (...args: unknown[]) => {
-      if (depth === 0) original(...args);
-      else print(args);
-    };
+  const methods = console as unknown as Record<string, AnyFunction | undefined>;
+  for (const [name, captured] of Object.entries(nodeConsole)) {
+    const original = methods[name]?.bind(console);
+    methods[name] = (...args) => (depth > 0 ? captured(...args) : original?.(...args));
   }
 }
 
-/** Captures console output from node code. Throws if it exceeds the size limit. */
-export function print(args: readonly unknown[]): void {
-  const lines = formatOutput(args);
-  printCalls++;
-  printed += lines.reduce((sum, line) => sum + line.length + 1, 0);
-  if (printed > MAX_OUTPUT_CHARACTERS) throwViolation(new OutputError(printCalls));
-  output.push(...lines.slice(0, Math.max(0, MAX_OUTPUT_LINES - output.length)));
+/** Replaces the getter, because Node.js creates the stream only when it is first used. */
+function captureStream(name: 'stdout' | 'stderr'): void {
+  const original = Object.getOwnPropertyDescriptor(process, name);
+  Object.defineProperty(process, name, {
+    configurable: true,
+    get: (): unknown => (depth > 0 ? nodeOutputStream : (original?.get?.call(process) ?? original?.value)),
+  });
 }
 
 /** Records unhandled rejections while node code runs, and passes all others to the previous listeners. */
@@ -315,10 +290,6 @@ function trackRejections(): void {
     else if (previousListeners.length === 0) throw error;
     else for (const other of previousListeners) other.call(process, error, promise);
   });
-}
-
-function formatOutput(args: readonly unknown[]): string[] {
-  return args.map(printable).join(' ').split('\n');
 }
 
 /** Converts any value to a string without throwing. */

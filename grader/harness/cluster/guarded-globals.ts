@@ -1,4 +1,5 @@
-import { print, throwNondeterminism, throwExitAttempt } from './guard.ts';
+import { nodeConsole, nodeOutputStream } from './console/node-console.ts';
+import { throwNondeterminism, throwExitAttempt } from './guard.ts';
 
 type AnyFunction = (...args: never[]) => unknown;
 type Constructor = new (...args: never[]) => unknown;
@@ -40,13 +41,15 @@ export function createGuardedGlobals(): Readonly<Record<string, unknown>> {
       reallyExit: exit('reallyExit'),
       kill: exit('kill'),
       env: {},
+      stdout: nodeOutputStream,
+      stderr: nodeOutputStream,
       nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) =>
         void Promise.resolve().then(() => void task(...args)),
     },
     // Compartments omit these because NaN bit patterns are a side channel, but that can't affect a verdict.
     Float32Array,
     Float64Array,
-    console: createCapturingConsole(),
+    console: nodeConsole,
     // The locale is fixed, so `Intl` is deterministic except for `DateTimeFormat`, which reveals the current time.
     Intl: Object.fromEntries(
       Object.entries(Object.getOwnPropertyDescriptors(Intl)).flatMap(([name, { value }]) =>
@@ -86,15 +89,4 @@ function createGuardedDate(): unknown {
     UTC: { value: Original.UTC },
   });
   return GuardedDate;
-}
-
-/** Returns a console whose logging methods are captured and whose other methods do nothing. */
-function createCapturingConsole(): unknown {
-  const captured = ['log', 'info', 'warn', 'error', 'debug'];
-  const names = Object.keys(console).filter(
-    (name) => typeof (console as unknown as Record<string, unknown>)[name] === 'function',
-  );
-  return Object.fromEntries(
-    names.map((name) => [name, captured.includes(name) ? (...args: unknown[]) => print(args) : () => undefined]),
-  );
 }

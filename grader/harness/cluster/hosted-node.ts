@@ -79,6 +79,8 @@ export interface StepInput {
   readonly exchange?: boolean;
   /** Raises the limit on loop iterations. */
   readonly hasLargeInput?: boolean;
+  /** Replaces whatever the step prints with a note. */
+  readonly isMuted?: boolean;
 }
 
 export type Settlement =

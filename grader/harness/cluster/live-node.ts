@@ -12,6 +12,7 @@ import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
+import { setOutputSource, takeOutput } from './console/output.ts';
 import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
   canDrain,
@@ -21,7 +22,6 @@ import {
   outsideMicrotasks,
   printable,
   takeGuardViolation,
-  takeOutput,
   takeUnhandledRejection,
 } from './guard.ts';
 import {
@@ -118,6 +118,7 @@ export class LiveNode implements HostedNode {
       this.#recorder = new CallRecorder(() => frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state'), files);
     this.#calls = trial && new TrialCalls(trial, this.#recorder);
     setActiveTrialCalls(this.#calls);
+    setOutputSource({ owner: this, now: 0, isMuted: false });
     this.#state = Object.assign(program.fresh(node, this.peers, life), thawedCopy(contents));
     this.born = this.#snapshot = frozenCopy(this.#state, undefined, 'the state') as StateCopy;
     this.durable = durablePart(program, this.born);
@@ -148,6 +149,7 @@ export class LiveNode implements HostedNode {
     beginStep();
     resetStepLimits(input.hasLargeInput);
     setActiveTrialCalls(this.#calls);
+    setOutputSource({ owner: this, now: input.now, isMuted: input.isMuted === true });
     this.now = input.now;
     this.disk = input.disk;
     // `exchange` replaces the state with a copy, to expose references held outside it. Skip that while async code is

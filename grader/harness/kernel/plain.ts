@@ -258,6 +258,10 @@ class FrozenSet<T> extends Set<T> {
   }
 }
 
+// Printed values show their class's name.
+Object.defineProperty(FrozenMap, 'name', { value: 'Map' });
+Object.defineProperty(FrozenSet, 'name', { value: 'Set' });
+
 /** Whether the value is an object other than an array, Map or Set. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return (

@@ -15,6 +15,8 @@ export interface PureCall {
   readonly call: string;
   readonly args: readonly unknown[];
   readonly hasLargeInput?: true;
+  /** Replaces whatever the call prints with a note. */
+  readonly isMuted?: true;
   /** Arguments, or fields of arguments, that can't be serialized and that the host builds from a spec. */
   readonly made: readonly { readonly arg: number; readonly field?: string; readonly of: ArgumentSpec }[];
   /** Selects the calls that the reference handles, on a host that supports trials. */

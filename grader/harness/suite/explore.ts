@@ -10,6 +10,7 @@ import type { Move } from '../explore/local-state.ts';
 import type { Goal, Model } from '../explore/model.ts';
 import { MAX_STEPS_PER_EVENT } from '../explore/node-run.ts';
 import { canonicalText } from '../kernel/plain.ts';
+import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
 import { reachOf } from '../transcript/reach.ts';
 import { digestOf } from '../trace/trace.ts';
@@ -18,6 +19,7 @@ import { failWithCounterexample, encodeTraceTail } from './failed-run.ts';
 import type { CodeHost, Instance } from './code-host.ts';
 import { INCOMPLETE_EXPLORATIONS, type Reach } from './outcome.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
+import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { TestFailure, type Session } from './session.ts';
 
 /** A model to explore, and the names of the checkers that must hold in all its states. */
@@ -83,7 +85,7 @@ function openInOtherInstances(host: CodeHost): OpenNode {
  */
 async function confirmCounterexample(
   session: Session,
-  host: CodeHost,
+  host: MonitoredCodeHost,
   { name: during, servers, clients = 0, start = {}, checkers }: Explored,
   { states, locals }: Exploration,
   { schedule, move }: Counterexample,
@@ -112,7 +114,7 @@ async function confirmCounterexample(
       origin,
     );
   }
-  const run = await play(schedule);
+  const run = await host.withOutput(() => play(schedule));
   if (!run.broken && !run.error) return;
   // Let the search for the faulty function rerun this failure.
   session.canRepeat(repeatRun((open) => play(schedule, open)));
@@ -155,7 +157,10 @@ function hiddenStateFailure(
 
 function describeMove({ events, fault }: Move): string {
   const after = events.findLast((event) => event.kind === 'step')?.after;
-  return [...events.flatMap(narrate), fault?.summary ?? `then its state is ${canonicalText(after)}`].join('; ');
+  return [
+    ...events.map(withoutOutput).flatMap(narrate),
+    fault?.summary ?? `then its state is ${canonicalText(after)}`,
+  ].join('; ');
 }
 
 /** Returns coverage counters. Each local transition of a node counts once, however many global states contain it. */

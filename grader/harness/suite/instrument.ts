@@ -68,7 +68,7 @@ export async function callInstrument(
   throw new TestFailure(last.pending ? 'learner-error' : 'fail', {
     ...about,
     summary,
-    ...(output.length > 0 && { output: output.slice(0, 20) }),
+    ...(output.length > 0 && { output }),
   });
 }
 

@@ -1,10 +1,13 @@
 import type { Run } from '../cluster/simulation.ts';
 import { isRecord } from '../kernel/plain.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { withClippedOutput } from '../transcript/clip-output.ts';
 import { buildScenes, type Scene } from '../transcript/scenes.ts';
 import { describeValue } from './lines/describe-values.ts';
 import { traceTail } from './trace-tail.ts';
 
 const KEY_EVENTS_MAX = 4;
+const PRINTED_LINES_MAX = 2;
 /** A run that exceeds a limit repeats itself, so only its end is read. */
 const STORM_EVENTS_MAX = 600;
 
@@ -44,9 +47,12 @@ export function selectKeyEvents(
 }
 
 /** A malformed message or state may be impossible to format, and that must not change the verdict. */
-function tryBuildScenes(...args: Parameters<typeof buildScenes>): readonly Scene[] {
+function tryBuildScenes(events: readonly TraceEvent[], error?: Run['error']): readonly Scene[] {
   try {
-    return buildScenes(...args);
+    return buildScenes(
+      events.map((event) => withClippedOutput(event, PRINTED_LINES_MAX)),
+      error,
+    );
   } catch {
     return [];
   }

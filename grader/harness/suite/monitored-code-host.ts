@@ -7,6 +7,14 @@ import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './cod
 export const OUTPUT_LINES = 20;
 
 /**
+ * A test's prints are formatted until they reach this many characters. Formatting all of them would take minutes for
+ * code that prints its state in every step.
+ */
+const TEST_OUTPUT_BUDGET = 100_000;
+/** The same for a run that will be shown to the learner. */
+const SHOWN_OUTPUT_BUDGET = 2_000_000;
+
+/**
  * An unfinished call into the submission. `during` names the table-test row or scenario; `about` is the function name
  * or the event.
  */
@@ -39,6 +47,7 @@ export class MonitoredCodeHost implements CodeHost {
   readonly #onCallReturned: () => void;
   /** Oldest first, which is the order in which the host executes them. */
   #pending: PendingCall[] = [];
+  #outputBudget = TEST_OUTPUT_BUDGET;
 
   constructor(host: CodeHost, onCallReturned: () => void) {
     this.width = host.width;
@@ -47,11 +56,28 @@ export class MonitoredCodeHost implements CodeHost {
     this.#onCallReturned = onCallReturned;
   }
 
-  /** Resets the monitor for a new test. */
-  begin(): void {
+  /** Resets the monitor for a new test. `isShown` is whether the learner will see all of its runs. */
+  begin(isShown = false): void {
+    this.#outputBudget = isShown ? SHOWN_OUTPUT_BUDGET : TEST_OUTPUT_BUDGET;
     this.during = '';
     this.printed = [];
     this.#pending = [];
+  }
+
+  /** Whether the output budget is used up, so that prints are dropped. */
+  get isMuted(): boolean {
+    return this.#outputBudget <= 0;
+  }
+
+  /** Runs something that will be shown to the learner, with an output budget of its own. */
+  async withOutput<T>(run: () => Promise<T>): Promise<T> {
+    const saved = this.#outputBudget;
+    this.#outputBudget = SHOWN_OUTPUT_BUDGET;
+    try {
+      return await run();
+    } finally {
+      this.#outputBudget = saved;
+    }
   }
 
   /** Describes the oldest pending call, if any, such as `S2 was handling AppendEntries of S1, in “two leaders”`. */
@@ -79,7 +105,7 @@ export class MonitoredCodeHost implements CodeHost {
 
   callPure(instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome> {
     const pending = this.#beginCall(instance, call.call);
-    return this.#trackResult(pending, this.#host.callPure(instance, call));
+    return this.#trackResult(pending, this.#host.callPure(instance, this.#withMuting(call)));
   }
 
   #monitorNode(
@@ -94,11 +120,15 @@ export class MonitoredCodeHost implements CodeHost {
       ...(inner.fault && { fault: inner.fault }),
       step: (input: StepInput) => {
         const pending = this.#beginCall(instance, { node, event: input.event }, during);
-        return this.#trackResult(pending, inner.step(input));
+        return this.#trackResult(pending, inner.step(this.#withMuting(input)));
       },
       close: () => inner.close(),
     });
     return hosted instanceof Promise ? hosted.then(monitor) : monitor(hosted);
+  }
+
+  #withMuting<Input extends object>(input: Input): Input {
+    return this.isMuted ? { isMuted: true, ...input } : input;
   }
 
   #beginCall(instance: Instance, about: PendingCall['about'], during = this.during): PendingCall {
@@ -118,6 +148,7 @@ export class MonitoredCodeHost implements CodeHost {
 
   #endCall<Result extends HasOutput>(pending: PendingCall, result: Result): Result {
     this.#pending.splice(this.#pending.indexOf(pending), 1);
+    for (const line of result.output) this.#outputBudget -= line.length + 1;
     // Capture only the primary copy of the submission (instance 0), since the others repeat its work.
     if (result.output.length > 0 && pending.instance === 0 && this.printed.length < OUTPUT_LINES)
       this.printed = [...this.printed, ...result.output].slice(0, OUTPUT_LINES);

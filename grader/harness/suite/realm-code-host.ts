@@ -1,15 +1,9 @@
 import { valueAt } from '../cluster/condition.ts';
 import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
 import { beginStep } from '../cluster/calls.ts';
+import { setOutputSource, takeOutput } from '../cluster/console/output.ts';
 import { faultOf, loadFaultOf } from '../cluster/fault.ts';
-import {
-  inAsyncNodeCode,
-  inNodeCode,
-  installGuard,
-  throwSearchLimit,
-  takeGuardViolation,
-  takeOutput,
-} from '../cluster/guard.ts';
+import { inAsyncNodeCode, inNodeCode, installGuard, throwSearchLimit, takeGuardViolation } from '../cluster/guard.ts';
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
@@ -116,11 +110,12 @@ export class RealmCodeHost implements CodeHost {
     return openLive(this.#get(instance).fixture, init, this.#learnerFiles);
   }
 
-  callPure(instance: Instance, { call, args, made, trial, hasLargeInput }: PureCall): PureOutcome {
+  callPure(instance: Instance, { call, args, made, trial, hasLargeInput, isMuted }: PureCall): PureOutcome {
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
     resetStepLimits(hasLargeInput);
+    setOutputSource({ owner: {}, now: 0, isMuted: isMuted === true });
     beginPureTurn();
     const calls = trial && new TrialCalls(trial);
     setActiveTrialCalls(calls);
@@ -163,6 +158,7 @@ export class RealmCodeHost implements CodeHost {
     const { submission, exports, part, own = {}, task, isOnTrial, hasProbes } = this.#submission;
     installGuard(this.#learnerFiles);
     resetStepLimits();
+    setOutputSource({ owner: {}, now: 0, isMuted: false });
     let module: LoadedModule;
     const others: [string, LoadedModule][] = [];
     try {

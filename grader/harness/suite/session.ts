@@ -1,6 +1,7 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
+import { takeOutput } from '../cluster/console/output.ts';
 import { isEndlessLoop, type Fault } from '../cluster/fault.ts';
-import { takeGuardViolation, takeOutput } from '../cluster/guard.ts';
+import { takeGuardViolation } from '../cluster/guard.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
 import { digestOf } from '../trace/trace.ts';
@@ -14,7 +15,7 @@ import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
 import type { LoggedRow } from './lines/case-log.ts';
-import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
+import { MonitoredCodeHost } from './monitored-code-host.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
 import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
@@ -281,7 +282,7 @@ export class Session {
     throw new TestFailure(verdict, {
       ...details,
       ...fault,
-      ...(output.length > 0 && { output: output.slice(0, OUTPUT_LINES) }),
+      ...(output.length > 0 && { output }),
     });
   }
 
@@ -290,7 +291,7 @@ export class Session {
     this.#stats = emptyStats();
     this.#reproduce = undefined;
     this.#otherRuns = [];
-    this.#host.begin();
+    this.#host.begin(this.binding.options.tell === 'whole');
     installHangReporter(() => this.#host.describePendingCall(), learnerFilesOf(this.binding));
     takeGuardViolation();
     takeOutput();

@@ -1,5 +1,6 @@
 import { generateRunConditions, clientsOf } from '../cluster/circumstances.ts';
 import { defaultRunLimits, type RunLimits } from '../cluster/cluster.ts';
+import { isEndlessLoop } from '../cluster/fault.ts';
 import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { replay } from '../cluster/replay.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
@@ -7,6 +8,7 @@ import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, runScenario, type Run, type SimulationOptions } from '../cluster/simulation.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
+import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
 import { reachOf } from '../transcript/reach.ts';
 import type { Reproducer } from './cause/trials.ts';
@@ -15,10 +17,11 @@ import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
 import { failWithRun, encodeTraceTail } from './failed-run.ts';
 import type { SuiteBinding } from './binding.ts';
-import type { CodeHost, Instance } from './code-host.ts';
+import type { Instance } from './code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
 import type { Stage } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
+import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { TestFailure, type Session } from './session.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 
@@ -96,7 +99,8 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
           ? [null, []]
           : [await simulation.shrink(run), await simulation.findCulprits(run, count, counted.excused)];
         session.canRepeat(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
-        await failWithRun(session, run, shrunk, {
+        const shown = await simulation.withOutput(shrunk ?? run);
+        await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
           during: scenario.name,
           tags: scenario.tags,
           stage: stageOf(simulated, run.seed),
@@ -121,13 +125,17 @@ function stageOf({ scenario, checkers }: Simulated, seed: number): Stage {
 /** Runs one scenario against the submission, for any seed. */
 class ScenarioRunner {
   readonly scenario: Scenario;
-  readonly host: CodeHost;
+  readonly host: MonitoredCodeHost;
   readonly firstSeed: number;
   readonly #checkers: readonly Checker[];
   readonly #protocol: ProtocolView;
   readonly #limits: RunLimits;
 
-  constructor({ scenario, checkers }: Simulated, { part, options, messagesMax }: SuiteBinding, host: CodeHost) {
+  constructor(
+    { scenario, checkers }: Simulated,
+    { part, options, messagesMax }: SuiteBinding,
+    host: MonitoredCodeHost,
+  ) {
     this.scenario = scenario;
     this.firstSeed = options.firstSeed;
     this.host = host;
@@ -186,6 +194,13 @@ class ScenarioRunner {
         ? this.#simulate(seed, { open, circumstances, ceilings: limits })
         : this.#replay(run, run.schedule, open),
     );
+  }
+
+  /** Repeats a failing run if its prints may have been dropped, unless that would be slow. */
+  async withOutput(run: Run): Promise<Run> {
+    if (!this.host.isMuted || run.ceiling || isEndlessLoop(run.error?.fault)) return run;
+    const { run: again } = await this.host.withOutput(() => this.reproducerOf(run)(this.host));
+    return again && hasFailed(again) && again.trace.isLike(run.trace) ? again : run;
   }
 
   /** Returns reproducers of the unshrunk scenario for this seed and the next few, unless they would be too long. */
@@ -262,5 +277,5 @@ function checkDeterminism(run: Run, repetition: Run, scenario: Scenario): string
 }
 
 function describeEvent(event: Run['trace']['events'][number] | undefined): string {
-  return event ? `${event.at} ms ${event.kind} ${narrate(event).join('; ')}` : 'the run had ended';
+  return event ? `${event.at} ms ${event.kind} ${narrate(withoutOutput(event)).join('; ')}` : 'the run had ended';
 }

@@ -728,7 +728,7 @@ describe('misbehaving submissions', () => {
     );
     expect(failure).toMatchObject({
       summary: 'The code threw Error: oops',
-      output: ['a is {"x":1}'],
+      output: ['a is { x: 1 }'],
       during: 'one and two',
     });
     expect(failure?.location?.file).toBe(file);

@@ -75,12 +75,24 @@ export function defineTable(session: Session) {
     if (shown)
       throw new TestFailure(shown.verdict, {
         ...shown.failure,
+        ...(host.isMuted && (await outputOf(session, host, rows[first.indexOf(shown)] as Row, rule))),
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
       });
     session.recordPassedTable(rows);
     session.count(rows.length, { rows: rows.length });
   };
+}
+
+/** Repeats a failing row whose prints may have been dropped, and returns them. */
+async function outputOf(
+  session: Session,
+  host: MonitoredCodeHost,
+  row: Row,
+  rule: Rule,
+): Promise<Pick<Failure, 'output'>> {
+  const [again] = await host.withOutput(() => runRows(session, host, 0, [row], rule));
+  return again instanceof TestFailure && again.failure.output ? { output: again.failure.output } : {};
 }
 
 function isEndlessRow(outcome: unknown): outcome is TestFailure {

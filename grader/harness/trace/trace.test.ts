@@ -53,7 +53,6 @@ describe('the hash of a trace', () => {
     ['the time', step(base, base, { at: 2 })],
     ['the server', step(base, base, { node: 'S2' })],
     ['the event', step(base, base, { event: { kind: 'timer', name: 'heartbeat' } })],
-    ['the output', step(base, base, { output: ['hello'] })],
   ];
 
   test('distinguishes steps that differ in any respect', () => {
@@ -63,6 +62,12 @@ describe('the hash of a trace', () => {
       expect(hashes.get(hash), what).toBeUndefined();
       hashes.set(hash, what);
     }
+  });
+
+  test('ignores what the code printed', () => {
+    const [quiet, printing] = [step(base, base), step(base, base, { output: ['hello'] })];
+    expect(hashOf(printing)).toBe(hashOf(quiet));
+    expect(traceOf(printing).isLike(traceOf(quiet))).toBe(true);
   });
 
   test('is equal exactly when isLike holds', () => {

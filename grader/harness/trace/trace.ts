@@ -45,11 +45,12 @@ export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex');
 }
 
-/** Returns the hashed form of an event. A step contributes only its changes, not its full states. */
+/** Returns the hashed form of an event. A step contributes its changes, but not its full states or its prints. */
 function contentOf(event: TraceEvent): object {
   if (event.kind !== 'step') return event;
-  const { before, after, changed, ...rest } = event;
-  return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), ...rest };
+  const { before, after, changed, output: _output, ...rest } = event;
+  // Stored hashes include the `output` field.
+  return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), output: [], ...rest };
 }
 
 /** Represents a changed array by its suffix from the first differing index. */

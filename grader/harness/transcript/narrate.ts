@@ -14,6 +14,7 @@ import {
   describeRequest,
   formatterOf,
 } from './describe.ts';
+import { withClippedOutput } from './clip-output.ts';
 import { presentationOf } from '../protocol/registry.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
@@ -123,6 +124,8 @@ export function narrateChanges(event: StepEvent): string[] {
 /** A summary shows about `DETAILED_LINES` lines of a run's end, preceded by up to `TURNING_POINTS` earlier events. */
 const DETAILED_LINES = 22;
 const TURNING_POINTS = 16;
+/** How many printed lines of each event are shown. */
+const PRINTED_LINES = 8;
 
 /** Summarizes a failing run: first its turning points, then every significant event near the end. */
 export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): string[] {
@@ -136,7 +139,8 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
     const isQuiet = isIdle(event) || (event.kind === 'leave' && !endsApplied && !isSuccess(event.departure));
     const eventLines = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
     if (eventLines.length > 0) detailed.push(eventLines);
-    lines += eventLines.length;
+    // Prints must not push events out of the summary.
+    lines += eventLines.length - (event.kind === 'step' ? Math.min(event.output.length, PRINTED_LINES + 1) : 0);
   }
   const earlier = events
     .slice(0, i + 1)
@@ -205,7 +209,9 @@ function omissionLine(text: string): string {
 }
 
 function narrateWithTime(event: TraceEvent): string[] {
-  return narrate(event).map((line, n) => `${(n === 0 ? `${event.at} ms` : '').padStart(8)}  ${line}`);
+  return narrate(withClippedOutput(event, PRINTED_LINES)).map(
+    (line, n) => `${(n === 0 ? `${event.at} ms` : '').padStart(8)}  ${line}`,
+  );
 }
 
 /** Turning points are faults, notes, client operations, and steps that the protocol marks as important. */

@@ -422,8 +422,8 @@ const exhaustingResources: readonly HostileCase[] = [
   {
     id: 'H06 prints without end',
     body: "for (;;) console.log('x'.repeat(1000));",
-    expect: ['output-limit'],
-    says: /1 MiB/,
+    expect: ['timeout'],
+    says: /Endless loop/,
   },
   {
     id: 'H07 prints later',

@@ -2,8 +2,8 @@ import { isEndlessLoop } from '../../cluster/fault.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import { rankCounterexamples } from '../counterexamples.ts';
 import type { Reproducer } from '../cause/trials.ts';
-import type { CodeHost } from '../code-host.ts';
 import { selectKeyEvents } from '../key-events.ts';
+import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import type { CodeFrame, Failure, LineFindings } from '../outcome.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
@@ -23,7 +23,7 @@ import { rankLines, type LineEvidence } from './rank-lines.ts';
 
 /** A submission with probes, loaded in a code host of its own. */
 export interface InstrumentedSubmission {
-  readonly host: CodeHost;
+  readonly host: MonitoredCodeHost;
   readonly probes: readonly Probe[];
   /** The path and the lines of the original file. */
   readonly file: string;
@@ -70,7 +70,8 @@ export async function* locateLines(
   for (const test of candidates) {
     const { failure, reproduce } = test;
     if (isEndlessLoop(failure) || (known && (failure.events ?? 0) > FOLLOW_UP_WORK)) continue;
-    const baseline = await experiments.baseline(reproduce);
+    // The key events are taken from this run.
+    const baseline = await host.withOutput(() => experiments.baseline(reproduce));
     if (baseline.outcome.failure === undefined || (known && workOf(baseline) > FOLLOW_UP_WORK)) continue;
     const suspicion = await measureSuspicion(experiments, reproduce, sample);
     const repairs = known

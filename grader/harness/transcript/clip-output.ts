@@ -1,0 +1,13 @@
+import type { TraceEvent } from '../trace/events.ts';
+
+/** Returns the event with at most `linesMax` printed lines, followed by the number of the others. */
+export function withClippedOutput(event: TraceEvent, linesMax: number): TraceEvent {
+  // A note in place of a single line would save nothing.
+  if (event.kind !== 'step' || event.output.length <= linesMax + 1) return event;
+  const note = `(${event.output.length - linesMax} more lines, shown by grade replay)`;
+  return { ...event, output: [...event.output.slice(0, linesMax), note] };
+}
+
+export function withoutOutput(event: TraceEvent): TraceEvent {
+  return event.kind === 'step' ? { ...event, output: [] } : event;
+}

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { counterexampleLines } from '../report/terminal/counterexample-lines.ts';
+import { plain } from '../report/terminal/paint.ts';
+import { counterexampleView } from '../report/views/counterexample-view.ts';
+import type { TaskResult } from '../results/model.ts';
+import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
+import { sample } from '../testing/sample.ts';
+import { withPrints } from '../testing/with-prints.ts';
+import { discover } from '../workbook/discover.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
+
+const { tasks } = await discover(root);
+const everyTest = { wanted: () => true };
+
+function referenceOf(id: string) {
+  const file = tasks.find((task) => task.id === id)?.manifest.file ?? '';
+  return readFileSync(join(root, solutionFolder(id), file), 'utf8');
+}
+
+const outcomesOf = ({ tests }: TaskResult) => tests.map(({ name, verdict, hash }) => ({ name, verdict, hash }));
+
+const modes = [
+  { mode: 'a local run', request: {} },
+  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox } }] : []),
+];
+
+describe.each(modes)('in $mode', ({ request }) => {
+  test.each(sample(tasks.map(({ id }) => id)))('%s passes if every function prints its arguments', async (id) => {
+    const { result } = await gradeCode(id, withPrints(referenceOf(id)), { ...everyTest, ...request });
+    expect(result.tests.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  });
+
+  test('prints that differ between runs change no verdict and no hash', async () => {
+    const id = 'task-05-election-restriction';
+    const prints = "console.log(++elections); console.count(); console.time(); process.stderr.write('x');";
+    const printing = `let elections = 0;\n${referenceOf(id).replace('state.votesGranted = [ctx.id];', `$& ${prints}`)}`;
+    const quiet = await gradeCode(id, referenceOf(id), everyTest);
+    const { result } = await gradeCode(id, printing, { ...everyTest, ...request });
+    expect(result.tests.flatMap(({ output = [] }) => output)).toContain('default: 1');
+    expect(outcomesOf(result)).toEqual(outcomesOf(quiet.result));
+  });
+
+  test('a failing row shows its own prints, however much the other rows printed', async () => {
+    const code = `
+      export function quorumMatch({ voters }) {
+        console.log(new Map([['voters', new Set(voters).size]]), new Error('oops'), Promise.resolve(1));
+        console.log(('x'.repeat(999) + '\\n').repeat(150));
+        return voters.length === 5 ? 0 : -1;
+      }
+      export const nextCommitIndex = quorumMatch;`;
+    const { failure } = await gradeCode('task-03-commitment', code, request);
+    expect(failure?.output?.slice(0, 2)).toEqual([
+      expect.stringMatching(/^Map\(1\) \{ 'voters' => \d \} Error: oops$/),
+      '    at quorumMatch Promise { 1 }',
+    ]);
+  });
+
+  test('a failing run shows its own prints, however much the other runs printed', async () => {
+    const id = 'task-05-election-restriction';
+    const faulty = referenceOf(id).replace(/const isFree = .*;/, 'const isFree = true;');
+    const { tests } = tasks.find((task) => task.id === id)?.manifest ?? { tests: [] };
+    const { result } = await gradeCode(id, withPrints(faulty), {
+      options: { seeds: null, firstSeed: 1 },
+      wanted: (name) => tests.some((one) => one.name === name && one.suite !== 'unit'),
+      ...request,
+    });
+    const failures = result.tests.flatMap(({ failure }) => failure ?? []);
+    const shown = JSON.stringify(failures.map(({ keyEvents, schedule }) => [keyEvents, schedule]));
+    expect(shown).toContain('prints: onRequestVote {');
+    expect(shown).not.toContain('output omitted: this test');
+  });
+
+  test.each([
+    ['text', "return 'x'.repeat(1e5);"],
+    ['text of many lines', "return 'x\\n'.repeat(1e5);"],
+    ['array', 'return Array.from({ length: 2000 }, (_, i) => ({ i }));'],
+    ['error', "throw new Error('x'.repeat(1e5));"],
+  ])('a huge %s is summarized on the screen', async (_, body) => {
+    const code = `export function quorumMatch() { ${body} }\nexport const nextCommitIndex = quorumMatch;`;
+    const wanted = (name: string) => name.startsWith('finds the highest');
+    const { result } = await gradeCode('task-03-commitment', code, { wanted, ...request });
+    const view = counterexampleView(result, root);
+    expect(view && counterexampleLines(view, { width: 80, paint: plain }).length).toBeLessThan(45);
+  });
+});

@@ -1,0 +1,49 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished } from 'vitest';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import type { Failure } from '../harness/suite/outcome.ts';
+import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
+import type { TaskResult } from '../results/model.ts';
+import { run } from '../runner/run.ts';
+import type { RunnerRequest } from '../runner/runner.ts';
+import { toolkitIn } from '../runner/toolkit.ts';
+import { discover } from '../workbook/discover.ts';
+
+export const root = join(import.meta.dirname, '../..');
+const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {
+  findBundle: (root: string) => Promise<string>;
+};
+const toolkit = toolkitIn(await findBundle(root));
+export const sandbox = await sandboxForTests(toolkit.host);
+
+interface GradedCode {
+  readonly result: TaskResult;
+  /** The failure that the report explains. */
+  readonly failure: Failure | undefined;
+}
+
+/** Grades `code` with the task's table tests, unless `request` selects others. */
+export async function gradeCode(id: string, code: string, request: Partial<RunnerRequest> = {}): Promise<GradedCode> {
+  const task = (await discover(root)).tasks.find((one) => one.id === id);
+  if (!task) throw new Error(`There is no ${id}.`);
+  const folder = mkdtempSync(join(tmpdir(), 'lines-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const submission = join(folder, 'solution.ts');
+  writeFileSync(submission, code);
+  const graded = await run({
+    root,
+    toolkit,
+    tasks: [{ ...task, submission }],
+    options: { seeds: 1, firstSeed: 1 },
+    wanted: (name) => task.manifest.tests.some((one) => one.name === name && one.suite === 'unit'),
+    ...request,
+  });
+  expect(graded.graderError).toBeUndefined();
+  const [result] = (await diagnose(graded, { root, mistakes: [], withCode: false })).tasks;
+  if (!result) throw new Error('Nothing was graded.');
+  return { result, failure: counterexampleOf(result)?.failure };
+}
