@@ -147,7 +147,7 @@ export class LiveNode implements HostedNode {
   /** Passes the event to the code and returns the previous state. */
   #begin(input: StepInput): StateCopy {
     beginStep();
-    resetStepLimits(input.hasLargeInput);
+    resetStepLimits([this.#snapshot, input.event], input.hasLargeInput);
     setActiveTrialCalls(this.#calls);
     setOutputSource({ owner: this, now: input.now, isMuted: input.isMuted === true });
     this.now = input.now;

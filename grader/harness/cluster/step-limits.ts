@@ -1,11 +1,18 @@
 import { StepLimitError, throwViolation } from './guard.ts';
+import { countItems } from './input-size.ts';
 
 /**
  * Limits the work of one step: a node's handling of an event, a call of a pure function, or the loading of a file. Work
- * is counted, not timed, so an endless loop fails in the same way on every machine.
+ * is counted, not timed, so an endless loop fails in the same way on every machine. The limits grow with the input, so
+ * that plain quadratic code passes.
  */
 
 const EFFECTS_PER_STEP_MAX = 5000;
+const EFFECTS_PER_ITEM = 20;
+/** An input of n items allows this much work times n²: eight iterations with calls for each pair of items. */
+const WORK_PER_PAIR = 160;
+/** The input raises the limit by at most this factor, which an endless loop reaches within seconds. */
+const GROWTH_MAX = 80;
 const LARGE_INPUT_FACTOR = 400;
 /** Copying this many array elements costs as much as one iteration of an arithmetic loop. */
 const ELEMENTS_PER_WORK = 4;
@@ -14,11 +21,23 @@ let isEnabled = true;
 let iterations = 0;
 let work = 0;
 let factor = 1;
+let costMin = 1;
 /** The most iterations that one execution of a loop has reached in this step. */
 let longestLoop = 0;
+let input: unknown;
+/** The input's size, which is computed only when a limit is reached. */
+let itemCount: number | undefined;
 
-export function resetStepLimits(hasLargeInput = false): void {
+/**
+ * Starts counting for a new step. `stepInput` holds its state and event, or its arguments, as plain data that the step
+ * can't change. `hasLargeInput` is for input that is larger than it looks, such as a log given by its length.
+ */
+export function resetStepLimits(stepInput?: unknown, hasLargeInput = false): void {
+  input = stepInput;
+  itemCount = undefined;
   factor = hasLargeInput ? LARGE_INPUT_FACTOR : 1;
+  // Otherwise the watchdog would stop an arithmetic loop before the counter does.
+  costMin = hasLargeInput ? LARGE_INPUT_FACTOR / GROWTH_MAX : 1;
   iterations = 0;
   work = 0;
   longestLoop = 0;
@@ -36,11 +55,15 @@ export function disableStepLimits(): void {
 export function countIteration(nth: number, cost: number, workMax: number): void {
   if (nth > longestLoop) longestLoop = nth;
   iterations++;
-  work += cost;
+  work += cost > costMin ? cost : costMin;
   if (work <= factor * workMax || !isEnabled) return;
+  const items = inputSize();
+  const quadraticLimit = Math.min(WORK_PER_PAIR * items * items, GROWTH_MAX * workMax);
+  const limit = Math.max(factor * workMax, quadraticLimit);
+  if (work <= limit) return;
   // Let a short inner loop finish, so that the error points at the loop that doesn't.
-  if (nth < longestLoop && work <= 2 * factor * workMax) return;
-  throwViolation(new StepLimitError(iterations - 1, 'iterations'));
+  if (nth < longestLoop && work <= 2 * limit) return;
+  throwViolation(new StepLimitError(iterations - 1, 'iterations', limit === quadraticLimit ? items : undefined));
 }
 
 /** Internal. Charges for a new array, so that a loop that copies a growing one is stopped before it takes minutes. */
@@ -49,6 +72,11 @@ export function countCopy(copy: unknown): void {
 }
 
 export function checkEffectCount(count: number): void {
-  if (count > EFFECTS_PER_STEP_MAX && isEnabled)
-    throwViolation(new StepLimitError(EFFECTS_PER_STEP_MAX, 'messages, writes and other effects'));
+  if (count <= EFFECTS_PER_STEP_MAX || !isEnabled) return;
+  const limit = Math.max(EFFECTS_PER_STEP_MAX, EFFECTS_PER_ITEM * inputSize());
+  if (count > limit) throwViolation(new StepLimitError(limit, 'messages, writes and other effects'));
+}
+
+function inputSize(): number {
+  return (itemCount ??= countItems(input));
 }

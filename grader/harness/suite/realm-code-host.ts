@@ -114,7 +114,7 @@ export class RealmCodeHost implements CodeHost {
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
-    resetStepLimits(hasLargeInput);
+    resetStepLimits([args, made], hasLargeInput);
     setOutputSource({ owner: {}, now: 0, isMuted: isMuted === true });
     beginPureTurn();
     const calls = trial && new TrialCalls(trial);
