@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { UnreachedCode } from '../harness/suite/outcome.ts';
+import { freshName } from './compile/fresh-name.ts';
 import { insertProbes, withInlineSourceMap } from './compile/insert-probes.ts';
 
 const HITS = '$hits';
@@ -9,15 +10,16 @@ const HITS = '$hits';
 export class LineCoverage {
   /** The URL of the instrumented module. */
   readonly url: string;
-  readonly #hitsByInstance: Uint8Array[] = [];
+  readonly #hitsByInstance: (readonly number[])[] = [];
   #unreached: readonly (UnreachedCode & { readonly probes: readonly number[] })[];
   #reportedCount = -1;
 
   constructor(url: string) {
     const compiled = withInlineSourceMap(readFileSync(new URL(url), 'utf8'));
-    const { code, probes } = insertProbes(compiled, 'module', `(id, value) => ((${HITS}[id] = 1), value)`);
+    const hits = freshName(HITS, compiled.code);
+    const { code, probes } = insertProbes(compiled, 'module', `(id, value) => ((${hits}[id] = 1), value)`);
     this.url = `${url}.covered.mjs`;
-    writeFileSync(new URL(this.url), `export const ${HITS} = new Uint8Array(${probes.length}); ${code}`);
+    writeFileSync(new URL(this.url), `const ${hits} = [${probes.map(() => 0).join()}]; export { ${hits} as ${HITS} }; ${code}`);
     const byLine = new Map<number, number[]>();
     for (const [id, { line }] of probes.entries()) byLine.set(line, [...(byLine.get(line) ?? []), id]);
     // Statements count separately, for lines such as `if (isStale) return;`.
@@ -28,7 +30,7 @@ export class LineCoverage {
   }
 
   track(module: LoadedModule): LoadedModule {
-    this.#hitsByInstance.push(module[HITS] as Uint8Array);
+    this.#hitsByInstance.push(module[HITS] as readonly number[]);
     return module;
   }
 

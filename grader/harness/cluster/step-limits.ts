@@ -36,7 +36,7 @@ export function disableStepLimits(): void {
 export function countIteration(nth: number, cost: number, workMax: number): void {
   if (nth > longestLoop) longestLoop = nth;
   iterations++;
-  work += cost;
+  charge(cost);
   if (work <= factor * workMax || !isEnabled) return;
   // Let a short inner loop finish, so that the error points at the loop that doesn't.
   if (nth < longestLoop && work <= 2 * factor * workMax) return;
@@ -45,7 +45,12 @@ export function countIteration(nth: number, cost: number, workMax: number): void
 
 /** Internal. Charges for a new array, so that a loop that copies a growing one is stopped before it takes minutes. */
 export function countCopy(copy: unknown): void {
-  if (Array.isArray(copy)) work += Math.floor(copy.length / ELEMENTS_PER_WORK);
+  if (Array.isArray(copy)) charge(Math.floor(copy.length / ELEMENTS_PER_WORK));
+}
+
+/** A submission can call the counting functions too, so no argument may lower the total. */
+function charge(cost: unknown): void {
+  if (typeof cost === 'number' && cost > 0) work += cost;
 }
 
 export function checkEffectCount(count: number): void {

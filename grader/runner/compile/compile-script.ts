@@ -1,4 +1,5 @@
 import { transform } from 'esbuild';
+import { escapeForCompartment, hasCensoredText } from './escape-for-compartment.ts';
 
 /** A module that Node.js imports, or a script that an isolated process evaluates. */
 export type CompiledForm = 'module' | 'script';
@@ -12,10 +13,6 @@ export interface CompiledScript {
 
 /** The variable through which a script receives the harness. */
 export const HARNESS_NAME = '$harness';
-/** The variable in which a compiled loop counts its iterations, and the exports of `#harness` that limit them. */
-export const COUNTER_NAME = '$iteration';
-export const COUNT_ITERATION = '$countIteration';
-export const COUNT_COPY = '$countCopy';
 
 /** Generates the `#harness` module for scripts, which exports these names from that variable. */
 export function harnessShimSource(names: readonly string[]): string {
@@ -29,8 +26,12 @@ export async function toScript(module: string, map: string, name: string): Promi
     loader: 'js',
     format: 'iife',
     globalName: '$exports',
-    // Turns `import()` into a call of `require`, which is unavailable in isolation.
-    supported: { 'dynamic-import': false },
+    supported: {
+      // Turns `import()` into a call of `require`, which is unavailable in isolation.
+      'dynamic-import': false,
+      // Turns templates into strings, which can be escaped.
+      'template-literal': !hasCensoredText(module),
+    },
     platform: 'node',
     target: 'node20',
     charset: 'utf8',
@@ -40,15 +41,4 @@ export async function toScript(module: string, map: string, name: string): Promi
     logLevel: 'silent',
   });
   return { code: escapeForCompartment(script.code), map: script.map };
-}
-
-/**
- * An SES compartment rejects source that resembles an import or an HTML comment, even inside a literal. After
- * compilation these occur only in strings and regular expressions, where a hex escape is equivalent.
- */
-function escapeForCompartment(code: string): string {
-  return code
-    .replaceAll(/\bimport(?=\s*(?:\(|\/[/*]))/g, '\\x69mport')
-    .replaceAll('<!--', '\\x3c!--')
-    .replaceAll('-->', '-\\x2d>');
 }

@@ -2,15 +2,15 @@ import { writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Program } from 'acorn';
 import { build } from 'esbuild';
 import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
-import { EXCHANGE } from '../../harness/cluster/exchange.ts';
 import type { PartlyWritten } from '../../harness/suite/binding.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { archivedCode } from '../../workbook/archive.ts';
 import {
-  COUNT_ITERATION,
+  HARNESS_NAME,
   harnessShimSource,
   toScript,
   type CompiledForm,
@@ -19,12 +19,16 @@ import {
 import { pathIn } from '../../support/path-in.ts';
 import { codeFrame } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
-import { insertLoopCounters } from './insert-loop-counters.ts';
+import { exportReplacerSource } from './export-replacer.ts';
+import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
+import { parseCode } from './parse-code.ts';
 import { qualifiedGlobals, findIsolationProblem } from '../isolation-check.ts';
 import { findPartlyWritten } from '../partly-written.ts';
 import { sourceOf } from '../source-of.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
+/** A generated module that refers to `HARNESS_NAME`, so that esbuild renames a learner's variable of that name. */
+const RESERVED_NAMES = 'reserved-names';
 /** The default of `TaskManifest.iterationsMax`. It is high, because nothing is known about such a task's solutions. */
 const ITERATIONS_MAX = 100_000_000;
 
@@ -58,17 +62,16 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     const result = await bundle(target, source);
     const missing = missingExports(result.metafile, task, displayPath);
     if (missing) return { problem: missing };
-    const module = withLoopCounters(target, {
-      code: addExportReplacer(outputOf(result, '.mjs')),
-      map: outputOf(result, '.map'),
-    });
+    const compiled = { code: outputOf(result, '.mjs'), map: outputOf(result, '.map') };
+    const program = parseCode(compiled.code, 'module');
+    const module = program ? instrument(target, compiled, program) : compiled;
     await writeFile(
       outfile,
       form === 'script'
         ? JSON.stringify(await toScript(module.code, module.map, displayPath))
         : withSourceMap(module, task.submission),
     );
-    const partlyWritten = findPartlyWritten(outputOf(result, '.mjs'), task.manifest);
+    const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
     return {
       problem: null,
       ...(partlyWritten && { partlyWritten }),
@@ -81,10 +84,11 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
   }
 }
 
-function withLoopCounters({ task, form, harness }: SubmissionTarget, module: CompiledScript): CompiledScript {
+function instrument({ task, form, harness }: SubmissionTarget, compiled: CompiledScript, program: Program): CompiledScript {
+  const module = { ...compiled, code: compiled.code + exportReplacerSource(compiled.code, program) };
   if (!harness.names.includes(COUNT_ITERATION)) return module;
   const { iterationsMax = ITERATIONS_MAX } = task.manifest;
-  return insertLoopCounters(module, { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) });
+  return insertLoopCounters(module, { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) }, program);
 }
 
 /** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */
@@ -127,16 +131,17 @@ function bundle({ task, harness, form }: SubmissionTarget, source: string) {
     // The workbook's tsconfig would preserve type imports that lack the `type` keyword.
     tsconfigRaw: { compilerOptions: { target: 'es2023' } },
     plugins: [submissionImports(harness, form)],
-    ...(form === 'script' && { define: qualifiedGlobals, supported: { 'top-level-await': false } }),
+    ...(form === 'script' && { define: qualifiedGlobals, inject: [RESERVED_NAMES], supported: { 'top-level-await': false } }),
   });
 }
 
 /**
- * Disables a shebang and any `sourceMappingURL` comment, which would make the compiler read an arbitrary file. Line
- * numbers are preserved, and so are string values, in which `\x73` means `s`.
+ * Disables a shebang and any `sourceMappingURL` comment, which would make the compiler read an arbitrary file. Only the
+ * last such comment counts, so an empty one is appended.
  */
 function disableDirectives(source: string): string {
-  return source.replace(/^#!/, '//').replaceAll(/(?<=\/[/*][#@] )s(?=ourceMappingURL=)/g, '\\x73');
+  const override = source.includes('sourceMappingURL') ? '\n//# sourceMappingURL=data:,{}' : '';
+  return source.replace(/^#!/, '//') + override;
 }
 
 /** Allows imports of the harness and, outside isolation, Node.js built-ins. Type imports have already been erased. */
@@ -145,7 +150,7 @@ function submissionImports(harness: SubmissionTarget['harness'], form: CompiledF
     name: IMPORT_PLUGIN,
     setup: (setup) => {
       setup.onResolve({ filter: /.*/ }, ({ path, kind, namespace }) => {
-        if (kind === 'entry-point') return undefined;
+        if (kind === 'entry-point') return path === RESERVED_NAMES ? { path, namespace: RESERVED_NAMES } : undefined;
         if (path === '#harness') return { path, namespace: 'harness' };
         if (namespace === 'harness') return { path, external: true };
         if (isBuiltin(path))
@@ -154,6 +159,7 @@ function submissionImports(harness: SubmissionTarget['harness'], form: CompiledF
             : { errors: [{ text: describeUnavailableBuiltin(path) }] };
         return { errors: [{ text: describeUnavailableImport(path) }] };
       });
+      setup.onLoad({ filter: /.*/, namespace: RESERVED_NAMES }, () => ({ contents: `${HARNESS_NAME};` }));
       // Listing the exports explicitly turns a mistyped import into a compile error.
       setup.onLoad({ filter: /.*/, namespace: 'harness' }, () => ({
         contents: form === 'module' ? reexport(harness.file, harness.names) : harnessShimSource(harness.names),
@@ -231,18 +237,6 @@ function missingExports(
       : `${displayPath} does not export \`${name}\`. Write \`export ${isObject.get(name) ? `const ${name} = { … }` : `function ${name}`}\`, as contract.ts specifies.`;
   });
   return { kind: 'exports', message: messages.join('\n') };
-}
-
-/**
- * Appends an export, named by `EXCHANGE`, through which the harness can replace the module's exported functions, even
- * for calls within the module. This works because esbuild makes all top-level bindings assignable.
- */
-function addExportReplacer(module: string): string {
-  const [, list = ''] = /export \{([^{}]*)\};\s*$/.exec(module) ?? [];
-  const names = [...list.matchAll(/([\w$]+)(?: as ([\w$]+))?/g)].map(
-    ([, local = '', name = local]) => `${local} = by(${local}, "${name}");`,
-  );
-  return names.length === 0 ? module : `${module}export const ${EXCHANGE} = (by) => { ${names.join(' ')} };\n`;
 }
 
 /** Inlines the source map. It names the file by URL, because a path containing `#` or `?` would be misread. */

@@ -1,8 +1,16 @@
 import { pathToFileURL } from 'node:url';
 import { decode, encode, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
-import { parse, type AnyNode, type Position, type SourceLocation } from 'acorn';
+import type { AnyNode, Position, Program, SourceLocation } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
-import { COUNT_COPY, COUNT_ITERATION, COUNTER_NAME, HARNESS_NAME, type CompiledScript } from './compile-script.ts';
+import { HARNESS_NAME, type CompiledScript } from './compile-script.ts';
+import { freshName } from './fresh-name.ts';
+import { parseCode } from './parse-code.ts';
+
+/** The start of the name of the variable in which a loop counts its iterations. */
+const COUNTER_NAME = '$iteration';
+/** The exports of `#harness` that the inserted code calls. */
+export const COUNT_ITERATION = '$countIteration';
+const COUNT_COPY = '$countCopy';
 
 /** The cost of an iteration, relative to one of a loop that only does arithmetic and so has no `COSTLY_SYNTAX`. */
 const ORDINARY_COST = 20;
@@ -10,7 +18,10 @@ const COSTLY_SYNTAX = /^(Call|New|Await|Yield|Array|Object)Expression$|^Template
 
 export interface CounterOptions {
   readonly iterationsMax: number;
-  /** The compiled harness to import. Omitted for code that will become a script, which is given the harness. */
+  /**
+   * The compiled harness to import. Omitted for code that will become a script, which is given the harness as
+   * `HARNESS_NAME` and must not declare that name at its top level.
+   */
   readonly harnessFile?: string;
 }
 
@@ -25,68 +36,88 @@ interface Insertion {
  * Makes a compiled module count its loop iterations. Calls of async functions count too, because their recursion never
  * overflows the stack. Code that can't be instrumented is returned unchanged, and left to the watchdog.
  */
-export function insertLoopCounters(module: CompiledScript, options: CounterOptions): CompiledScript {
-  const { iterationsMax, harnessFile } = options;
-  const reserved = harnessFile === undefined ? [COUNTER_NAME] : [COUNTER_NAME, HARNESS_NAME];
-  if (reserved.some((name) => module.code.includes(name))) return module;
-  const insertions = findInsertions(
-    module.code,
-    (nth, cost) => `${HARNESS_NAME}.${COUNT_ITERATION}(${nth}, ${cost}, ${iterationsMax * ORDINARY_COST}); `,
-  );
+export function insertLoopCounters(
+  module: CompiledScript,
+  { iterationsMax, harnessFile }: CounterOptions,
+  program = parseCode(module.code, 'module'),
+): CompiledScript {
+  const harness = freshName('$limits', module.code);
+  const insertions = program ? findInsertions(module.code, program, harness, iterationsMax) : [];
   if (insertions.length === 0) return module;
+  if (harnessFile === undefined) {
+    const at = { line: 1, column: 0 };
+    return applyInsertions(module, [...insertions, { at, text: `const ${harness} = ${HARNESS_NAME}; `, origin: at }]);
+  }
   const { code, map } = applyInsertions(module, insertions);
-  if (harnessFile === undefined) return { code, map };
   // Imports are hoisted, and at the end this one moves no other code.
-  return { code: `${code}import * as ${HARNESS_NAME} from ${JSON.stringify(pathToFileURL(harnessFile).href)};\n`, map };
+  return { code: `${code}import * as ${harness} from ${JSON.stringify(pathToFileURL(harnessFile).href)};\n`, map };
+}
+
+/** Whether `insertLoopCounters` added this node and everything in it. */
+export function isLoopCounter(node: AnyNode): boolean {
+  if (node.type === 'VariableDeclarator') return node.id.type === 'Identifier' && node.id.name.startsWith(COUNTER_NAME);
+  return isCallOf(COUNT_ITERATION, node.type === 'ExpressionStatement' ? node.expression : node);
+}
+
+/** Returns the learner's expression if `insertLoopCounters` wrapped this node around it, and otherwise the node. */
+export function withoutCounter(node: AnyNode): AnyNode {
+  if (node.type === 'CallExpression' && isCallOf(COUNT_COPY, node)) return node.arguments[0] ?? node;
+  if (node.type !== 'SequenceExpression') return node;
+  const [first, second = node] = node.expressions;
+  return first && isLoopCounter(first) ? second : node;
+}
+
+function isCallOf(method: string, node: AnyNode): boolean {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return false;
+  const { property } = node.callee;
+  return property.type === 'Identifier' && property.name === method;
 }
 
 /** Returns the counters to insert. Insertions at the same position appear in the code in reverse order. */
-function findInsertions(code: string, count: (nth: string, cost: number) => string): readonly Insertion[] {
+function findInsertions(code: string, program: Program, harness: string, iterationsMax: number): readonly Insertion[] {
   const insertions: Insertion[] = [];
+  const counter = freshName(COUNTER_NAME, code);
+  const count = (nth: string, cost: number): string =>
+    `${harness}.${COUNT_ITERATION}(${nth}, ${cost}, ${iterationsMax * ORDINARY_COST})`;
   const locate = (node: AnyNode): SourceLocation => node.loc as SourceLocation;
-  const wrap = (node: AnyNode, prefix: string, origin: Position, suffix = ''): void => {
+  const wrap = (node: AnyNode, prefix: string, suffix: string, origin = locate(node).start): void => {
     const { start, end } = locate(node);
     // Inner nodes are visited first.
-    insertions.push({ at: start, text: `{ ${prefix}`, origin });
-    insertions.unshift({ at: end, text: `${suffix} }`, origin });
+    insertions.push({ at: start, text: prefix, origin });
+    if (suffix) insertions.unshift({ at: end, text: suffix, origin });
   };
   // The offset of the last costly node visited. A loop contains that node unless it starts later.
   let lastCostlyStart = -1;
   const visit = (node: AnyNode, _: unknown, ancestors: readonly AnyNode[]): void => {
     if (COSTLY_SYNTAX.test(node.type)) lastCostlyStart = node.start;
-    const copy = copiedArrayOf(node, code);
-    if (copy !== undefined) wrap(node, '', locate(node).start, ` ${HARNESS_NAME}.${COUNT_COPY}(${copy});`);
-    if (/^(For|ForIn|ForOf|While|DoWhile)Statement$/.test(node.type) && 'body' in node) {
+    if (node.type === 'ExpressionStatement' && isArrayCopy(node.expression, code)) {
+      wrap(node.expression, `${harness}.${COUNT_COPY}(`, ')');
+    } else if (/^(For|ForIn|ForOf|While|DoWhile)Statement$/.test(node.type) && 'body' in node) {
+      const cost = lastCostlyStart >= node.start ? ORDINARY_COST : 1;
+      wrap(node.body as AnyNode, `{ ${count(`++${counter}`, cost)}; `, ' }', locate(node).start);
       // A label must stay directly before its loop.
       const parent = ancestors.findLastIndex((one) => one !== node && one.type !== 'LabeledStatement');
-      wrap(
-        node.body as AnyNode,
-        count(`++${COUNTER_NAME}`, lastCostlyStart >= node.start ? ORDINARY_COST : 1),
-        locate(node).start,
-      );
-      wrap(ancestors[parent + 1] ?? node, `let ${COUNTER_NAME} = 0; `, locate(node).start);
-    } else if ('async' in node && node.async && node.body.type === 'BlockStatement' && node.body.body[0]) {
-      const { start } = locate(node.body.body[0]);
-      insertions.push({ at: start, text: count('0', ORDINARY_COST), origin: start });
+      wrap(ancestors[parent + 1] ?? node, `{ let ${counter} = 0; `, ' }', locate(node).start);
+    } else if ('async' in node && node.async) {
+      if (node.body.type !== 'BlockStatement') wrap(node.body, `(${count('0', ORDINARY_COST)}, (`, '))');
+      else if (node.body.body[0]) wrap(node.body.body[0], `${count('0', ORDINARY_COST)}; `, '');
     }
   };
   try {
-    fullAncestor(parse(code, { ecmaVersion: 'latest', sourceType: 'module', locations: true }), visit);
+    fullAncestor(program, visit);
     return insertions;
   } catch {
-    // Deeply nested code can overflow the parser's stack.
+    // Deeply nested code can overflow the stack.
     return [];
   }
 }
 
-/** Returns the target of a statement such as `a.b = [...a.b, c]` or `a = a.concat(c)`. */
-function copiedArrayOf(node: AnyNode, code: string): string | undefined {
-  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'AssignmentExpression') return undefined;
-  const { left, right } = node.expression;
-  const target = code.slice(left.start, left.end);
-  const isCopy = right.type === 'ArrayExpression' || code.startsWith(`${target}.concat(`, right.start);
-  // The target is evaluated again, so it must have no side effects.
-  return isCopy && /^[\w$.]+$/.test(target) ? target : undefined;
+/** Recognizes an assignment such as `a.b = [...a.b, c]` or `a = a.concat(c)`, whose value is the new array. */
+function isArrayCopy(node: AnyNode, code: string): boolean {
+  if (node.type !== 'AssignmentExpression' || node.operator !== '=') return false;
+  const { left, right } = node;
+  if (left.type === 'ArrayPattern' || left.type === 'ObjectPattern') return false;
+  return right.type === 'ArrayExpression' || code.startsWith(`${code.slice(left.start, left.end)}.concat(`, right.start);
 }
 
 /** Inserts the texts and shifts the source map's columns, so that stack traces and breakpoints stay exact. */

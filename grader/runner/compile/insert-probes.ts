@@ -3,7 +3,9 @@ import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { SET_HOOKS, type Probe } from '../../harness/suite/lines/probes.ts';
-import { COUNTER_NAME, HARNESS_NAME, type CompiledForm, type CompiledScript } from './compile-script.ts';
+import type { CompiledForm, CompiledScript } from './compile-script.ts';
+import { freshName } from './fresh-name.ts';
+import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -27,9 +29,10 @@ export function insertProbes(
   const { source, positionOf } = readSourceMap(map);
   const output = new MagicString(code);
   const probes: Probe[] = [];
+  const [hook, setter] = [freshName('$probe', code), freshName(SET_HOOKS, code)];
   const visit = (node: AnyNode, ancestors: readonly AnyNode[]): void => {
     const name = enclosingFunction(ancestors);
-    if (name === undefined || ancestors.some((one) => isLoopCounter(one, code))) return;
+    if (name === undefined || ancestors.some(isLoopCounter) || withoutCounter(node) !== node) return;
     const wrap = (target: AnyNode, details: Details, before: (id: number) => string, after: string): void => {
       const position = positionOf(target);
       if (!position) return;
@@ -37,23 +40,24 @@ export function insertProbes(
       output.prependRight(target.start, before(probes.length)).appendLeft(target.end, after);
       probes.push({ line: position.line, function: name, ...details, ...(text !== undefined && { text }) });
     };
-    for (const [expression, details] of operandsOf(node, ancestors)) {
+    for (const [operand, details] of operandsOf(node, ancestors)) {
+      const expression = withoutCounter(operand);
       if (!isObservable(expression)) continue;
-      const key = node.type === 'Property' && node.shorthand ? `${code.slice(node.start, node.end)}: ` : '';
-      wrap(expression, { ...traitsOf(expression), ...details }, (id) => `${key}$probe(${id}, (`, '))');
+      // The key is computed, because `__proto__: x` would set the prototype.
+      const key = node.type === 'Property' && node.shorthand ? `["${code.slice(node.start, node.end)}"]: ` : '';
+      wrap(expression, { ...traitsOf(expression), ...details }, (id) => `${key}${hook}(${id}, (`, '))');
     }
     const guard = guardOf(node);
-    if (guard) wrap(guard[0], guard[1], (id) => `{ if ($probe(${id}, true)) `, ' }');
+    if (guard) wrap(guard[0], guard[1], (id) => `{ if (${hook}(${id}, true)) `, ' }');
   };
   // Children are visited first, so each wrapper encloses those inside it.
   fullAncestor(parse(code, { ecmaVersion: 'latest', sourceType: form, locations: true }), (node, _, ancestors) =>
     visit(node, ancestors),
   );
-  const setter = '(hook) => { $probe = hook; }';
-  output.prepend(`let $probe = ${initialHook}; `);
+  output.prepend(`let ${hook} = ${initialHook}; const ${setter} = (next) => { ${hook} = next; }; `);
   output.append(
     form === 'module'
-      ? `\nexport const ${SET_HOOKS} = ${setter};\n`
+      ? `\nexport { ${setter} as ${SET_HOOKS} };\n`
       : `\n$exports = { ...$exports, ${SET_HOOKS}: ${setter} };\n`,
   );
   return { code: output.toString(), probes, source };
@@ -62,11 +66,6 @@ export function insertProbes(
 /** Pairs a compiled module with the source map at its end. */
 export function withInlineSourceMap(code: string): CompiledScript {
   return { code, map: Buffer.from(code.slice(code.lastIndexOf(',') + 1), 'base64').toString() };
-}
-
-/** Recognizes the code that `insertLoopCounters` added. In a script, nested counters get numbered names. */
-function isLoopCounter({ start }: AnyNode, code: string): boolean {
-  return code.startsWith(COUNTER_NAME, start) || code.startsWith(`${HARNESS_NAME}.`, start);
 }
 
 type Details = Omit<Probe, 'line' | 'function' | 'text'>;
