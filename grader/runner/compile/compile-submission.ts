@@ -22,13 +22,14 @@ import { reexport } from './exported-names.ts';
 import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
 import { parseCode } from './parse-code.ts';
-import { qualifiedGlobals, findIsolationProblem } from '../isolation-check.ts';
 import { findPartlyWritten } from '../partly-written.ts';
+import { findPortabilityProblem } from '../portability/find-problem.ts';
 import { sourceOf } from '../source-of.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
 /** A generated module that refers to `HARNESS_NAME`, so that esbuild renames a learner's variable of that name. */
 const RESERVED_NAMES = 'reserved-names';
+const LOCAL_WARNING = 'Even if this works locally, it can fail when a course grades it.';
 /** The default of `TaskManifest.iterationsMax`. It is high, because nothing is known about such a task's solutions. */
 const ITERATIONS_MAX = 100_000_000;
 
@@ -45,7 +46,7 @@ export interface SubmissionTarget {
 export interface CompileResult {
   /** Why the file can't be graded. */
   readonly problem: LoadProblem | null;
-  /** A warning that the code uses a feature that is unavailable in isolated (sandboxed) grading. */
+  /** A warning that the code uses a feature that is unavailable in isolation or on the oldest supported Node.js. */
   readonly remark?: string;
   readonly partlyWritten?: PartlyWritten;
 }
@@ -57,7 +58,7 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
   const source = archivedCode(root, task.submission) ?? (await sourceOf(task, root, form));
   if (typeof source !== 'string') return { problem: source };
   // Runs concurrently with the main build.
-  const isolationCheck = form === 'module' ? checkForIsolation(target, source, displayPath) : null;
+  const scriptError = form === 'module' ? findScriptError(target, source, displayPath) : undefined;
   try {
     const result = await bundle(target, source);
     const missing = missingExports(result.metafile, task, displayPath);
@@ -72,10 +73,12 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
         : withSourceMap(module, task.submission),
     );
     const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
+    const found = program && findPortabilityProblem(program, compiled.map);
+    const remark = (await scriptError) ?? (found && `${displayPath}:${found.line}:${found.column}: ${found.what}.`);
     return {
       problem: null,
       ...(partlyWritten && { partlyWritten }),
-      ...(isolationCheck ? await isolationCheck : isolationRemark(result, displayPath)),
+      ...(remark && { remark: form === 'module' ? `${LOCAL_WARNING} ${remark}` : remark }),
     };
   } catch (error) {
     const problem = problemFromError(error, source, displayPath, target.harness.names);
@@ -92,21 +95,11 @@ function instrument({ task, form, harness }: SubmissionTarget, compiled: Compile
 }
 
 /** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */
-async function checkForIsolation(
-  target: SubmissionTarget,
-  source: string,
-  displayPath: string,
-): Promise<Pick<CompileResult, 'remark'>> {
-  const { remark } = await bundle({ ...target, form: 'script' }, source).then(
-    (result) => isolationRemark(result, displayPath),
-    (error: unknown) => ({ remark: problemFromError(error, source, displayPath, target.harness.names)?.message }),
+function findScriptError(target: SubmissionTarget, source: string, displayPath: string): Promise<string | undefined> {
+  return bundle({ ...target, form: 'script' }, source).then(
+    () => undefined,
+    (error: unknown) => problemFromError(error, source, displayPath, target.harness.names)?.message,
   );
-  return remark === undefined ? {} : { remark: `This works locally, but will fail when a course grades it. ${remark}` };
-}
-
-function isolationRemark(result: BuildResult<{ write: false }>, displayPath: string): Pick<CompileResult, 'remark'> {
-  const refused = findIsolationProblem(outputOf(result, '.mjs'), outputOf(result, '.map'));
-  return refused ? { remark: `${displayPath}:${refused.line}:${refused.column}: ${refused.what}.` } : {};
 }
 
 function bundle({ task, harness, form }: SubmissionTarget, source: string) {
@@ -131,7 +124,7 @@ function bundle({ task, harness, form }: SubmissionTarget, source: string) {
     // The workbook's tsconfig would preserve type imports that lack the `type` keyword.
     tsconfigRaw: { compilerOptions: { target: 'es2023' } },
     plugins: [submissionImports(harness, form)],
-    ...(form === 'script' && { define: qualifiedGlobals, inject: [RESERVED_NAMES], supported: { 'top-level-await': false } }),
+    ...(form === 'script' && { inject: [RESERVED_NAMES], supported: { 'top-level-await': false } }),
   });
 }
 

@@ -1,0 +1,127 @@
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import { parseExpressionAt, type AnyNode, type MemberExpression, type Program } from 'acorn';
+import { createGuardedGlobals } from '../../harness/cluster/guarded-globals.ts';
+import { iteratorHelpers, languageGlobals, newerMembers, newerMethods, OLDEST_NODE, removedMembers } from './built-ins.ts';
+import { keyOf, ModuleIndex, type NodePath } from './module-index.ts';
+
+const IN_ISOLATION = 'when a part is graded in isolation';
+/** The edition of the language whose regular expressions the oldest Node.js supports. */
+const OLDEST_REGEXP_SYNTAX = 2024;
+/** Functions that change their first argument. */
+const MUTATOR = /^(Object|Reflect)\.(assign|definePropert(y|ies)|deleteProperty|set|setPrototypeOf)$/;
+
+export interface PortabilityProblem {
+  readonly what: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Finds the first thing in a compiled module that works differently in isolation or on the oldest supported Node.js. */
+export function findPortabilityProblem(program: Program, map: string): PortabilityProblem | null {
+  try {
+    const index = new ModuleIndex(program);
+    let sourceMap: SourceMap | undefined;
+    for (const path of index.references) {
+      const what = describeSyntax(path) ?? describeChange(path, index) ?? describeUse(path, index);
+      if (what === undefined) continue;
+      const { line = 0, column = 0 } = path[0].loc?.start ?? {};
+      sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
+      const entry = sourceMap.findEntry(line - 1, column);
+      // esbuild's own helper functions have no source position.
+      if ('originalLine' in entry && entry.generatedLine === line - 1)
+        return { what, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+    }
+  } catch (error) {
+    // Deeply nested code can overflow the stack.
+    if (!(error instanceof RangeError)) throw error;
+  }
+  return null;
+}
+
+const unavailable = (name: string): string => `\`${name}\` is not available ${IN_ISOLATION}`;
+const tooNew = (name: string): string => `\`${name}\` is not available in Node.js ${OLDEST_NODE}, which a course may use`;
+
+function describeSyntax([node]: NodePath): string | undefined {
+  if (node.type === 'ImportExpression') return unavailable('import()');
+  if (node.type === 'MetaProperty' && node.meta.name === 'import') return unavailable('import.meta');
+  if (node.type !== 'Literal' || !node.raw?.includes('(?')) return undefined;
+  try {
+    parseExpressionAt(node.raw, 0, { ecmaVersion: OLDEST_REGEXP_SYNTAX });
+    return undefined;
+  } catch {
+    return `this regular expression needs a newer Node.js than ${OLDEST_NODE}, which a course may use`;
+  }
+}
+
+/** Describes a change to a built-in object. They are all frozen in isolation, except for the global object. */
+function describeChange([node, ...scopes]: NodePath, index: ModuleIndex): string | undefined {
+  const [parent, grandparent] = scopes;
+  const isChanged =
+    parent?.type === 'MemberExpression'
+      ? parent.object === node && isWritten(parent, grandparent)
+      : parent?.type === 'CallExpression' &&
+        parent.arguments[0] === node &&
+        MUTATOR.test(index.globalPathOf(parent.callee, scopes)?.join('.') ?? '');
+  const path = isChanged ? index.globalPathOf(node, scopes) : undefined;
+  if (path?.[0] === undefined || !(languageGlobals.has(path[0]) || Object.hasOwn(guardedGlobals(), path[0])))
+    return undefined;
+  return `\`${path.join('.')}\` can't be changed ${IN_ISOLATION}: write a function or variable of your own`;
+}
+
+function isWritten(node: AnyNode, parent: AnyNode | undefined): boolean {
+  if (parent?.type === 'AssignmentExpression') return parent.left === node;
+  return parent?.type === 'UpdateExpression' || (parent?.type === 'UnaryExpression' && parent.operator === 'delete');
+}
+
+function describeUse([node, ...scopes]: NodePath, index: ModuleIndex): string | undefined {
+  const [parent] = scopes;
+  if (node.type === 'ObjectPattern') {
+    const owner = parent?.type === 'VariableDeclarator' && parent.init && index.globalPathOf(parent.init, scopes);
+    if (!owner) return undefined;
+    return node.properties.map((property) => describeGlobal([...owner, keyOf(property) ?? ''])).find(Boolean);
+  }
+  const path = index.globalPathOf(node, scopes);
+  if (path) return describeGlobal(path);
+  const isCalled = parent?.type === 'CallExpression' && parent.callee === node;
+  return isCalled && node.type === 'MemberExpression' ? describeMethod(node, scopes, index) : undefined;
+}
+
+let cachedGlobals: Readonly<Record<string, unknown>> | undefined;
+const guardedGlobals = (): Readonly<Record<string, unknown>> => (cachedGlobals ??= createGuardedGlobals());
+
+/** Describes a global or its member. A name that is missing locally too is not a difference. */
+function describeGlobal(path: readonly string[]): string | undefined {
+  const [global = '', member = '', method = ''] = path;
+  const name = path.join('.');
+  if (newerMembers.has(name) || (member === 'prototype' && newerMethods[global]?.has(method))) return tooNew(name);
+  if (name === 'eval') return `\`eval\` can't see the file's variables ${IN_ISOLATION}`;
+  if (removedMembers.has(name)) return unavailable(name);
+  if (languageGlobals.has(global) || global === 'console' || !Object.hasOwn(globalThis, global)) return undefined;
+  if (!Object.hasOwn(guardedGlobals(), global)) return unavailable(global);
+  const has = (globals: object): boolean => member in Object(Reflect.get(globals, global));
+  return has(globalThis) && !has(guardedGlobals()) ? unavailable(`${global}.${member}`) : undefined;
+}
+
+/** Describes a call of a newer method. Without types, the receiver's class is known only where it is evident. */
+function describeMethod(callee: MemberExpression, scopes: readonly AnyNode[], index: ModuleIndex): string | undefined {
+  const method = keyOf(callee) ?? '';
+  const [owner] = Object.entries(newerMethods).find(([, methods]) => methods.has(method)) ?? [];
+  if (owner === undefined && !iteratorHelpers.has(method)) return undefined;
+  const isBuiltIn =
+    classOf(callee.object, scopes, index) === (owner ?? 'Iterator') ||
+    (owner !== undefined && !index.definesProperty(method));
+  return isBuiltIn ? tooNew(`${owner ?? 'Iterator'}.prototype.${method}`) : undefined;
+}
+
+function classOf(expression: AnyNode, scopes: readonly AnyNode[], index: ModuleIndex): string | undefined {
+  const node = index.resolve(expression, scopes);
+  if (node.type === 'NewExpression') return index.globalPathOf(node.callee, scopes)?.join('.');
+  if (node.type !== 'CallExpression') return undefined;
+  const callee = index.resolve(node.callee, scopes);
+  if ('generator' in callee) return callee.generator && !callee.async ? 'Iterator' : undefined;
+  const method = keyOf(callee) ?? '';
+  // `Object.keys(a)`, which returns an array, has an argument.
+  const returnsIterator = node.arguments.length === 0 ? /^(entries|keys|values)$/.test(method) : method === 'matchAll';
+  if (!returnsIterator || callee.type !== 'MemberExpression') return undefined;
+  return !index.definesMethod(method) || classOf(callee.object, scopes, index) ? 'Iterator' : undefined;
+}
