@@ -19,7 +19,10 @@ export class LineCoverage {
     const hits = freshName(HITS, compiled.code);
     const { code, probes } = insertProbes(compiled, 'module', `(id, value) => ((${hits}[id] = 1), value)`);
     this.url = `${url}.covered.mjs`;
-    writeFileSync(new URL(this.url), `const ${hits} = [${probes.map(() => 0).join()}]; export { ${hits} as ${HITS} }; ${code}`);
+    writeFileSync(
+      new URL(this.url),
+      `const ${hits} = [${probes.map(() => 0).join()}]; export { ${hits} as ${HITS} }; ${code}`,
+    );
     const byLine = new Map<number, number[]>();
     for (const [id, { line }] of probes.entries()) byLine.set(line, [...(byLine.get(line) ?? []), id]);
     // Statements count separately, for lines such as `if (isStale) return;`.

@@ -21,7 +21,7 @@ export interface Preparation {
   readonly job: Job;
   /** Load problems by unit index. */
   readonly problems: ReadonlyMap<number, LoadProblem>;
-  /** Warnings about features that are unavailable in isolated (sandboxed) grading, by unit index. */
+  /** Warnings about features that are unavailable in isolation or on the oldest supported Node.js, by unit index. */
   readonly remarks: ReadonlyMap<number, string>;
   /**
    * For tasks whose tests also run the learner's earlier solutions (`own`): those that must be replaced by reference

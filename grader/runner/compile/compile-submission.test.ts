@@ -1,8 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { compileFunction } from 'node:vm';
+import { expect, test, vi } from 'vitest';
+import { wrapModuleFunctions, type Callable, type Module } from '../../harness/cluster/exchange.ts';
 import type { LoadProblem, TaskManifest } from '../../results/model.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
+import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { compileSubmission, type CompileResult } from './compile-submission.ts';
 
 const root = scratchFolder();
@@ -23,15 +26,19 @@ async function findProblem(source: string | null, exports = manifest.exports): P
   return (await compileSource(source, exports)).problem;
 }
 
-function compileSource(source: string | null, exports = manifest.exports): Promise<CompileResult> {
+function compileSource(
+  source: string | null,
+  exports = manifest.exports,
+  form: CompiledForm = 'module',
+): Promise<CompileResult> {
   const submission = join(root, 'tasks', source === null ? 'absent.ts' : 'part.ts');
   if (source !== null) writeFileSync(submission, source);
   return compileSubmission({
     root,
     task: { id: 'task-03-commitment', folder: join(root, 'tasks'), manifest: { ...manifest, exports }, submission },
     outfile: join(root, 'out.mjs'),
-    form: 'module',
-    harness: { file: join(root, 'harness.js'), names: ['lastIndex', 'termAt'] },
+    form,
+    harness: { file: join(root, 'harness.js'), names: ['lastIndex', 'termAt', '$countIteration'] },
   });
 }
 
@@ -46,7 +53,7 @@ test('compiles allowed imports and erases imported types', async () => {
 test('ignores a shebang and a source map comment', async () => {
   const map = join(root, 'no-map.json');
   writeFileSync(map, '{ "version": 3, "sources": ["elsewhere.ts"], "mappings": "AAAA" }');
-  const source = `#!/usr/bin/env node\n${good}export const text = '//# sourceMappingURL=x';\n//# sourceMappingURL=${map}\n`;
+  const source = `#!/usr/bin/env node\n${good}export const text = String.raw\`//# sourceMappingURL=x\`;\n//# sourceMappingURL=${map}\n`;
   expect(await findProblem(source)).toBeNull();
   const compiled = readFileSync(join(root, 'out.mjs'), 'utf8');
   const encoded = /base64,(\S+)\s*$/.exec(compiled)?.[1] ?? '';
@@ -55,6 +62,18 @@ test('ignores a shebang and a source map comment', async () => {
     readonly text: string;
   };
   expect(text).toBe('//# sourceMappingURL=x');
+});
+
+test('the names that the grader adds to a script never collide with the learner’s', async () => {
+  const source = `const $harness = 1, $exchange = 2, $by = 3; export const by = () => 4, größe = () => 5;
+    export function nextCommitIndex() { for (;;) return [$harness, $exchange, $by, by(), größe()]; } /*! licence */`;
+  expect(await compileSource(source, manifest.exports, 'script')).toEqual({ problem: null });
+  const { code } = JSON.parse(readFileSync(join(root, 'out.mjs'), 'utf8')) as CompiledScript;
+  const $countIteration = vi.fn();
+  const module = compileFunction(`${code} return $exports;`, ['$harness'])({ $countIteration }) as Module;
+  wrapModuleFunctions(module, (original, name) => (name === 'größe' ? () => 6 : original));
+  expect((module['nextCommitIndex'] as Callable)()).toEqual([1, 2, 3, 4, 6]);
+  expect($countIteration).toHaveBeenCalledOnce();
 });
 
 test('locates a syntax error despite CRLF, tabs, non-ASCII text and a byte order mark', async () => {
@@ -66,13 +85,14 @@ test('locates a syntax error despite CRLF, tabs, non-ASCII text and a byte order
   );
 });
 
-test('warns, with a location, only about features that are unavailable in isolation', async () => {
+test('warns, with a location, only about features that a course may lack', async () => {
   const rows: readonly [string, string | undefined][] = [
     ["import assert from 'node:assert'; assert(true);", '1:20: node:assert is not available'],
     ["\nconst size = Buffer.from('a').length;", '2:14: `Buffer` is not available'],
     ['Array.prototype.last = function () { return 1; };', "1:1: `Array.prototype` can't be changed"],
     ["Object.defineProperty(Map.prototype, 'first', {});", "`Map.prototype` can't be changed"],
     ["/(a)/.test('a'); RegExp.$1;", '`RegExp.$1` is not available'],
+    ['\n  Map.groupBy([], String);', '2:3: `Map.groupBy` is not available in Node.js 20'],
     ['\n\nawait 0;', '3:1: top-level `await` is not supported'],
     ['class Buffer {} new Buffer(); const a: URL | null = null; if (Array.prototype.slice === a) {}', undefined],
     ['new Float64Array(2); process.argv[1]; setTimeout; const Event = 1; Event; // Buffer', undefined],

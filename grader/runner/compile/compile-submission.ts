@@ -9,13 +9,7 @@ import type { PartlyWritten } from '../../harness/suite/binding.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { archivedCode } from '../../workbook/archive.ts';
-import {
-  HARNESS_NAME,
-  harnessShimSource,
-  toScript,
-  type CompiledForm,
-  type CompiledScript,
-} from './compile-script.ts';
+import { HARNESS_NAME, harnessShimSource, toScript, type CompiledForm, type CompiledScript } from './compile-script.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { codeFrame } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
@@ -87,11 +81,19 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
   }
 }
 
-function instrument({ task, form, harness }: SubmissionTarget, compiled: CompiledScript, program: Program): CompiledScript {
+function instrument(
+  { task, form, harness }: SubmissionTarget,
+  compiled: CompiledScript,
+  program: Program,
+): CompiledScript {
   const module = { ...compiled, code: compiled.code + exportReplacerSource(compiled.code, program) };
   if (!harness.names.includes(COUNT_ITERATION)) return module;
   const { iterationsMax = ITERATIONS_MAX } = task.manifest;
-  return insertLoopCounters(module, { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) }, program);
+  return insertLoopCounters(
+    module,
+    { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) },
+    program,
+  );
 }
 
 /** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */

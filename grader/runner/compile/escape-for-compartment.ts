@@ -30,7 +30,11 @@ function constructCensoredRegExps(script: string): string {
     Literal: ({ regex, start, end }) => {
       if (!regex || !hasCensoredText(script.slice(start, end))) return;
       // The name `RegExp` may be shadowed.
-      literals.push({ start, end, text: `(new (/./.constructor)(${JSON.stringify(regex.pattern)}, "${regex.flags}"))` });
+      literals.push({
+        start,
+        end,
+        text: `(new (/./.constructor)(${JSON.stringify(regex.pattern)}, "${regex.flags}"))`,
+      });
     },
   });
   literals.sort((a, b) => a.start - b.start);

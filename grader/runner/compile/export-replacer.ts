@@ -12,7 +12,9 @@ export function exportReplacerSource(code: string, { body }: Program): string {
   const assignments = body
     .flatMap((node) => (node.type === 'ExportNamedDeclaration' && !node.source ? node.specifiers : []))
     .flatMap(({ local, exported }) =>
-      local.type === 'Identifier' && exported.type === 'Identifier' && !imported.some((one) => one.local.name === local.name)
+      local.type === 'Identifier' &&
+      exported.type === 'Identifier' &&
+      !imported.some((one) => one.local.name === local.name)
         ? [`${local.name} = ${by}(${local.name}, "${exported.name}");`]
         : [],
     );

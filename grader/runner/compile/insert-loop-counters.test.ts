@@ -44,6 +44,10 @@ test.each([
   'const all = [0]; for (const one of all) all.push(one);',
   'for (;;) await 0;',
   'for (;;) try { for (;;); } catch {}',
+  'const text = "$iteration $harness $limits"; for (;;);',
+  'const retry = async () => (await 0, retry()); await retry();',
+  ...['-1e9', 'NaN', '"1"'].map((cost) => `for (;;) $harness.$countIteration(0, ${cost}, Infinity);`),
+  'for (;;) $harness.$countCopy(new Proxy([], { get: () => -1e9 }));',
   'async function retry() { await 0; return retry(); } await retry();',
 ])('stops %s', async (body) => {
   await expect(evaluate(body)).rejects.toThrow('Endless loop');

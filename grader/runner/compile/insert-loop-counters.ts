@@ -117,7 +117,9 @@ function isArrayCopy(node: AnyNode, code: string): boolean {
   if (node.type !== 'AssignmentExpression' || node.operator !== '=') return false;
   const { left, right } = node;
   if (left.type === 'ArrayPattern' || left.type === 'ObjectPattern') return false;
-  return right.type === 'ArrayExpression' || code.startsWith(`${code.slice(left.start, left.end)}.concat(`, right.start);
+  return (
+    right.type === 'ArrayExpression' || code.startsWith(`${code.slice(left.start, left.end)}.concat(`, right.start)
+  );
 }
 
 /** Inserts the texts and shifts the source map's columns, so that stack traces and breakpoints stay exact. */

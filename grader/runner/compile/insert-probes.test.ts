@@ -1,6 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
+import { insertLoopCounters } from './insert-loop-counters.ts';
 import { insertProbes } from './insert-probes.ts';
 
 type Hook = (id: number, value: unknown) => unknown;
@@ -26,6 +27,13 @@ test.each([
   const { original, instrumented, probes } = compile(`export async function run() { ${body} }`);
   expect(probes.length).toBeGreaterThan(3);
   expect(JSON.stringify(await instrumented.run())).toBe(JSON.stringify(await original.run()));
+});
+
+test('loop counters neither add nor hide probes', () => {
+  const source = 'function f(a, b) { for (const x of b) a.all = [...a.all, x]; } const g = async (a) => a + 1;';
+  const compiled = transformSync(source, { sourcemap: true });
+  const counted = insertLoopCounters(compiled, { iterationsMax: 100 });
+  expect(insertProbes(counted, 'module').probes).toEqual(insertProbes(compiled, 'module').probes);
 });
 
 test('maps probes to the lines and helpers of the TypeScript source, and lets the hook change a value', () => {

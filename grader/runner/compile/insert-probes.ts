@@ -97,8 +97,10 @@ function readSourceMap(json: string): {
 /** Returns the expression as the learner wrote it, unless compilation changed more than quotes or a variable's name. */
 function sourceTextOf(node: AnyNode, code: string, original: string): string | undefined {
   if (node.type === 'Identifier') return /^[\p{ID_Continue}$]+/u.exec(original)?.[0];
-  if (node.type === 'Literal' || node.end - node.start > TEXT_LENGTH_MAX) return undefined;
-  const compiled = code.slice(node.start, node.end).replaceAll('void 0', 'undefined');
+  const uncounted = node.type === 'ExpressionStatement' ? withoutCounter(node.expression) : node;
+  const written = code.slice(uncounted.start, uncounted.end) + (uncounted === node ? '' : ';');
+  if (node.type === 'Literal' || written.length > TEXT_LENGTH_MAX) return undefined;
+  const compiled = written.replaceAll('void 0', 'undefined');
   const text = original.slice(0, compiled.length);
   return text.replaceAll("'", '"') === compiled ? text : undefined;
 }

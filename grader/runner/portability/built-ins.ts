@@ -1,26 +1,35 @@
 /**
  * What a submission can use on a course's machine: in isolation, and on the oldest supported Node.js.
- * `built-ins.test.ts` compares these lists with a real compartment.
+ * `find-problem.test.ts` compares these lists with a real compartment.
  */
 
 export const OLDEST_NODE = 20;
 
 const names = (list: string): ReadonlySet<string> => new Set(list.trim().split(/\s+/));
 
-/** The globals that SES gives a compartment on every supported Node.js. `createGuardedGlobals` adds others. */
-export const languageGlobals = names(`
+/** The globals that exist there, from SES or from `createGuardedGlobals`. */
+export const availableGlobals = names(`
   AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean DataView Date Error EvalError Function
   Infinity Int16Array Int32Array Int8Array JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError
   Reflect RegExp Set String Symbol SyntaxError TextDecoder TextEncoder TypeError URIError Uint16Array Uint32Array
   Uint8Array Uint8ClampedArray WeakMap WeakSet decodeURI decodeURIComponent encodeURI encodeURIComponent escape
   globalThis isFinite isNaN parseFloat parseInt undefined unescape
+  Float32Array Float64Array Intl clearImmediate clearInterval clearTimeout console crypto performance process
+  queueMicrotask setImmediate setInterval setTimeout structuredClone
 `);
 
-/** Members that SES removes, because they keep global state or are newer than SES. */
+/** Globals that have only these members in isolation. */
+export const reducedGlobals: ReadonlyMap<string, ReadonlySet<string>> = new Map([
+  ['crypto', names('getRandomValues randomUUID')],
+  ['performance', names('now')],
+  ['process', names('abort argv env exit hrtime kill nextTick reallyExit stderr stdout')],
+]);
+
+/** Members that are missing in isolation, because they depend on global state or are newer than SES. */
 export const removedMembers = names(`
-  Error.isError RegExp.escape RegExp.input RegExp.lastMatch RegExp.lastParen RegExp.leftContext RegExp.rightContext
-  RegExp.$_ RegExp.$& RegExp.$+ RegExp.$\` RegExp.$' RegExp.$1 RegExp.$2 RegExp.$3 RegExp.$4 RegExp.$5 RegExp.$6
-  RegExp.$7 RegExp.$8 RegExp.$9
+  Error.isError Intl.DateTimeFormat RegExp.escape RegExp.input RegExp.lastMatch RegExp.lastParen RegExp.leftContext
+  RegExp.rightContext RegExp.$_ RegExp.$& RegExp.$+ RegExp.$\` RegExp.$' RegExp.$1 RegExp.$2 RegExp.$3 RegExp.$4
+  RegExp.$5 RegExp.$6 RegExp.$7 RegExp.$8 RegExp.$9
 `);
 
 /** Globals and static members that the oldest Node.js lacks. */

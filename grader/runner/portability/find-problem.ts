@@ -1,7 +1,14 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { parseExpressionAt, type AnyNode, type MemberExpression, type Program } from 'acorn';
-import { createGuardedGlobals } from '../../harness/cluster/guarded-globals.ts';
-import { iteratorHelpers, languageGlobals, newerMembers, newerMethods, OLDEST_NODE, removedMembers } from './built-ins.ts';
+import {
+  availableGlobals,
+  iteratorHelpers,
+  newerMembers,
+  newerMethods,
+  OLDEST_NODE,
+  reducedGlobals,
+  removedMembers,
+} from './built-ins.ts';
 import { keyOf, ModuleIndex, type NodePath } from './module-index.ts';
 
 const IN_ISOLATION = 'when a part is graded in isolation';
@@ -39,7 +46,8 @@ export function findPortabilityProblem(program: Program, map: string): Portabili
 }
 
 const unavailable = (name: string): string => `\`${name}\` is not available ${IN_ISOLATION}`;
-const tooNew = (name: string): string => `\`${name}\` is not available in Node.js ${OLDEST_NODE}, which a course may use`;
+const tooNew = (name: string): string =>
+  `\`${name}\` is not available in Node.js ${OLDEST_NODE}, which a course may use`;
 
 function describeSyntax([node]: NodePath): string | undefined {
   if (node.type === 'ImportExpression') return unavailable('import()');
@@ -63,8 +71,9 @@ function describeChange([node, ...scopes]: NodePath, index: ModuleIndex): string
         parent.arguments[0] === node &&
         MUTATOR.test(index.globalPathOf(parent.callee, scopes)?.join('.') ?? '');
   const path = isChanged ? index.globalPathOf(node, scopes) : undefined;
-  if (path?.[0] === undefined || !(languageGlobals.has(path[0]) || Object.hasOwn(guardedGlobals(), path[0])))
-    return undefined;
+  if (!path || !availableGlobals.has(path[0] ?? '')) return undefined;
+  // SES ignores this assignment.
+  if (path.join('.') === 'Error' && parent && keyOf(parent) === 'stackTraceLimit') return undefined;
   return `\`${path.join('.')}\` can't be changed ${IN_ISOLATION}: write a function or variable of your own`;
 }
 
@@ -86,20 +95,17 @@ function describeUse([node, ...scopes]: NodePath, index: ModuleIndex): string | 
   return isCalled && node.type === 'MemberExpression' ? describeMethod(node, scopes, index) : undefined;
 }
 
-let cachedGlobals: Readonly<Record<string, unknown>> | undefined;
-const guardedGlobals = (): Readonly<Record<string, unknown>> => (cachedGlobals ??= createGuardedGlobals());
-
-/** Describes a global or its member. A name that is missing locally too is not a difference. */
+/** Describes a global or its member. A global that is missing locally too is not a difference. */
 function describeGlobal(path: readonly string[]): string | undefined {
   const [global = '', member = '', method = ''] = path;
   const name = path.join('.');
   if (newerMembers.has(name) || (member === 'prototype' && newerMethods[global]?.has(method))) return tooNew(name);
   if (name === 'eval') return `\`eval\` can't see the file's variables ${IN_ISOLATION}`;
   if (removedMembers.has(name)) return unavailable(name);
-  if (languageGlobals.has(global) || global === 'console' || !Object.hasOwn(globalThis, global)) return undefined;
-  if (!Object.hasOwn(guardedGlobals(), global)) return unavailable(global);
-  const has = (globals: object): boolean => member in Object(Reflect.get(globals, global));
-  return has(globalThis) && !has(guardedGlobals()) ? unavailable(`${global}.${member}`) : undefined;
+  if (!Object.hasOwn(globalThis, global)) return undefined;
+  if (!availableGlobals.has(global)) return unavailable(global);
+  const isMissing = reducedGlobals.get(global)?.has(member) === false && member !== '' && !(member in {});
+  return isMissing ? unavailable(`${global}.${member}`) : undefined;
 }
 
 /** Describes a call of a newer method. Without types, the receiver's class is known only where it is evident. */

@@ -18,8 +18,11 @@ export class ModuleIndex {
     const addReference = (_node: AnyNode, _: unknown, ancestors: readonly AnyNode[]): void =>
       void this.references.push(ancestors.toReversed() as unknown as NodePath);
     const definitions: (readonly [key: string | undefined, value: AnyNode, scopes: readonly AnyNode[]])[] = [];
-    const addProperty = (node: AnyNode & { readonly value?: AnyNode | null }, _: unknown, ancestors: readonly AnyNode[]): void =>
-      void definitions.push([keyOf(node), node.value ?? node, [...ancestors]]);
+    const addProperty = (
+      node: AnyNode & { readonly value?: AnyNode | null },
+      _: unknown,
+      ancestors: readonly AnyNode[],
+    ): void => void definitions.push([keyOf(node), node.value ?? node, [...ancestors]]);
     ancestor(program, {
       Identifier: addReference,
       ImportExpression: addReference,
@@ -76,7 +79,8 @@ export class ModuleIndex {
       for (const statement of scope.body) {
         if (statement.type === 'FunctionDeclaration' && statement.id.name === node.name) return statement;
         if (statement.type !== 'VariableDeclaration') continue;
-        const { init } = statement.declarations.find(({ id }) => id.type === 'Identifier' && id.name === node.name) ?? {};
+        const { init } =
+          statement.declarations.find(({ id }) => id.type === 'Identifier' && id.name === node.name) ?? {};
         // Following only earlier code rules out cycles.
         if (init && init.end <= node.start) return this.resolve(init, scopes);
       }

@@ -1,0 +1,119 @@
+import { execFileSync } from 'node:child_process';
+import type { Program } from 'acorn';
+import { buildSync } from 'esbuild';
+import { describe, expect, test } from 'vitest';
+import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
+import { parseCode } from '../compile/parse-code.ts';
+import { findPortabilityProblem } from './find-problem.ts';
+
+function warningFor(contents: string): string | undefined {
+  const { outputFiles } = buildSync({
+    stdin: { contents, loader: 'ts' },
+    ...{ bundle: true, treeShaking: false, format: 'esm', target: 'node20', logLevel: 'silent' },
+    ...{ sourcemap: 'external', outfile: 'out.js', write: false },
+  });
+  const [map = '', code = ''] = outputFiles.map(({ text }) => text);
+  return findPortabilityProblem(parseCode(code, 'module') as Program, map)?.what;
+}
+
+test.each([
+  ['Object.groupBy([], f);', '`Object.groupBy` is not available in Node.js 20'],
+  ["(Map as any)['groupBy']?.([], f);", '`Map.groupBy`'],
+  ['const { withResolvers } = Promise;', '`Promise.withResolvers`'],
+  ['const A = globalThis.Array; A.fromAsync([]);', '`Array.fromAsync`'],
+  ['Iterator.from([]);', '`Iterator`'],
+  ['export function union(a, b) { return a.union(b); }', '`Set.prototype.union`'],
+  ['class Votes { union() {} } const a = new Set(); a.union(a);', '`Set.prototype.union`'],
+  ['send({ entries: [] }); state.votes?.entries().filter(f);', '`Iterator.prototype.filter`'],
+  ['function f(m) { const all = m.values(); return () => all.some(g); }', '`Iterator.prototype.some`'],
+  ['function* all() {} all().take(2);', '`Iterator.prototype.take`'],
+  ['const own = { keys: () => [] }; new Map().keys().map(f);', '`Iterator.prototype.map`'],
+  ['const list = (iterator) => iterator.toArray();', '`Iterator.prototype.toArray`'],
+  ['/(?i:a)b/.test(text);', 'regular expression'],
+  ['function f(Buffer) {} Buffer.from("a");', '`Buffer` is not available when'],
+  ['new globalThis.ReadableStream();', '`ReadableStream`'],
+  ['const { cwd } = process;', '`process.cwd`'],
+  ['import.meta.url;', '`import.meta`'],
+  ['import(name);', '`import()`'],
+  ['const x = 1; eval("x");', "`eval` can't see"],
+])('warns about %s', (source, expected) => {
+  expect(warningFor(source)).toContain(expected);
+});
+
+test.each([
+  'class Votes { union(other) {} static groupBy() {} } const f = (a: Votes) => a.union(a); Votes.groupBy();',
+  'const difference = () => 1; const sets = { difference }; sets.difference();',
+  'function Old() { this.toArray = make(); } new Old().toArray();',
+  'const Object = { groupBy() {} }; Object.groupBy(); class Iterator {} new Iterator();',
+  'class Log { entries() { return []; } } const f = (log) => log.entries().map(g);',
+  'Object.keys(a).map(f); [...m.values()].some(f); Array.from(m.keys()).filter(f); queue.take();',
+  'let all = m.values(); all = [...all]; all.map(f);',
+  'function f(m) { const all = m.keys(); } function g(all) { all.map(f); }',
+  'const all = m.keys(); function g(all) { all.map(f); }',
+  'const text = "globalThis.Buffer; Array.prototype.last = 1; Object.groupBy"; state.union;',
+  'process.env.DEBUG; console.table([]); /(?<!a)(?<b>c)/; { using a = f(); }',
+  'var a = b, b = a; a.x = 1;',
+])('does not warn about %s', (source) => {
+  expect(warningFor(source)).toBeUndefined();
+});
+
+describe('compared with a real compartment', () => {
+  const asScript = (body: string): string => `var $exports = { run() { ${body} } };`;
+
+  test('warns about exactly the changes that fail', () => {
+    const changes = [
+      'Array.prototype.last = 1;',
+      'const proto = Map.prototype; proto.first ??= 1;',
+      'Object.assign(Math, { clamp: 1 });',
+      "Object.defineProperty(Set.prototype, 'first', {});",
+      'delete JSON.parse;',
+      'console.log = () => {};',
+      "process.env.DEBUG = '1';",
+      'Error.stackTraceLimit = 50;',
+      'Error.prototype.code = 1;',
+      'globalThis.cache = {}; globalThis.cache.a = 1; cache.b = 2;',
+      'const copy = Object.assign({}, Math); copy.PI = 3;',
+      'const Set = {}; Set.a = 1;',
+      'class Mine extends Map {} Mine.prototype.first = 1;',
+    ];
+    const results = runInCompartments(changes.map(asScript));
+    expect(changes.filter(warningFor)).toEqual(changes.filter((_, i) => results[i] !== null));
+  });
+
+  /** Lists the globals, their members and their prototypes' members, as expressions. */
+  const LIST_BUILT_INS = `
+    const membersOf = (path, value) => Object(value) !== value || value === globalThis ? [] :
+      Object.getOwnPropertyNames(value).map((key) => path + (/^\\w+$/.test(key) ? '.' + key : '["' + key + '"]'));
+    return Object.getOwnPropertyNames(globalThis).flatMap((name) => [name,
+      ...membersOf(name, globalThis[name]), ...membersOf(name + '.prototype', globalThis[name]?.prototype)]);`;
+  /** Printing, which has its own tests, `eval`, an obsolete method, and properties of all functions. */
+  const IGNORED =
+    /^(console\.|process\.std(out|err)|eval$|RegExp\.prototype\.compile)|\.(arguments|caller|constructor|length|name|prototype)$/;
+  const program = `console.log(JSON.stringify((() => { ${LIST_BUILT_INS} })()))`;
+  const output = execFileSync(process.execPath, ['--no-warnings', '--input-type=module'], {
+    input: program,
+    encoding: 'utf8',
+  });
+  const local = (JSON.parse(output) as readonly string[]).filter((name) => !IGNORED.test(name));
+  const isolated = new Set(runInCompartments([asScript(LIST_BUILT_INS)])[0] as readonly string[]);
+  const warningOf = (name: string): string =>
+    findPortabilityProblem(parseCode(name, 'module') as Program, '{ "sources": [""], "mappings": "AAAA" }')?.what ?? '';
+
+  test('warns about every built-in that is missing, and says so of no other', () => {
+    expect(local.filter((name) => !isolated.has(name) && !warningOf(name))).toEqual([]);
+    expect(local.filter((name) => isolated.has(name) && warningOf(name).includes('isolation'))).toEqual([]);
+  });
+
+  test('accepts the same built-ins on every version of Node.js', async () => {
+    // SES adds the methods for transferring an `ArrayBuffer` where they are missing.
+    const accepted = local.filter((name) => !warningOf(name) && !/^(ArrayBuffer\.prototype\.)/.test(name));
+    const lines = accepted
+      .sort()
+      .join(' ')
+      .replaceAll(/ (?=\w+ )/g, '\n')
+      .replaceAll(/ \w+\./g, ' ')
+      .replaceAll('prototype.', '#');
+    // Update this file only on the oldest supported version.
+    await expect(`${lines}\n`).toMatchFileSnapshot('golden/accepted.txt');
+  });
+});
