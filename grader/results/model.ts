@@ -153,7 +153,7 @@ export interface TaskResult {
   readonly problem?: LoadProblem;
   /** For a capstone: the learner's earlier parts that were replaced by references, and why. */
   readonly standIns?: readonly ReplacedPart[];
-  /** A warning that the code uses a feature that is unavailable in isolated grading. */
+  /** A warning that the code uses a feature that is unavailable in isolation or on the oldest supported Node.js. */
   readonly remark?: string;
   /** Files that were not graded: copies of the task's file and, in isolation, extra files in its folder. */
   readonly ignored?: readonly string[];

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compileFunction } from 'node:vm';
+import { runInNewContext } from 'node:vm';
 import { expect, test, vi } from 'vitest';
 import { wrapModuleFunctions, type Callable, type Module } from '../../harness/cluster/exchange.ts';
 import type { LoadProblem, TaskManifest } from '../../results/model.ts';
@@ -70,7 +70,7 @@ test('the names that the grader adds to a script never collide with the learner�
   expect(await compileSource(source, manifest.exports, 'script')).toEqual({ problem: null });
   const { code } = JSON.parse(readFileSync(join(root, 'out.mjs'), 'utf8')) as CompiledScript;
   const $countIteration = vi.fn();
-  const module = compileFunction(`${code} return $exports;`, ['$harness'])({ $countIteration }) as Module;
+  const module = runInNewContext(`${code} $exports`, { $harness: { $countIteration } }) as Module;
   wrapModuleFunctions(module, (original, name) => (name === 'größe' ? () => 6 : original));
   expect((module['nextCommitIndex'] as Callable)()).toEqual([1, 2, 3, 4, 6]);
   expect($countIteration).toHaveBeenCalledOnce();

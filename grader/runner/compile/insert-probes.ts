@@ -97,8 +97,10 @@ function readSourceMap(json: string): {
 /** Returns the expression as the learner wrote it, unless compilation changed more than quotes or a variable's name. */
 function sourceTextOf(node: AnyNode, code: string, original: string): string | undefined {
   if (node.type === 'Identifier') return /^[\p{ID_Continue}$]+/u.exec(original)?.[0];
-  const uncounted = node.type === 'ExpressionStatement' ? withoutCounter(node.expression) : node;
-  const written = code.slice(uncounted.start, uncounted.end) + (uncounted === node ? '' : ';');
+  const expression = node.type === 'ExpressionStatement' ? node.expression : node;
+  const uncounted = withoutCounter(expression);
+  const written =
+    uncounted === expression ? code.slice(node.start, node.end) : `${code.slice(uncounted.start, uncounted.end)};`;
   if (node.type === 'Literal' || written.length > TEXT_LENGTH_MAX) return undefined;
   const compiled = written.replaceAll('void 0', 'undefined');
   const text = original.slice(0, compiled.length);

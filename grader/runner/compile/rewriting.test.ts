@@ -1,6 +1,7 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
+import type { Callable } from '../../harness/cluster/exchange.ts';
 import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts';
 import { sample } from '../../testing/sample.ts';
 import { toScript, type CompiledScript } from './compile-script.ts';
@@ -33,7 +34,7 @@ const handwritten = [
 const bodies = [...handwritten, ...seeds.map(randomProgram)];
 
 const harness = { $countIteration: () => undefined, $countCopy: () => undefined };
-const call = (code: string): unknown => compileFunction(`'use strict'; ${code}`, ['$harness'])(harness);
+const call = (code: string): unknown => (compileFunction(`'use strict'; ${code}`, ['$harness']) as Callable)(harness);
 const runModule = (code: string): unknown =>
   call(`${code.replaceAll(/^export \{[^}]*\};|^export /gm, '')}\nreturn run();`);
 
