@@ -51,8 +51,6 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
   const displayPath = pathIn(root, task.submission);
   const source = archivedCode(root, task.submission) ?? (await sourceOf(task, root, form));
   if (typeof source !== 'string') return { problem: source };
-  // Runs concurrently with the main build.
-  const scriptError = form === 'module' ? findScriptError(target, source, displayPath) : undefined;
   try {
     const result = await bundle(target, source);
     const missing = missingExports(result.metafile, task, displayPath);
@@ -68,7 +66,7 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     );
     const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
     const found = program && findPortabilityProblem(program, compiled.map);
-    const remark = (await scriptError) ?? (found && `${displayPath}:${found.line}:${found.column}: ${found.what}.`);
+    const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.what}.`;
     return {
       problem: null,
       ...(partlyWritten && { partlyWritten }),
@@ -93,14 +91,6 @@ function instrument(
     module,
     { iterationsMax, ...(form === 'module' && { harnessFile: harness.file }) },
     program,
-  );
-}
-
-/** Also builds the file as a script for the sandbox, to warn a learner about code that would fail there. */
-function findScriptError(target: SubmissionTarget, source: string, displayPath: string): Promise<string | undefined> {
-  return bundle({ ...target, form: 'script' }, source).then(
-    () => undefined,
-    (error: unknown) => problemFromError(error, source, displayPath, target.harness.names)?.message,
   );
 }
 

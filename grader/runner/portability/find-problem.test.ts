@@ -9,7 +9,7 @@ import { findPortabilityProblem } from './find-problem.ts';
 function warningFor(contents: string): string | undefined {
   const { outputFiles } = buildSync({
     stdin: { contents, loader: 'ts' },
-    ...{ bundle: true, treeShaking: false, format: 'esm', target: 'node20', logLevel: 'silent' },
+    ...{ bundle: true, treeShaking: false, format: 'esm', platform: 'node', target: 'node20', logLevel: 'silent' },
     ...{ sourcemap: 'external', outfile: 'out.js', write: false },
   });
   const [map = '', code = ''] = outputFiles.map(({ text }) => text);
@@ -33,6 +33,11 @@ test.each([
   ['function f(Buffer) {} Buffer.from("a");', '`Buffer` is not available when'],
   ['new globalThis.ReadableStream();', '`ReadableStream`'],
   ['const { cwd } = process;', '`process.cwd`'],
+  ['import "fs";', 'fs is not available'],
+  ['export { ok } from "node:assert";', 'node:assert is not available'],
+  ['export * from "node:os";', 'node:os is not available'],
+  ['try { require("node:util"); } catch {}', 'node:util is not available'],
+  ['for await (const x of all);', 'top-level `await`'],
   ['import.meta.url;', '`import.meta`'],
   ['import(name);', '`import()`'],
   ['const x = 1; eval("x");', "`eval` can't see"],
@@ -52,6 +57,7 @@ test.each([
   'const all = m.keys(); function g(all) { all.map(f); }',
   'const text = "globalThis.Buffer; Array.prototype.last = 1; Object.groupBy"; state.union;',
   'process.env.DEBUG; console.table([]); /(?<!a)(?<b>c)/; { using a = f(); }',
+  'log("events"); async function f() { for await (const x of await all); }',
   'var a = b, b = a; a.x = 1;',
 ])('does not warn about %s', (source) => {
   expect(warningFor(source)).toBeUndefined();

@@ -1,4 +1,4 @@
-import { SourceMap, type SourceMapPayload } from 'node:module';
+import { isBuiltin, SourceMap, type SourceMapPayload } from 'node:module';
 import { parseExpressionAt, type AnyNode, type MemberExpression, type Program } from 'acorn';
 import {
   availableGlobals,
@@ -49,16 +49,28 @@ const unavailable = (name: string): string => `\`${name}\` is not available ${IN
 const tooNew = (name: string): string =>
   `\`${name}\` is not available in Node.js ${OLDEST_NODE}, which a course may use`;
 
-function describeSyntax([node]: NodePath): string | undefined {
+function describeSyntax([node, ...scopes]: NodePath): string | undefined {
+  const isAwait = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
+  if (isAwait && !scopes.some(({ type }) => type.includes('Function')))
+    return `top-level \`await\` is not supported ${IN_ISOLATION}: move it into the function that needs it`;
   if (node.type === 'ImportExpression') return unavailable('import()');
   if (node.type === 'MetaProperty' && node.meta.name === 'import') return unavailable('import.meta');
-  if (node.type !== 'Literal' || !node.raw?.includes('(?')) return undefined;
+  if (node.type !== 'Literal') return undefined;
+  if (typeof node.value === 'string' && isImport(scopes[0]) && isBuiltin(node.value))
+    return `${node.value} is not available ${IN_ISOLATION}. Use only the language itself, its contract and #harness`;
+  if (!node.regex || !node.raw?.includes('(?')) return undefined;
   try {
     parseExpressionAt(node.raw, 0, { ecmaVersion: OLDEST_REGEXP_SYNTAX });
     return undefined;
   } catch {
     return `this regular expression needs a newer Node.js than ${OLDEST_NODE}, which a course may use`;
   }
+}
+
+/** Recognizes a static import or re-export, or esbuild's version of `require(…)`. */
+function isImport(node: AnyNode | undefined): boolean {
+  if (node?.type === 'CallExpression') return node.callee.type === 'Identifier' && node.callee.name === '__require';
+  return node !== undefined && 'source' in node;
 }
 
 /** Describes a change to a built-in object. They are all frozen in isolation, except for the global object. */

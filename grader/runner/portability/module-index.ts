@@ -6,7 +6,7 @@ export type NodePath = readonly [AnyNode, ...AnyNode[]];
 
 /** Answers questions about the names in a module that esbuild bundled. */
 export class ModuleIndex {
-  /** The nodes that can refer to something outside the module. */
+  /** The nodes that can depend on the environment: names, members, imports, literals and waits. */
   readonly references: NodePath[] = [];
   /** esbuild renames a variable that has the name of a global in use, so one set serves all scopes. */
   readonly #variables = new Set<string>();
@@ -29,7 +29,9 @@ export class ModuleIndex {
       MemberExpression: addReference,
       MetaProperty: addReference,
       ObjectPattern: addReference,
-      Literal: (node, _, ancestors) => node.regex && addReference(node, _, ancestors),
+      Literal: addReference,
+      AwaitExpression: addReference,
+      ForOfStatement: addReference,
       MethodDefinition: addProperty,
       Property: addProperty,
       PropertyDefinition: addProperty,
