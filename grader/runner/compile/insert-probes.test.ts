@@ -36,6 +36,13 @@ test('loop counters neither add nor hide probes', () => {
   expect(insertProbes(counted, 'module').probes).toEqual(insertProbes(compiled, 'module').probes);
 });
 
+test('puts no probes on a print', () => {
+  const { probes } = compile(['export function run(a) {', 'console.log(a + 1, [a]);', 'return a;', '}'].join('\n'));
+  const lines = probes.map(({ line }) => line);
+  expect(lines).toContain(3);
+  expect(lines).not.toContain(2);
+});
+
 test('maps probes to the lines and helpers of the TypeScript source, and lets the hook change a value', () => {
   const { instrumented, probes } = compile(
     [

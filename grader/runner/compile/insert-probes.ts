@@ -32,7 +32,12 @@ export function insertProbes(
   const [hook, setter] = [freshName('$probe', code), freshName(SET_HOOKS, code)];
   const visit = (node: AnyNode, ancestors: readonly AnyNode[]): void => {
     const name = enclosingFunction(ancestors);
-    if (name === undefined || ancestors.some(isLoopCounter) || withoutCounter(node) !== node) return;
+    if (
+      name === undefined ||
+      ancestors.some((one) => isLoopCounter(one) || isPrint(one)) ||
+      withoutCounter(node) !== node
+    )
+      return;
     const wrap = (target: AnyNode, details: Details, before: (id: number) => string, after: string): void => {
       const position = positionOf(target);
       if (!position) return;
@@ -105,6 +110,13 @@ function sourceTextOf(node: AnyNode, code: string, original: string): string | u
   const compiled = written.replaceAll('void 0', 'undefined');
   const text = original.slice(0, compiled.length);
   return text.replaceAll("'", '"') === compiled ? text : undefined;
+}
+
+/** Recognizes a statement such as `console.log(…)`. It gets no probes, so that it is never marked as a suspect. */
+function isPrint(node: AnyNode): boolean {
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'CallExpression') return false;
+  const { callee } = node.expression;
+  return callee.type === 'MemberExpression' && callee.object.type === 'Identifier' && callee.object.name === 'console';
 }
 
 /** Returns the name of the outermost named function, unless the compiler generated it. */
