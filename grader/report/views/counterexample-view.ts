@@ -34,7 +34,7 @@ export interface StepView {
 }
 
 /** More output is left to the detailed report. */
-const OUTPUT_LINES_MAX = 3;
+const OUTPUT_LINES_MAX = 8;
 /** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
 const INPUT_LINES = { max: 30, start: 4, end: 10 } as const;
 
@@ -42,13 +42,14 @@ export function counterexampleView(result: TaskResult, root: string): Counterexa
   const test = counterexampleOf(result);
   if (!test) return null;
   const { failure } = test;
+  const shownBy = test.suite === FUZZ_TEST.suite ? 'replay' : '--details';
   return {
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
     headline: escapeText(headlineOf(test)),
     setting: escapeText(settingOf(test)),
-    steps: stepsOf(failure, test.suite === FUZZ_TEST.suite ? 'replay' : '--details'),
-    facts: factsOf(test),
+    steps: stepsOf(failure, shownBy),
+    facts: factsOf(test, shownBy),
     frame: failure.frame ? frameView(failure.frame, failure, result.file) : locationOnly(result, failure, root),
   };
 }
@@ -111,14 +112,14 @@ function withoutMiddle(lines: readonly string[], shownBy: string): readonly stri
 }
 
 /** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
-function factsOf(test: FailedTestResult): CounterexampleView['facts'] {
+function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['facts'] {
   const { failure } = test;
   const { rows, summary, stalledState = [], culprits, output = [] } = failure;
   const { got, expected } = describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
   const moreOutput = output.length - OUTPUT_LINES_MAX;
   const printed = [
     ...output.slice(0, OUTPUT_LINES_MAX),
-    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')})`] : []),
+    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')}, shown by ${shownBy})`] : []),
   ];
   return Object.entries({
     expected,
