@@ -72,6 +72,18 @@ describe.each(modes)('in $mode', ({ request }) => {
     expect(shown).not.toContain('output omitted: this test');
   });
 
+  test('prints don’t change which events explain a failure', async () => {
+    const id = 'task-05-election-restriction';
+    const faulty = referenceOf(id).replace(/const isFree = .*;/, 'const isFree = true;');
+    const keyEventsOf = async (code: string) => {
+      const { result } = await gradeCode(id, code, { ...everyTest, ...request });
+      return result.tests.flatMap(({ failure }) => failure?.keyEvents?.map(({ number }) => number) ?? []);
+    };
+    const quiet = await keyEventsOf(faulty);
+    expect(quiet).not.toEqual([]);
+    expect(await keyEventsOf(withPrints(faulty))).toEqual(quiet);
+  });
+
   test.each([
     ['text', "return 'x'.repeat(1e5);"],
     ['text of many lines', "return 'x\\n'.repeat(1e5);"],

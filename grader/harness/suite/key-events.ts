@@ -1,13 +1,12 @@
 import type { Run } from '../cluster/simulation.ts';
 import { isRecord } from '../kernel/plain.ts';
-import type { TraceEvent } from '../trace/events.ts';
-import { withClippedOutput } from '../transcript/clip-output.ts';
+import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
 import { buildScenes, type Scene } from '../transcript/scenes.ts';
 import { describeValue } from './lines/describe-values.ts';
 import { traceTail } from './trace-tail.ts';
 
 const KEY_EVENTS_MAX = 4;
-const PRINTED_LINES_MAX = 2;
+const PRINTED_LENGTH_MAX = 100;
 /** A run that exceeds a limit repeats itself, so only its end is read. */
 const STORM_EVENTS_MAX = 600;
 
@@ -20,7 +19,8 @@ export function selectKeyEvents(
   faultyEvents: readonly number[] = [],
 ): readonly Scene[] {
   const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
-  const scenes = tryBuildScenes(events, error);
+  // Prints don't affect the selection.
+  const scenes = tryBuildScenes(events.map(withoutOutput), error);
   const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
   // The last event of a stalled run is arbitrary.
   const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];
@@ -41,18 +41,21 @@ export function selectKeyEvents(
   const selected = [...byPriority].slice(0, Math.max(KEY_EVENTS_MAX, required.length));
   // Context events keep only their state changes, unless a crash makes the order of writes and sends matter.
   const needsEffects = (scene: Scene): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
+  const printing = tryBuildScenes(
+    events.map((event) => withOutputOnOneLine(event, PRINTED_LENGTH_MAX)),
+    error,
+  );
+  const withPrints = (scene: Scene): Scene =>
+    printing.find(({ number }) => number !== undefined && number === scene.number) ?? scene;
   return scenes
     .filter((scene) => selected.includes(scene))
-    .map((scene) => (needsEffects(scene) ? scene : { ...scene, more: scene.more.slice(0, 1) }));
+    .map((scene) => (needsEffects(scene) ? withPrints(scene) : { ...scene, more: scene.more.slice(0, 1) }));
 }
 
 /** A malformed message or state may be impossible to format, and that must not change the verdict. */
-function tryBuildScenes(events: readonly TraceEvent[], error?: Run['error']): readonly Scene[] {
+function tryBuildScenes(...args: Parameters<typeof buildScenes>): readonly Scene[] {
   try {
-    return buildScenes(
-      events.map((event) => withClippedOutput(event, PRINTED_LINES_MAX)),
-      error,
-    );
+    return buildScenes(...args);
   } catch {
     return [];
   }
@@ -64,7 +67,7 @@ function isCrashOrRestart({ number, eventKey }: Scene): boolean {
 
 /** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
 export function selectEventfulSteps({ trace }: Run): readonly Scene[] {
-  return tryBuildScenes(trace.events)
+  return tryBuildScenes(trace.events.map(withoutOutput))
     .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
     .slice(0, 3 * KEY_EVENTS_MAX);
 }

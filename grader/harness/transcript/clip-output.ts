@@ -8,6 +8,13 @@ export function withClippedOutput(event: TraceEvent, linesMax: number): TraceEve
   return { ...event, output: [...event.output.slice(0, linesMax), note] };
 }
 
+/** Returns the event with its prints joined and cut to `lengthMax` characters. */
+export function withOutputOnOneLine(event: TraceEvent, lengthMax: number): TraceEvent {
+  if (event.kind !== 'step' || event.output.length === 0) return event;
+  const line = event.output.map((one) => one.trim()).join(' ');
+  return { ...event, output: [line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line] };
+}
+
 export function withoutOutput(event: TraceEvent): TraceEvent {
-  return event.kind === 'step' ? { ...event, output: [] } : event;
+  return event.kind === 'step' && event.output.length > 0 ? { ...event, output: [] } : event;
 }
