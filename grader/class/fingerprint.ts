@@ -1,39 +1,33 @@
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { Task } from '../results/model.ts';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import type { Entrant } from './download.ts';
-import { taskFolder } from '../workbook/task-folders.ts';
+import { snapshotSharedInputs, snapshotTaskInputs } from '../workbook/result-inputs.ts';
+import { takeSnapshot } from '../workbook/snapshot.ts';
 
-/** The files that affect the results of every task. Code that only displays results is left out. */
-const SHARED: FilePatterns = {
+/** The grader's sources that affect results. Code that only displays results is left out. */
+const GRADER_FILES: FilePatterns = {
   required: [
     'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
     // Stored results include diagrams, which are built from the report's view models.
     'grader/report/{diagram/**/*,views/**/*,last-run}.ts',
   ],
-  optional: ['solutions/**', 'tasks/shared-mistakes/*.ts', 'package-lock.json'],
   ignore: ['**/*.test.ts', '**/testing/**'],
 };
 
-function taskFiles(id: string): FilePatterns {
-  return {
-    required: [`${taskFolder(id)}/task.json`],
-    optional: [`${taskFolder(id)}/{contract.ts,hidden/**,mistakes/**}`],
+/**,mistakes/**}`],
   };
 }
 
 /**
- * Fingerprints each task's tests and the grader. Only relative paths and contents are hashed, so all machines agree.
+ * Fingerprints each task's inputs and the grader. Only relative paths and contents are hashed, so all machines with the
+ * same major version of Node.js agree.
  */
 export async function fingerprintSuites(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
-  const shared = await fingerprintFiles(root, SHARED);
-  const fingerprints = tasks.map(
-    async ({ id }) => [id, hashOf([shared, await fingerprintFiles(root, taskFiles(id))])] as const,
-  );
-  return new Map(await Promise.all(fingerprints));
+  const grader = takeSnapshot(root, { files: await findFiles(root, GRADER_FILES) });
+  const shared = snapshotSharedInputs(root);
+  return new Map(tasks.map((task) => [task.id, hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key])]));
 }
 
 /**
@@ -57,12 +51,6 @@ export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: stri
  */
 export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
   return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
-}
-
-async function fingerprintFiles(root: string, patterns: FilePatterns): Promise<string> {
-  const files = await findFiles(root, patterns);
-  const texts = await Promise.all(files.map((file) => readFile(join(root, file), 'utf8')));
-  return hashOf(files.map((file, i) => [file, texts[i]]));
 }
 
 function hashOf(value: unknown): string {

@@ -69,7 +69,7 @@ test('refuses missing, duplicate, unfinished or mismatched shards and explains w
     'part-3 is not finished: cem has no result',
   );
   expect(await problemOf(parts, new Map([['task-01-one', 'mended']]))).toContain(
-    'part-1 was graded by another version of the workbook (ada, dan)',
+    'part-1 was graded by another version of the workbook (ada, dan), or on another major version of Node.js',
   );
 });
 

@@ -47,7 +47,7 @@ export async function mergeShards(
     const outdated = found.filter((one) => !isTestedBy(suites, one));
     if (outdated.length > 0)
       problems.push(
-        `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}). Grade it with this one.`,
+        `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}), or on another major version of Node.js than this machine's ${process.version}. Grade and merge all parts with the same versions of both.`,
       );
   }
   return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };

@@ -2,10 +2,8 @@ import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import type { Task } from '../../results/model.ts';
-import { suitesOf } from '../../runner/compile/compile-suites.ts';
-import { archivePlugin, globWorkbook } from '../../workbook/archive.ts';
-import { referencesIn } from '../../workbook/reference-in.ts';
-import { taskFolder } from '../../workbook/task-folders.ts';
+import { archivePlugin } from '../../workbook/archive.ts';
+import { sharedEntryPoints, taskEntryPoints } from '../../workbook/result-inputs.ts';
 
 const HARNESS_MODULES = ['#harness', '#harness/suite'];
 /** The compiler substitutes this name for globals that lead to the environment, or to other tasks in the process. */
@@ -18,12 +16,9 @@ export function areTestsHermetic(
   tasks: readonly Task[],
   knownFiles: readonly string[],
 ): Promise<boolean> {
-  const entryPoints = [
-    ...referencesIn(root).values(),
-    ...globWorkbook(root, 'tasks/shared-mistakes/*.ts'),
-    ...tasks.flatMap(({ id }) => globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`)),
-    ...tasks.flatMap((task) => suitesOf(task).map((suite) => `${taskFolder(task.id)}/hidden/${suite}.test.ts`)),
-  ].map((path) => resolve(root, path));
+  const entryPoints = [...sharedEntryPoints(root), ...tasks.flatMap((task) => taskEntryPoints(root, task))].map(
+    (path) => resolve(root, path),
+  );
   return isHermetic(root, knownFiles, { entryPoints, plugins: [archivePlugin(root)] });
 }
 

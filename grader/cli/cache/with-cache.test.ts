@@ -87,12 +87,12 @@ test.each([
   ['tasks/task-first/part.ts', ['task-first', 'task-capstone']],
   ['tasks/task-second/my-types.ts', ['task-second']],
   ['tasks/task-first/README.md', []],
+  ['tasks/task-first/contract.ts', ['task-first', 'task-capstone']],
+  ['tasks/task-first/hidden/unit.test.ts', ['task-first']],
+  ['tasks/task-first/mistakes/a.ts', ['task-first']],
   ...[
     'solutions/task-first/part.ts',
-    'tasks/task-first/contract.ts',
-    'tasks/task-first/hidden/unit.test.ts',
     'tasks/task-first/hidden/lib/helper.ts',
-    'tasks/task-first/mistakes/a.ts',
     'tasks/shared-mistakes/a.ts',
     'bundle/chunk.js',
     'grader/api/harness.ts',
@@ -110,6 +110,18 @@ test.each([
   save('{} ');
   await fillCache();
   save(' {}');
+  expect(await regraded()).toEqual(expected);
+});
+
+test.each([
+  ['tasks/task-second/hidden/unit.test.ts', "import '../../../course/values.ts';", ['task-second']],
+  ['tasks/task-second/mistakes/a.ts', "import '../../../course/values.ts';", ['task-second']],
+  ['solutions/task-first/part.ts', "import '../../course/values.ts';", ALL],
+])('regrades after a change to a file that %s imports', async (path, code, expected) => {
+  write('course/values.ts', 'export const wanted = 6;');
+  write(path, code);
+  await fillCache();
+  write('course/values.ts', 'export const wanted = 5;');
   expect(await regraded()).toEqual(expected);
 });
 
@@ -174,9 +186,8 @@ test.each([
   ['tasks/task-first/part.ts', "export { readFileSync } from 'node:fs';"],
   ['tasks/task-first/part.ts', 'export const part = process.env.DEBUG;'],
   ['tasks/task-first/part.ts', 'globalThis.shared = 1;'],
-  ['tasks/task-first/hidden/lib/helper.ts', "import '../../../../elsewhere.ts';"],
-  ['tasks/task-first/mistakes/a.ts', "import '../../../elsewhere.ts';"],
-  ['solutions/task-first/part.ts', "import '../../elsewhere.ts';"],
+  ['tasks/task-first/part.ts', "import '../../elsewhere.ts';"],
+  ['tasks/task-first/hidden/lib/helper.ts', "import { readFileSync } from 'node:fs'; readFileSync('data');"],
 ])('stores nothing if %s has an input outside the key: %s', async (path, code) => {
   write('elsewhere.ts', '');
   write(path, code);

@@ -1,11 +1,14 @@
 import { isEndlessLoop } from '../../harness/cluster/fault.ts';
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
 import type { RunListener } from '../../runner/round.ts';
+import { snapshotSharedInputs, snapshotTaskInputs } from '../../workbook/result-inputs.ts';
+import { isUnchanged, type Snapshot } from '../../workbook/snapshot.ts';
 import type { Environment } from '../session.ts';
 import { readEntry, writeEntry } from './entries.ts';
-import { isUnchanged, snapshotTask, snapshotWorkbook, type Snapshot } from './inputs.ts';
+import { snapshotGrader, snapshotSubmissions } from './inputs.ts';
 
 /** Other verdicts may depend on the machine's load or memory. */
 const REPEATABLE_VERDICTS: readonly Verdict[] = ['pass', 'fail', 'learner-error'];
@@ -19,8 +22,15 @@ export interface CacheRequest extends Pick<Environment, 'root' | 'toolkit'> {
 export type Grade = (tasks: readonly Task[], listener?: Pick<RunListener, 'onAbnormalExit'>) => Promise<RunResult>;
 
 interface Inputs {
-  readonly workbook: Snapshot;
-  readonly byTask: ReadonlyMap<string, Snapshot>;
+  readonly shared: readonly Snapshot[];
+  readonly byTask: ReadonlyMap<string, TaskInputs>;
+}
+
+interface TaskInputs {
+  readonly tests: Snapshot;
+  readonly submissions: Snapshot;
+  /** A hash of the task's and the shared inputs. */
+  readonly key: string;
 }
 
 /** Reuses the results of unchanged tasks, and grades the others. A problem with the cache never fails a grading. */
@@ -50,7 +60,7 @@ async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade
   const repeatable = run.tasks.filter((result) => isRepeatable(result) && !killed.has(result.task));
   if (repeatable.length === 0 || !(await isHermeticRun(request, run, before).catch(() => false))) return run;
   // If a file was saved during the run, it is unknown which version was graded.
-  if (!areUnchanged(request.tasks, before)) return run;
+  if (!areUnchanged(request, before)) return run;
   for (const result of repeatable) {
     const key = before.byTask.get(result.task)?.key;
     if (key !== undefined) await writeEntry(request.root, key, result).catch(() => undefined);
@@ -61,19 +71,30 @@ async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade
 /** Returns null if a file is unreadable. */
 function readInputs(request: CacheRequest): Inputs | null {
   try {
-    const workbook = snapshotWorkbook(request, request.options);
-    return { workbook, byTask: new Map(request.tasks.map((task) => [task.id, snapshotTask(task, workbook)])) };
+    const shared = [snapshotGrader(request, request.options), snapshotSharedInputs(request.root)];
+    const byTask = request.tasks.map((task): [string, TaskInputs] => {
+      const tests = snapshotTaskInputs(request.root, task);
+      const submissions = snapshotSubmissions(request.root, task);
+      const keys = [...shared, tests, submissions].map(({ key }) => key);
+      return [task.id, { tests, submissions, key: createHash('sha256').update(keys.join()).digest('hex') }];
+    });
+    return { shared, byTask: new Map(byTask) };
   } catch {
     return null;
   }
 }
 
 /** The learner's files are read again, because a file system's clock may be too coarse for two quick saves. */
-function areUnchanged(tasks: readonly Task[], { workbook, byTask }: Inputs): boolean {
+function areUnchanged({ root, tasks }: CacheRequest, { shared, byTask }: Inputs): boolean {
   try {
     return (
-      isUnchanged(workbook) &&
-      tasks.every((task) => isDeepStrictEqual(snapshotTask(task, workbook), byTask.get(task.id)))
+      shared.every(isUnchanged) &&
+      tasks.every((task) => {
+        const before = byTask.get(task.id);
+        return (
+          before && isUnchanged(before.tests) && isDeepStrictEqual(snapshotSubmissions(root, task), before.submissions)
+        );
+      })
     );
   } catch {
     return false;
@@ -94,7 +115,11 @@ function isRepeatable({ tests, diagnoses, standIns = [] }: TaskResult): boolean 
  * Whether all code in the run depended only on the hashed inputs. Tasks share processes, so one that changes a built-in
  * (which earns a `remark`) or a global can affect the results of the others.
  */
-async function isHermeticRun({ root, tasks }: CacheRequest, run: RunResult, { workbook }: Inputs): Promise<boolean> {
+async function isHermeticRun(
+  { root, tasks }: CacheRequest,
+  run: RunResult,
+  { shared, byTask }: Inputs,
+): Promise<boolean> {
   if (run.tasks.some(({ remark }) => remark !== undefined)) return false;
   const notCompiled = run.tasks
     .flatMap((result) => [result, ...(result.standIns ?? [])])
@@ -105,6 +130,7 @@ async function isHermeticRun({ root, tasks }: CacheRequest, run: RunResult, { wo
     .map(({ submission }) => submission);
   // Imported lazily, so that a cached run doesn't load the compiler.
   const { areSubmissionsHermetic, areTestsHermetic } = await import('./hermetic.ts');
-  const checks = [areTestsHermetic(root, tasks, workbook.files), areSubmissionsHermetic(root, submissions)];
+  const known = [...shared, ...tasks.flatMap(({ id }) => byTask.get(id)?.tests ?? [])].flatMap(({ files }) => files);
+  const checks = [areTestsHermetic(root, tasks, known), areSubmissionsHermetic(root, submissions)];
   return (await Promise.all(checks)).every(Boolean);
 }
