@@ -8,23 +8,24 @@ const TYPE_IMPORT = /^import type \{[^}]*\} from '[^']*'/gm;
 const GRADER_ALIAS = /^#(?:harness|harness\/suite|mistake)$/;
 const EXTENSIONS = ['.tsx', '.ts', '.jsx', '.js', '.json'];
 
-/**
- * Returns the absolute paths of the existing files that a source file imports. It searches the text, because loading a
- * compiler takes longer than a cached run. So it accepts invalid code, and also finds imports in comments.
- */
-export function findImports(root: string, file: string, text: string): readonly string[] {
-  const specifiers = [...text.matchAll(IMPORT)].map(([, , specifier = '']) => specifier);
-  return specifiers
-    .filter((specifier) => !GRADER_ALIAS.test(specifier))
-    .flatMap((specifier) =>
-      specifier.startsWith('#') ? expandAlias(root, specifier) : resolve(dirname(file), specifier),
-    )
-    .flatMap((path) => candidatesFor(path).find(isFile) ?? []);
-}
+type ImportFinder = (file: string, text: string) => readonly string[];
 
-/** Like `findImports`, but without `import type`. */
-export function findValueImports(root: string, file: string, text: string): readonly string[] {
-  return findImports(root, file, text.replaceAll(TYPE_IMPORT, ''));
+/**
+ * Creates a function that returns the absolute paths of the existing files that a source file imports. It searches the
+ * text, because loading a compiler would slow down cached runs. So it accepts invalid code, and also finds imports in
+ * comments. `skipTypes` leaves out `import type`.
+ */
+export function createImportFinder(root: string, { skipTypes = false }: { skipTypes?: boolean } = {}): ImportFinder {
+  const resolved = new Map<string, readonly string[]>();
+  return (file, text) =>
+    [...(skipTypes ? text.replaceAll(TYPE_IMPORT, '') : text).matchAll(IMPORT)].flatMap(([, , specifier = '']) => {
+      if (GRADER_ALIAS.test(specifier)) return [];
+      const isAlias = specifier.startsWith('#');
+      const target = isAlias ? specifier : resolve(dirname(file), specifier);
+      const files = resolved.get(target) ?? (isAlias ? expandAlias(root, target) : [target]).flatMap(findFile);
+      resolved.set(target, files);
+      return files;
+    });
 }
 
 /** Returns every path that `imports` in package.json may give to an alias. */
@@ -45,14 +46,15 @@ function targetsIn(target: unknown): readonly string[] {
   return typeof target === 'string' ? [target] : Object.values(target ?? {}).flatMap(targetsIn);
 }
 
-/** The files that an import path can mean, in esbuild's order. */
-function candidatesFor(path: string): readonly string[] {
-  return [
-    path,
+/** Returns the file that an import path means, if any. Tries the candidates in esbuild's order. */
+function findFile(path: string): readonly string[] {
+  if (isFile(path)) return [path];
+  const candidates = [
     ...EXTENSIONS.map((extension) => path + extension),
     path.replace(/\.([cm]?)js$/, '.$1ts'),
     ...EXTENSIONS.map((extension) => join(path, `index${extension}`)),
   ];
+  return candidates.filter(isFile).slice(0, 1);
 }
 
 function isFile(path: string): boolean {

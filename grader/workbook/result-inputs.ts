@@ -1,9 +1,9 @@
-import glob from 'fast-glob';
+import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { globWorkbook, loadArchive } from './archive.ts';
-import { findImports, findValueImports } from './find-imports.ts';
+import { createImportFinder } from './find-imports.ts';
 import { referencesIn } from './reference-in.ts';
-import { takeSnapshot, type Snapshot } from './snapshot.ts';
+import { listFiles, takeSnapshot, type Snapshot } from './snapshot.ts';
 import { taskFolder } from './task-folders.ts';
 
 // What a task's result depends on, for both the learner's cache and a class's stored results. Each of those adds the
@@ -25,7 +25,7 @@ export function snapshotSharedInputs(root: string): Snapshot {
     files: [...PROJECT_FILES, ...sharedEntryPoints(root)],
     values: [process.version.split('.')[0], loadArchive(root)],
     // Following types would make every contract an input of every task.
-    follow: (file, text) => findValueImports(root, file, text),
+    follow: createImportFinder(root, { skipTypes: true }),
   });
 }
 
@@ -33,15 +33,12 @@ export function snapshotSharedInputs(root: string): Snapshot {
 export function snapshotTaskInputs(root: string, task: Task): Snapshot {
   return takeSnapshot(root, {
     files: [
-      ...[task, ...(task.own ?? [])].flatMap(({ id }) => [
-        `${taskFolder(id)}/task.json`,
-        `${taskFolder(id)}/contract.ts`,
-      ]),
-      ...taskEntryPoints(root, task),
-      // Lists of added tests, and data that a suite may read without importing it.
-      ...glob.sync(`${taskFolder(task.id)}/hidden/**`, { cwd: root }).sort(),
+      ...[task, ...(task.own ?? [])].map(({ id }) => `${taskFolder(id)}/task.json`),
+      `${taskFolder(task.id)}/contract.ts`,
+      // Whole folders, because they also hold lists of added tests, and data that a suite may read.
+      ...['hidden', 'mistakes'].flatMap((name) => listFiles(join(root, taskFolder(task.id), name))),
     ],
-    follow: (file, text) => findImports(root, file, text),
+    follow: createImportFinder(root),
   });
 }
 
@@ -50,7 +47,7 @@ export function sharedEntryPoints(root: string): readonly string[] {
   return [...referencesIn(root).values(), ...globWorkbook(root, 'tasks/shared-mistakes/*.ts')];
 }
 
-/** A task's suites and mistakes, on disk or in the archive. */
+/** The code among a task's inputs that runs: its suites and mistakes, on disk or in the archive. */
 export function taskEntryPoints(root: string, { id, manifest }: Task): readonly string[] {
   return [
     ...new Set(manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`)),

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync, type Stats } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { readdirSync, readFileSync, statSync, type Stats } from 'node:fs';
+import { relative, resolve, sep } from 'node:path';
 
 /** The state of some inputs of a grading at one moment. */
 export interface Snapshot {
@@ -41,6 +41,21 @@ export function takeSnapshot(root: string, { files, values = [], follow }: Snaps
 /** Whether no file of the snapshot has been written or removed since. It reads no contents. */
 export function isUnchanged({ files, stamp }: Snapshot): boolean {
   return files.map((file) => stampOf(statSync(file, { throwIfNoEntry: false }))).join() === stamp;
+}
+
+/**
+ * Returns the files in a folder, down to `depth` levels and without hidden ones, in a fixed order. A glob per folder
+ * would take longer than reading the files.
+ */
+export function listFiles(folder: string, depth: number = Infinity): readonly string[] {
+  if (depth === 0 || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.'))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap((entry) => {
+      const path = folder + sep + entry.name;
+      return entry.isDirectory() ? listFiles(path, depth - 1) : path;
+    });
 }
 
 function stampOf(stats: Stats | undefined): string {

@@ -1,16 +1,15 @@
-import { dirname } from 'node:path';
-import glob from 'fast-glob';
+import { dirname, join } from 'node:path';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { Task } from '../../results/model.ts';
-import { findImports } from '../../workbook/find-imports.ts';
-import { takeSnapshot, type Snapshot } from '../../workbook/snapshot.ts';
+import { createImportFinder } from '../../workbook/find-imports.ts';
+import { listFiles, takeSnapshot, type Snapshot } from '../../workbook/snapshot.ts';
 import type { Environment } from '../session.ts';
 import { dependencies } from '../../../package.json';
 
 // What the cache adds to `workbook/result-inputs.ts`.
 
 /** The type check of a failing file reads these sources. The grader's code runs from its bundle. */
-const TYPE_FILES = ['grader/{api,harness,protocols}/**/*.ts', '!**/*.test.ts'];
+const TYPE_FOLDERS = ['grader/api', 'grader/harness', 'grader/protocols'];
 
 /** These show which versions are installed. */
 const INSTALLED_FILES = [
@@ -24,7 +23,13 @@ export function snapshotGrader(
   options: SuiteOptions,
 ): Snapshot {
   return takeSnapshot(root, {
-    files: [...filesIn(root, TYPE_FILES), ...INSTALLED_FILES, ...filesIn(dirname(toolkit.child), ['*.js'])],
+    files: [
+      ...TYPE_FOLDERS.flatMap((folder) => listFiles(join(root, folder))).filter((file) =>
+        /(?<!\.test)\.ts$/.test(file),
+      ),
+      ...INSTALLED_FILES,
+      ...listFiles(dirname(toolkit.child), 1).filter((file) => file.endsWith('.js')),
+    ],
     values: [options, process.version, process.platform, process.arch],
   });
 }
@@ -33,12 +38,8 @@ export function snapshotGrader(
 export function snapshotSubmissions(root: string, task: Task): Snapshot {
   const submissions = [task, ...(task.own ?? [])].map(({ submission }) => submission);
   return takeSnapshot(root, {
-    files: [...submissions, ...filesIn(task.folder, ['*.ts'])],
+    files: [...submissions, ...listFiles(task.folder, 1).filter((file) => file.endsWith('.ts'))],
     values: [task],
-    follow: (file, text) => findImports(root, file, text),
+    follow: createImportFinder(root),
   });
-}
-
-function filesIn(folder: string, patterns: readonly string[]): readonly string[] {
-  return glob.sync([...patterns], { cwd: folder, absolute: true }).sort();
 }

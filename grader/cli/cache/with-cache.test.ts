@@ -87,7 +87,7 @@ test.each([
   ['tasks/task-first/part.ts', ['task-first', 'task-capstone']],
   ['tasks/task-second/my-types.ts', ['task-second']],
   ['tasks/task-first/README.md', []],
-  ['tasks/task-first/contract.ts', ['task-first', 'task-capstone']],
+  ['tasks/task-first/contract.ts', ['task-first']],
   ['tasks/task-first/hidden/unit.test.ts', ['task-first']],
   ['tasks/task-first/mistakes/a.ts', ['task-first']],
   ...[
