@@ -16,10 +16,6 @@ const GRADER_FILES: FilePatterns = {
   ignore: ['**/*.test.ts', '**/testing/**'],
 };
 
-/**,mistakes/**}`],
-  };
-}
-
 /**
  * Fingerprints each task's inputs and the grader. Only relative paths and contents are hashed, so all machines with the
  * same major version of Node.js agree.
