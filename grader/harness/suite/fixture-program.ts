@@ -13,8 +13,8 @@ export interface FixtureOptions<State extends object> {
   /** Creates the initial state. `durable` lists its persistent fields. */
   readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
   readonly durable: readonly string[];
-  /** Extends the generic context to the one that the protocol's task modules expect. */
-  readonly contextOf: (state: State, context: Context) => Context;
+  /** Extends the generic context to the one that the protocol's task modules expect. `input` is the call's `with`. */
+  readonly contextOf: (state: State, context: Context, input?: unknown) => Context;
   /** Whether a timer belongs to the module under test and is delivered to its `onTimer`. By default none is. */
   readonly isOwnTimer?: (name: string) => boolean;
 }
@@ -43,7 +43,7 @@ export function fixtureProgram<State extends object>(
       if (event.kind !== 'client') return undefined;
       const { sets, ...call } = event.message as Call;
       Object.assign(state, thawedCopy(sets));
-      return perform(call, state, contextOf(state, context), module, parts);
+      return perform(call, state, contextOf(state, context, call.with), module, parts);
     },
   };
 }

@@ -23,7 +23,7 @@ export function assembleViewstamped({ machine, viewstamped }: VrParts): NodeProg
     fresh: (...identity) => ({ ...freshReplica(...identity), machine: machine.newMachine() }),
     durable: [],
     step: (state, event, context) => {
-      const ctx = vrContext(state, context);
+      const ctx = vrContext(state, context, event.kind === 'message' ? event.from : undefined);
       if (event.kind === 'client') return receiveRequest(state, event.message as ClientCommand, ctx);
       const { view, status } = state;
       dispatch(state, event, ctx, viewstamped);
@@ -35,7 +35,8 @@ export function assembleViewstamped({ machine, viewstamped }: VrParts): NodeProg
   };
 }
 
-export function vrContext(state: Replica, context: Context): VrContext {
+/** A reply to a replica is an ordinary message. Its request id is negative and encodes `sender`, so it needs no state. */
+export function vrContext(state: Replica, context: Context, sender?: NodeId): VrContext {
   const send: Context['send'] = (to, message) =>
     context.send(to, { ...message, crashVector: state.crashVector } as Stamped);
   const extended = Object.assign(context, {
@@ -43,7 +44,13 @@ export function vrContext(state: Replica, context: Context): VrContext {
     primaryOf: (view: number): NodeId => primaryOf(view, state.replicas),
     broadcast: (message: VrMessage): void => context.peers.forEach((peer) => send(peer, message)),
   });
-  return withOverrides(extended, { send });
+  const request =
+    sender === undefined ? context.request : -((context.request ?? 0) * state.replicas + Number(sender.slice(1)));
+  const reply: Context['reply'] = (response, id = request) => {
+    if (id !== undefined && id < 0) send(`S${((-id - 1) % state.replicas) + 1}`, response as VrMessage);
+    else context.reply(response, id);
+  };
+  return withOverrides(extended, { send, request, reply });
 }
 
 function dispatch(state: Replica, event: NodeEvent, ctx: VrContext, part: VrPart): void {

@@ -36,7 +36,12 @@ export const viewstampedFactory: NodeFactory = {
   ],
   programOf: (parts) => assembleViewstamped(parts as unknown as VrParts) as NodeProgram<object>,
   benchOf: (module, parts) =>
-    fixtureProgram<Replica>(module, parts, { fresh: freshReplica, durable: [], contextOf: vrContext }),
+    fixtureProgram<Replica>(module, parts, {
+      fresh: freshReplica,
+      durable: [],
+      contextOf: (state, context, input) =>
+        vrContext(state, context, (input as { readonly replica?: NodeId } | undefined)?.replica),
+    }),
   view: view as unknown as ProtocolView,
   byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
 };
