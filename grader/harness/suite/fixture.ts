@@ -25,7 +25,7 @@ export interface Call {
   readonly on?: string;
   /** Omits the state argument: the function receives `with` and the context. */
   readonly stateless?: true;
-  /** The server's clock during the call. Defaults to 0. */
+  /** The server's clock during the call. Defaults to 0. If set, background sleeps wait for the row's clock. */
   readonly atMs?: Milliseconds;
   /** Allows the call to stay pending, for example until a later call delivers the reply to its RPC. */
   readonly mayWait?: true;
@@ -55,12 +55,17 @@ export interface FixtureOutcome {
   readonly fault?: Fault;
   /** Whether the call's promise was still unsettled after all due events were delivered. */
   readonly isPending: boolean;
+  /** Whether the clock had to advance for the call to finish. */
+  readonly hasSlept?: boolean;
 }
 
 type FollowUpEvent = Pick<StepInput, 'event' | 'settle' | 'disk'>;
 
 /** Limit on follow-up steps per call, so that a polling loop or periodic timer doesn't run forever. */
 const STEPS_MAX = 200;
+
+/** How long work that a call has deferred may take after the call's `atMs`. */
+const DEFERRED_WORK_MS = 20;
 
 /** Drives a single node without a cluster. Handlers are called one at a time, and every write completes immediately. */
 export class NodeFixture {
@@ -72,6 +77,11 @@ export class NodeFixture {
   /** Timers postponed to the next call because of `STEPS_MAX` or `Call.timers`. */
   #deferredTimers: Effect[] = [];
 
+  /** Sleeps that wait for the row's clock, earliest first. */
+  readonly #sleeps: { readonly name: string; readonly dueMs: Milliseconds }[] = [];
+  #now: Milliseconds = 0;
+  #lastAtMs: Milliseconds = 0;
+
   constructor(node: HostedNode) {
     this.#node = node;
     this.#disk = node.durable;
@@ -81,10 +91,15 @@ export class NodeFixture {
 
   async perform(message: Call): Promise<FixtureOutcome> {
     const request = ++this.#requests;
-    const { atMs: now = 0, hasLargeInput = false } = message;
+    const { atMs = 0, hasLargeInput = false } = message;
+    const followsRowClock = message.atMs !== undefined && message.timers === undefined && !message.mayWait;
+    // A clock that goes back belongs to another server, which has none of this one's sleeps.
+    if (atMs < this.#lastAtMs) this.#sleeps.length = 0;
+    this.#now = atMs < this.#lastAtMs ? atMs : Math.max(this.#now, atMs);
+    this.#lastAtMs = atMs;
     let last = await this.#node.step({
       event: { kind: 'client', message },
-      now,
+      now: this.#now,
       hasLargeInput,
       disk: this.#disk,
       request,
@@ -93,7 +108,7 @@ export class NodeFixture {
     const output: string[] = [...last.output];
     const queue: Effect[] = [...this.#deferredTimers.splice(0), ...last.effects];
     const deliver = async (due: FollowUpEvent): Promise<void> => {
-      last = await this.#node.step({ now, hasLargeInput, ...due });
+      last = await this.#node.step({ now: this.#now, hasLargeInput, ...due });
       output.push(...last.output);
       queue.push(...last.effects);
     };
@@ -109,7 +124,27 @@ export class NodeFixture {
     let result: unknown;
     let steps = 0;
     let timers = message.timers ?? Infinity;
-    for (let effect = queue.shift(); effect !== undefined && !last.fault; effect = queue.shift()) {
+    let hasSlept = false;
+    while (!last.fault) {
+      const effect = queue.shift();
+      if (effect === undefined) {
+        const [sleep] = this.#sleeps;
+        if (!sleep || ++steps > STEPS_MAX) break;
+        if (sleep.dueMs > this.#now) {
+          const isDeferredWork = sleep.dueMs <= atMs + DEFERRED_WORK_MS;
+          if (last.pending !== 'handler' && !isDeferredWork) break;
+          hasSlept ||= last.pending === 'handler';
+          this.#now = sleep.dueMs;
+        }
+        this.#sleeps.shift();
+        await deliver({ event: { kind: 'timer', name: sleep.name }, disk: this.#disk });
+        continue;
+      }
+      if (followsRowClock && effect.kind === 'timer' && isSleep(effect.name) && effect.afterMs) {
+        this.#sleeps.push({ name: effect.name, dueMs: this.#now + effect.afterMs });
+        this.#sleeps.sort((a, b) => a.dueMs - b.dueMs);
+        continue;
+      }
       // When this call resolves an RPC, its result is that of the earlier call that awaited the RPC.
       if (effect.kind === 'reply' && (effect.request === request || resolvesRpc)) result = effect.reply;
       if (effect.kind === 'send' && effect.timeoutMs !== undefined) this.#pendingRpcs.add(effect);
@@ -129,6 +164,7 @@ export class NodeFixture {
       effects,
       output,
       isPending: last.pending === 'handler',
+      hasSlept,
       ...(last.fault && { fault: last.fault }),
     };
   }
