@@ -36,6 +36,7 @@ import {
 import { NodeContext } from './node-context.ts';
 import { checkEffectCount, resetStepLimits } from './step-limits.ts';
 import { stepObserver } from './step-observer.ts';
+import { takeAsyncError } from './synchronous.ts';
 import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 
 interface PendingRpc {
@@ -53,7 +54,8 @@ export function openLive(program: NodeProgram<object>, init: NodeInit, files: re
   try {
     return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
-    const fault = takeGuardViolation() ?? thrown;
+    const asyncError = takeAsyncError();
+    const fault = takeGuardViolation() ?? asyncError ?? thrown;
     return createFailedNode(faultOf(fault, files));
   }
 }
@@ -228,7 +230,8 @@ export class LiveNode implements HostedNode {
 
   /** Ends a step and collects its effects and resulting state. */
   #finish(before: StateCopy): StepOutput {
-    const violation = takeGuardViolation();
+    const asyncError = takeAsyncError();
+    const violation = takeGuardViolation() ?? asyncError;
     if (violation) this.#fault = faultOf(violation, this.#files);
     const rejection = takeUnhandledRejection();
     if (rejection) this.#fault ??= unhandledRejectionFault(rejection.error, this.#files);

@@ -11,6 +11,10 @@ export function andThen<T, R>(value: Eventually<T>, next: (value: T) => R): R | 
 
 /** Returns the result of a function that must be synchronous, and throws if it is a promise. */
 export function requireSynchronous<T>(name: string, result: T): T {
-  if (result instanceof Promise) throw new TypeError(`${name} returned a promise, but must not be async`);
+  if (result instanceof Promise) throw asyncError(name);
   return result;
+}
+
+export function asyncError(name: string): Error {
+  return new TypeError(`${name} returned a promise, but must not be async`);
 }

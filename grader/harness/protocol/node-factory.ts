@@ -25,6 +25,10 @@ export interface NodeFactory {
    * group with the reference solution's only as a whole.
    */
   readonly together?: readonly (readonly string[])[];
+  /** The functions whose result is needed at once, so that a call that nobody awaits is an error if they are async. */
+  readonly synchronous?: readonly string[];
+  /** Synchronous handlers. If a row fails after one of them has slept, the failure says that it must not be async. */
+  readonly neverSleeps?: readonly string[];
   /** How Byzantine nodes forge and sign this protocol's messages. */
   readonly shell?: ShellLore;
   /** Makes a program Byzantine, if the default wrapper configured by `shell` is not enough. */

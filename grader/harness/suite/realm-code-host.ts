@@ -13,6 +13,7 @@ import {
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
+import { takeAsyncError, trackAsyncCalls } from '../cluster/synchronous.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
@@ -134,12 +135,13 @@ export class RealmCodeHost implements CodeHost {
   #perform(call: () => unknown): PureOutcome {
     try {
       const result = call();
-      const violation = takeGuardViolation();
+      const violation = takeAsyncError() ?? takeGuardViolation();
       if (violation) throw violation;
       return { result: frozenCopy(result, undefined, 'the result'), output: takeOutput() };
     } catch (thrown) {
       // Clear the guard's recorded violation even if it was thrown, or the next call would be blamed for it.
-      return { fault: faultOf(takeGuardViolation() ?? thrown, this.#learnerFiles), output: takeOutput() };
+      const asyncError = takeAsyncError();
+      return { fault: faultOf(takeGuardViolation() ?? asyncError ?? thrown, this.#learnerFiles), output: takeOutput() };
     }
   }
 
@@ -175,6 +177,7 @@ export class RealmCodeHost implements CodeHost {
     const invalidExport = exports.find((name) => typeof valueAt(module, name) !== 'function');
     if (invalidExport !== undefined) return invalidExportFault(invalidExport, valueAt(module, invalidExport));
 
+    module = trackAsyncCalls(module, nodeFactoryOf(part).synchronous ?? []);
     if (hasProbes) module = connectProbes(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     const parts = await this.#collectParts(module, new Map(others));

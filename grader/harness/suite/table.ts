@@ -1,5 +1,6 @@
 import { isEndlessLoop } from '../cluster/fault.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
+import { nodeFactoryOf } from '../protocol/registry.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
@@ -178,18 +179,30 @@ export async function runRow(
     ? (call: Call) => performPure(host, instance, call)
     : await openFixture(session, host, instance, row, details);
   const output: string[] = [];
+  const { neverSleeps = [] } = nodeFactoryOf(session.binding.part);
+  let asyncFailure: TestFailure | undefined;
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, details));
     output.push(...performed.output);
     if (performed.fault) session.blame(performed.fault, details, output);
-    if (performed.isPending && !call.mayWait) {
-      throw new TestFailure('learner-error', {
+    if (neverSleeps.includes(call.call) && 'hasSlept' in performed && performed.hasSlept)
+      asyncFailure ??= new TestFailure('learner-error', {
         ...details,
-        summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
+        summary: `${call.call} must not be async: it waits for ctx.after. Keep the progress in the state, and return.`,
       });
+    if (performed.isPending && !call.mayWait) {
+      throw (
+        asyncFailure ??
+        new TestFailure('learner-error', {
+          ...details,
+          summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
+        })
+      );
     }
     calls.push({ result: performed.result, state: performed.state, effects: performed.effects });
   }
+  const last = calls.at(-1);
+  if (asyncFailure && last && findProblem(row, calls, last)) throw asyncFailure;
   return { calls, output };
 }
 
@@ -272,11 +285,7 @@ function withoutPlaceholders(arg: unknown): unknown {
 function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   const last = calls.at(-1);
   if (!last) return;
-  const call = row.calls.at(-1)?.call ?? '';
-  const problem =
-    compare('result', row.returns, last.result, call) ??
-    compare('state', row.leaves, last.state, call) ??
-    runCustomCheck(row, calls);
+  const problem = findProblem(row, calls, last);
   if (!problem) return;
   throw new RowFailure({
     summary: row.because,
@@ -286,6 +295,15 @@ function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
     ...problem,
     ...(output.length > 0 && { output }),
   });
+}
+
+function findProblem(row: Row, calls: readonly CallOutcome[], last: CallOutcome): Problem | undefined {
+  const call = row.calls.at(-1)?.call ?? '';
+  return (
+    compare('result', row.returns, last.result, call) ??
+    compare('state', row.leaves, last.state, call) ??
+    runCustomCheck(row, calls)
+  );
 }
 
 function runCustomCheck(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {

@@ -10,6 +10,7 @@ import { lockInvariants, lockRules } from './rules.ts';
 import { electiveBaseParts } from '../raft/factory.ts';
 
 export const lockServiceFactory: NodeFactory = {
+  synchronous: ['applyEntry', 'findExpired'],
   tasks: { lockService: 'lock-service' },
   partsWith: (part) => [...electiveBaseParts, part],
   // Each pair shares a data format.

@@ -15,6 +15,15 @@ import { withCheckedAppend } from './checked-part.ts';
 import { electiveBaseParts } from '../raft/factory.ts';
 
 export const membershipFactory: NodeFactory = {
+  synchronous: [
+    'currentConfiguration',
+    'snapshotConfiguration',
+    'isQuorum',
+    'mayCampaign',
+    'admitsVote',
+    'replicationTargets',
+  ],
+  neverSleeps: ['onChangeRequest', 'advanceChange', 'onSteppedDown'],
   tasks: { membership: 'membership' },
   partsWith: (part) => [...electiveBaseParts, part],
   // These share the record of the change in progress.

@@ -28,6 +28,7 @@ function withAnyBallotFormat({ prepare, accept }: PaxosParts): PaxosParts {
 }
 
 export const paxosFactory: NodeFactory = {
+  synchronous: ['compareBallots', 'nextBallot', 'chooseValue', 'checkTrace', 'explore', 'explain'],
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),

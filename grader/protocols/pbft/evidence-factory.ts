@@ -13,6 +13,7 @@ const nodeParts: readonly (keyof EvidenceParts)[] = ['pbft', 'evidence'];
 
 /** Builds PBFT nodes that detect equivocation (task 18). */
 export const evidenceFactory: NodeFactory = {
+  synchronous: ['observe', 'verifyEvidence', 'toEmbed', 'isCertified', 'report'],
   // To locate a bug, the grader replaces submitted functions with the reference solution's. These two must be replaced
   // together: either can spread conflicting votes, so a correct `toEmbed` would mask missing gossip in `onMessage`.
   together: [['onMessage', 'toEmbed']],

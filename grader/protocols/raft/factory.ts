@@ -33,6 +33,22 @@ const partOrder = Object.keys(tasks) as (keyof RaftParts)[];
 const CORE_PART_COUNT = 5;
 
 export const raftFactory: NodeFactory = {
+  synchronous: [
+    'makeAppendEntries',
+    'quorumMatch',
+    'nextCommitIndex',
+    'newMachine',
+    'applyCommand',
+    'digest',
+    'isUpToDate',
+    'canServeRead',
+    'takeSnapshot',
+    'makeInstallSnapshot',
+    'trim',
+    'toReply',
+    'admitsVote',
+    'specify',
+  ],
   // These share a data format, so the search for a faulty function replaces them only as a group.
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,

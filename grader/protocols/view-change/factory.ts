@@ -33,6 +33,7 @@ function fixtureContext(state: Replica & { timerStarts?: number }, context: Cont
 }
 
 export const viewChangeFactory: NodeFactory = {
+  synchronous: ['makeViewChange', 'isValidViewChange', 'planNewView', 'isValidNewView'],
   tasks: { viewChange: 'view-change' },
   partsWith: (part) => ['pbft', part],
   // These share the collected VIEW-CHANGE messages.
