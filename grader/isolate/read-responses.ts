@@ -91,7 +91,7 @@ export function readPureOutcome(value: Json, mapLocation: LocationMapper): PureO
  * to locate a faulty function.
  */
 export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<StepOutput, 'after' | 'effects'> {
-  const { digest, output, pending, calls, doings, fault } = requireRecord(decode(value), 'outcome of a step');
+  const { digest, output, pending, calls, doings, caveat, fault } = requireRecord(decode(value), 'outcome of a step');
   if (pending !== undefined && pending !== 'handler' && pending !== 'other')
     throw new MalformedResponse('an unknown kind of wait');
   return {
@@ -102,6 +102,7 @@ export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<
     ...(doings !== undefined && {
       doings: requireArray(doings, 'actions').map((action) => readAction(action, mapLocation)),
     }),
+    ...(caveat !== undefined && { caveat: text(caveat, 'caveat', SUMMARY_CHARACTERS) }),
     ...(fault !== undefined && { fault: readFault(fault, mapLocation) }),
   };
 }

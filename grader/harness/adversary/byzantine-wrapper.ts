@@ -61,6 +61,7 @@ export function wrapByzantine(
     new ByzantineWrapper((state as WrappedState).shell, behaviour, { lore: forgery, words: strategy }, context);
   return {
     ...program,
+    handlesTimer: () => true,
     fresh: (id, peers, incarnation) =>
       Object.assign(program.fresh(id, peers, incarnation), {
         shell: { heard: [], said: [], held: {}, asked: {}, count: 0 } satisfies WrapperState,

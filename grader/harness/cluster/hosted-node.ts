@@ -135,5 +135,7 @@ export interface StepOutput {
   readonly calls?: readonly RecordedCall[];
   /** In a trial, the actions of the recorded call and the state changes made while it waited. */
   readonly doings?: readonly CallAction[];
+  /** A sentence on something that the code did and the task doesn't support. It is shown only if the test fails. */
+  readonly caveat?: string;
   readonly fault?: Fault;
 }

@@ -12,6 +12,7 @@ import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
+import { CaveatFinder, checkTimer } from './caveats.ts';
 import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
   canDrain,
@@ -33,10 +34,9 @@ import {
   type StepInput,
   type StepOutput,
 } from './hosted-node.ts';
-import { NodeContext } from './node-context.ts';
+import { bindOperations, NodeContext, type BoundOperations } from './node-context.ts';
 import { checkEffectCount, resetStepLimits } from './step-limits.ts';
 import { stepObserver } from './step-observer.ts';
-import { takeAsyncError } from './synchronous.ts';
 import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 
 interface PendingRpc {
@@ -54,8 +54,7 @@ export function openLive(program: NodeProgram<object>, init: NodeInit, files: re
   try {
     return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
-    const asyncError = takeAsyncError();
-    const fault = takeGuardViolation() ?? asyncError ?? thrown;
+    const fault = takeGuardViolation() ?? thrown;
     return createFailedNode(faultOf(fault, files));
   }
 }
@@ -92,6 +91,8 @@ export class LiveNode implements HostedNode {
   readonly #calls: TrialCalls | undefined;
   /** Set only if a trial (a rerun that locates a bug) records one of this node's calls. */
   readonly #recorder: CallRecorder | undefined;
+  readonly #operations: BoundOperations = bindOperations(this);
+  readonly #caveats = new CaveatFinder();
   #state: object;
   #effects: Effect[] = [];
   readonly #rpcs = new Map<RequestId, PendingRpc>();
@@ -181,7 +182,9 @@ export class LiveNode implements HostedNode {
     const { afterStep } = this.#program;
     if (!afterStep || this.#fault) return false;
     try {
-      const result = inNodeCode(() => afterStep(this.#state, before, new NodeContext(this, undefined)));
+      const result = inNodeCode(() =>
+        afterStep(this.#state, before, new NodeContext(this, this.#operations, undefined)),
+      );
       if (isThenable(result)) this.#await(result, undefined);
     } catch (thrown) {
       this.#fail(thrown);
@@ -200,7 +203,7 @@ export class LiveNode implements HostedNode {
 
   #handle(event: NodeEvent, request: RequestId | undefined): void {
     try {
-      const result = this.#program.step(this.#state, event, new NodeContext(this, request));
+      const result = this.#program.step(this.#state, event, new NodeContext(this, this.#operations, request));
       if (isThenable(result)) this.#await(result, request);
       else if (result !== undefined && request !== undefined) this.reply(request, result);
     } catch (thrown) {
@@ -230,9 +233,9 @@ export class LiveNode implements HostedNode {
 
   /** Ends a step and collects its effects and resulting state. */
   #finish(before: StateCopy): StepOutput {
-    const asyncError = takeAsyncError();
-    const violation = takeGuardViolation() ?? asyncError;
+    const violation = takeGuardViolation();
     if (violation) this.#fault = faultOf(violation, this.#files);
+    const caveat = this.#caveats.endStep(this.#writes.length > 0);
     const rejection = takeUnhandledRejection();
     if (rejection) this.#fault ??= unhandledRejectionFault(rejection.error, this.#files);
     // An endless loop may have left a huge state, which is not worth copying.
@@ -261,6 +264,7 @@ export class LiveNode implements HostedNode {
       ...(this.#isWaiting() && { pending: this.#unsettled > 0 ? 'handler' : 'other' }),
       ...(this.#calls && { calls: this.#calls.take() }),
       ...(actions && { doings: actions }),
+      ...(caveat !== undefined && { caveat }),
       ...(fault && { fault }),
     };
   }
@@ -300,6 +304,7 @@ export class LiveNode implements HostedNode {
     if (this.isClosed) return;
     checkEffectCount(this.#effects.length + 1);
     this.#effects.push(effect);
+    if (effect.kind === 'timer') checkTimer(effect.name, this.id, this.#program);
     this.#recorder?.recordEffect(effect);
     stepObserver?.onEffect(effect);
   }

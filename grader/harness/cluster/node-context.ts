@@ -1,5 +1,5 @@
 import { frozenCopy } from '../kernel/plain.ts';
-import type { Context, Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
+import { isMessage, type Context, type Message, type Milliseconds, type NodeId, type RequestId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { printable } from './guard.ts';
 import type { Effect } from './hosted-node.ts';
@@ -22,96 +22,106 @@ interface NodeOperations {
   runExclusive<T>(task: () => T | Promise<T>): Promise<T>;
 }
 
-/** The context passed to node code. Each event gets its own, so that an async handler replies to the right request. */
+/** The members of a context that are the same for all of a node's events. */
+export type BoundOperations = Omit<Context, 'id' | 'peers' | 'request' | 'disk' | 'reply'>;
+
+export function bindOperations(node: NodeOperations): BoundOperations {
+  return {
+    send: (to, message) => void sendRequest(node, to, message),
+    rpc: (to, message, timeoutMs = 1000) => {
+      const waitMs = toWholeMs(timeoutMs, 'ctx.rpc');
+      const id = sendRequest(node, to, message, waitMs);
+      return node.openRpc(id, to, message.type, waitMs);
+    },
+    persist: () => node.persist(),
+    after: (ms) => {
+      const whole = toWholeMs(ms, 'ctx.after');
+      return node.sleep(whole === 0 ? 'soon' : 'after', whole);
+    },
+    work: () => node.sleep('work'),
+    runExclusive: (task) => node.runExclusive(task),
+    setTimer: (name, afterMs) =>
+      node.add({
+        kind: 'timer',
+        name: validateTimerName(name, 'ctx.setTimer'),
+        afterMs: toWholeMs(afterMs, 'ctx.setTimer'),
+      }),
+    cancelTimer: (name) => node.add({ kind: 'cancel', name: validateTimerName(name, 'ctx.cancelTimer') }),
+    now: () => node.now,
+    random: () => node.random.next() / 2 ** 32,
+    apply: (index, entry, result) =>
+      node.add({ kind: 'apply', ...frozenCopy({ index, entry, result }, undefined, 'the applied entry') }),
+    decide: (value) => node.add({ kind: 'decide', value: frozenCopy(value, undefined, 'the decided value') }),
+  };
+}
+
+/**
+ * The context passed to node code. Each event gets its own, so that an async handler replies to the right request.
+ * Members are own properties that don't use `this`, so code may destructure or spread a context, and protocols may
+ * replace them.
+ */
 export class NodeContext implements Context {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly request: RequestId | undefined;
-  // `apply` and `reply` are instance properties because protocols override them, and hardened JavaScript forbids
-  // assigning over a frozen inherited method.
-  apply: Context['apply'] = (index, entry, result) => {
-    this.#node.add({ kind: 'apply', ...frozenCopy({ index, entry, result }, undefined, 'the applied entry') });
-  };
-  reply: Context['reply'] = (response, request = this.request) => {
-    // Request ids are integers, so any other value can't match a request.
-    if (request !== undefined && Number.isSafeInteger(request)) this.#node.reply(request, response);
-  };
+  declare readonly disk: StateCopy;
+  reply: Context['reply'];
+  send: Context['send'];
+  rpc: Context['rpc'];
+  persist: Context['persist'];
+  after: Context['after'];
+  work: Context['work'];
+  runExclusive: Context['runExclusive'];
+  setTimer: Context['setTimer'];
+  cancelTimer: Context['cancelTimer'];
+  now: Context['now'];
+  random: Context['random'];
+  apply: Context['apply'];
+  decide: Context['decide'];
   readonly #node: NodeOperations;
 
-  constructor(node: NodeOperations, request: RequestId | undefined) {
+  static readonly #diskProperty: PropertyDescriptor = {
+    enumerable: true,
+    get(this: NodeContext): StateCopy {
+      return this.#node.disk;
+    },
+  };
+
+  constructor(node: NodeOperations, operations: BoundOperations, request: RequestId | undefined) {
     this.id = node.id;
     this.peers = node.peers;
     this.request = request;
     this.#node = node;
+    Object.defineProperty(this, 'disk', NodeContext.#diskProperty);
+    this.reply = (response, id = request) => {
+      // Request ids are integers, so any other value can't match a request.
+      if (id !== undefined && Number.isSafeInteger(id)) node.reply(id, response);
+    };
+    // Assigning each member is several times faster than `Object.assign`.
+    this.send = operations.send;
+    this.rpc = operations.rpc;
+    this.persist = operations.persist;
+    this.after = operations.after;
+    this.work = operations.work;
+    this.runExclusive = operations.runExclusive;
+    this.setTimer = operations.setTimer;
+    this.cancelTimer = operations.cancelTimer;
+    this.now = operations.now;
+    this.random = operations.random;
+    this.apply = operations.apply;
+    this.decide = operations.decide;
   }
+}
 
-  get disk(): StateCopy {
-    return this.#node.disk;
-  }
-
-  send(to: NodeId, message: Message): void {
-    this.#request(to, message);
-  }
-
-  rpc(to: NodeId, message: Message, timeoutMs: Milliseconds = 1000): Promise<unknown> {
-    const waitMs = toWholeMs(timeoutMs, 'ctx.rpc');
-    const id = this.#request(to, message, waitMs);
-    return this.#node.openRpc(id, to, message.type, waitMs);
-  }
-
-  persist(): Promise<void> {
-    return this.#node.persist();
-  }
-
-  after(ms: Milliseconds): Promise<void> {
-    const whole = toWholeMs(ms, 'ctx.after');
-    return this.#node.sleep(whole === 0 ? 'soon' : 'after', whole);
-  }
-
-  /** Waits for the simulated time that the state machine takes to execute one command. */
-  work(): Promise<void> {
-    return this.#node.sleep('work');
-  }
-
-  runExclusive<T>(task: () => T | Promise<T>): Promise<T> {
-    return this.#node.runExclusive(task);
-  }
-
-  setTimer(name: string, afterMs: Milliseconds): void {
-    this.#node.add({
-      kind: 'timer',
-      name: validateTimerName(name, 'ctx.setTimer'),
-      afterMs: toWholeMs(afterMs, 'ctx.setTimer'),
-    });
-  }
-
-  cancelTimer(name: string): void {
-    this.#node.add({ kind: 'cancel', name: validateTimerName(name, 'ctx.cancelTimer') });
-  }
-
-  now(): Milliseconds {
-    return this.#node.now;
-  }
-
-  random(): number {
-    return this.#node.random.next() / 2 ** 32;
-  }
-
-  decide(value: unknown): void {
-    this.#node.add({ kind: 'decide', value: frozenCopy(value, undefined, 'the decided value') });
-  }
-
-  #request(to: NodeId, message: Message, timeoutMs?: Milliseconds): RequestId {
-    const { id: self, peers } = this;
-    if (!this.#node.reachable.includes(to))
-      throw new RangeError(`${self} has no peer named ${printable(to)}; its peers are ${peers.join(', ')}`);
-    if (!isMessage(message))
-      throw new TypeError(`A message is an object with its kind in \`type\`; got ${printable(message)}`);
-    const id = this.#node.nextId();
-    const copy = frozenCopy(message, undefined, 'the message');
-    this.#node.add({ kind: 'send', to, message: copy, id, ...(timeoutMs !== undefined && { timeoutMs }) });
-    return id;
-  }
+function sendRequest(node: NodeOperations, to: NodeId, message: Message, timeoutMs?: Milliseconds): RequestId {
+  if (!node.reachable.includes(to))
+    throw new RangeError(`${node.id} has no peer named ${printable(to)}; its peers are ${node.peers.join(', ')}`);
+  if (!isMessage(message))
+    throw new TypeError(`A message is an object with its kind in \`type\`; got ${printable(message)}`);
+  const id = node.nextId();
+  const copy = frozenCopy(message, undefined, 'the message');
+  node.add({ kind: 'send', to, message: copy, id, ...(timeoutMs !== undefined && { timeoutMs }) });
+  return id;
 }
 
 /** Truncates a duration to non-negative whole milliseconds. Throws on NaN. */
@@ -124,8 +134,4 @@ function toWholeMs(timeMs: Milliseconds, call: string): Milliseconds {
 function validateTimerName(name: string, call: string): string {
   if (typeof name !== 'string') throw new TypeError(`${call} needs the timer's name, and got ${printable(name)}`);
   return name;
-}
-
-function isMessage(value: unknown): value is Message {
-  return typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 }

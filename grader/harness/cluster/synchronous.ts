@@ -1,42 +1,72 @@
-import { asyncError } from '../node/eventually.ts';
+import { valueAt } from './condition.ts';
 import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
 
-/** The errors for the promises that were returned in this step and that nobody has awaited. */
-const unawaited = new Map<Promise<unknown>, Error>();
-
-/** `await` calls `then` only on a subclass. */
-class TrackedPromise<T> extends Promise<T> {
-  // oxlint-disable-next-line no-thenable -- it is a promise
-  override then<A = T, B = never>(
-    onValue?: ((value: T) => A | PromiseLike<A>) | null,
-    onError?: ((error: unknown) => B | PromiseLike<B>) | null,
-  ): Promise<A | B> {
-    unawaited.delete(this);
-    return super.then(onValue, onError);
-  }
+/** Returns the result of a call, and throws if it is a promise. */
+export function requireSynchronous<T>(name: string, result: T): T {
+  if (result instanceof Promise) throw new TypeError(`${name} returned a promise, but must not be async`);
+  return result;
 }
-Object.freeze(TrackedPromise.prototype);
-Object.freeze(TrackedPromise);
 
-/** Tracks the promises of the named functions that are async, also in calls within the module. */
+/** A call of an async function that its contract declares synchronous. */
+export interface AsyncCall {
+  readonly name: string;
+  isAwaited: boolean;
+  outcome?: 'value' | 'nothing';
+}
+
+/** The calls in the current step. Steps never overlap. */
+let calls: AsyncCall[] = [];
+
+export function takeAsyncCalls(): readonly AsyncCall[] {
+  if (calls.length === 0) return calls;
+  const taken = calls;
+  calls = [];
+  return taken;
+}
+
+/** Records the calls of those named functions that are async, also within the module. */
 export function trackAsyncCalls(module: Module, names: readonly string[]): Module {
-  const tracked = names.filter((name) => Object.prototype.toString.call(module[name]) === '[object AsyncFunction]');
+  const tracked = names.filter((name) => isAsyncFunction(valueAt(module, name)));
   if (tracked.length === 0) return module;
   return wrapModuleFunctions(module, (original, name) => (tracked.includes(name) ? track(original, name) : original));
 }
 
+function isAsyncFunction(value: unknown): boolean {
+  return Object.prototype.toString.call(value) === '[object AsyncFunction]';
+}
+
 function track(original: Callable, name: string): Callable {
   return function (this: unknown, ...args) {
-    const promise = new TrackedPromise((resolve) => resolve(original.apply(this, args)));
-    unawaited.set(promise, asyncError(name));
-    return promise;
+    const call: AsyncCall = { name, isAwaited: false };
+    calls.push(call);
+    const promise = (original.apply(this, args) as Promise<unknown>).then(
+      (result) => {
+        call.outcome = result === undefined ? 'nothing' : 'value';
+        return result;
+      },
+      (thrown: unknown) => {
+        call.outcome = 'nothing';
+        throw thrown;
+      },
+    );
+    // `await`, `then` and `Promise.all` all read a promise's constructor.
+    return Object.defineProperty(promise, 'constructor', {
+      get: () => {
+        call.isAwaited = true;
+        return Promise;
+      },
+    });
   };
 }
 
-/** Returns the error for the first promise that was used as a value, and forgets all. */
-export function takeAsyncError(): Error | undefined {
-  if (unawaited.size === 0) return undefined;
-  const [first] = unawaited.values();
-  unawaited.clear();
-  return first;
+/**
+ * Describes how a call went beyond its contract, if it did. `isWriting` says whether a write is pending: waiting for
+ * one is harmless.
+ */
+export function describeAsyncCall({ name, isAwaited, outcome }: AsyncCall, isWriting: boolean): string | undefined {
+  if (outcome === 'value' && !isAwaited)
+    return `${name} must not be async: its caller got a promise instead of the result, and did not await it.`;
+  if (outcome === undefined && !isWriting)
+    return `${name} must not be async: it waits, but this task needs it to finish at once.`;
+  return undefined;
 }

@@ -13,6 +13,10 @@ export interface Message {
   readonly type: string;
 }
 
+export function isMessage(value: unknown): value is Message {
+  return typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
+}
+
 /** Identifies the current request, so that it can be answered later. */
 export type RequestId = number;
 
@@ -94,6 +98,8 @@ export interface NodeProgram<State extends object> {
   readonly afterStep?: (state: State, before: Readonly<State>, context: Context) => unknown;
   /** Returns a fingerprint of the replicated state, for comparing servers. */
   readonly digest?: (state: Readonly<State>) => string | undefined;
+  /** Whether any handler receives this timer. If a test fails after another one was set, the failure says so. */
+  readonly handlesTimer?: (name: string, node: NodeId) => boolean;
   /**
    * Handles one event by mutating `state` and calling the context. For a `message` or `client` event, the returned (or
    * resolved) value is sent as the reply, unless it is undefined.

@@ -2,7 +2,7 @@ import type { ShellLore } from '../adversary/byzantine-wrapper.ts';
 import type { RequestsAfter } from '../cluster/next-steps.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Behaviour } from '../node/behaviour.ts';
-import type { NodeProgram } from '../node/node.ts';
+import type { NodeId, NodeProgram } from '../node/node.ts';
 
 /** A module's exports, not yet checked against a task's contract. */
 export type LoadedModule = Readonly<Record<string, unknown>>;
@@ -25,10 +25,12 @@ export interface NodeFactory {
    * group with the reference solution's only as a whole.
    */
   readonly together?: readonly (readonly string[])[];
-  /** The functions whose result is needed at once, so that a call that nobody awaits is an error if they are async. */
-  readonly synchronous?: readonly string[];
-  /** Synchronous handlers. If a row fails after one of them has slept, the failure says that it must not be async. */
-  readonly neverSleeps?: readonly string[];
+  /** By part, the limits on how its functions return. */
+  readonly returnRules?: Readonly<Record<string, ReturnRules>>;
+  /** Whether the node's supplied code handles this timer. If omitted, no timer is reported as unhandled. */
+  readonly isNodeTimer?: (name: string, node: NodeId) => boolean;
+  /** Returns the part whose `onTimer` receives a node's other timers. */
+  readonly timerPart?: (node: NodeId) => string;
   /** How Byzantine nodes forge and sign this protocol's messages. */
   readonly shell?: ShellLore;
   /** Makes a program Byzantine, if the default wrapper configured by `shell` is not enough. */
@@ -44,6 +46,19 @@ export interface NodeFactory {
   readonly view: ProtocolView;
   /** Returns the cluster setup for `grade play`, or null if the part doesn't support manual play. */
   readonly byHand?: (part: string) => ManualPlaySetup | null;
+}
+
+/** Lists of function names. A function that a table calls without a state is never allowed to return a promise. */
+export interface ReturnRules {
+  /** The node needs the result at once, so returning a promise to it is an error. */
+  readonly synchronous?: readonly string[];
+  /**
+   * The contract declares these synchronous, but an async version may work. It is named only if a test fails after it
+   * has waited, or after its promise was taken for its result.
+   */
+  readonly declaredSynchronous?: readonly string[];
+  /** The node ignores the result. If a test fails after one of these has returned a message, the failure says so. */
+  readonly resultIgnored?: readonly string[];
 }
 
 export interface ManualPlaySetup {

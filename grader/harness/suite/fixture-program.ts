@@ -1,7 +1,8 @@
 import { valueAt } from '../cluster/condition.ts';
 import { faultOf } from '../cluster/fault.ts';
-import { frozenCopy, thawedCopy } from '../kernel/plain.ts';
-import type { Context, NodeId, NodeProgram } from '../node/node.ts';
+import { frozenCopy, isRecord, thawedCopy } from '../kernel/plain.ts';
+import type { Context, Message, NodeId, NodeProgram } from '../node/node.ts';
+import { sendRepliesAsMessages } from '../node/replies-as-messages.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
@@ -13,8 +14,10 @@ export interface FixtureOptions<State extends object> {
   /** Creates the initial state. `durable` lists its persistent fields. */
   readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
   readonly durable: readonly string[];
-  /** Extends the generic context to the one that the protocol's task modules expect. `input` is the call's `with`. */
-  readonly contextOf: (state: State, context: Context, input?: unknown) => Context;
+  /** Extends the generic context to the one that the protocol's task modules expect. */
+  readonly contextOf: (state: State, context: Context) => Context;
+  /** For a protocol whose nodes send their replies as messages: recognizes its messages. */
+  readonly isMessage?: (response: unknown) => response is Message;
   /** Whether a timer belongs to the module under test and is delivered to its `onTimer`. By default none is. */
   readonly isOwnTimer?: (name: string) => boolean;
 }
@@ -28,7 +31,7 @@ export function fixtureProgram<State extends object>(
   parts: object,
   options: FixtureOptions<State>,
 ): NodeProgram<object> {
-  const { fresh, durable, contextOf, isOwnTimer = () => false } = options;
+  const { fresh, durable, contextOf, isMessage, isOwnTimer = () => false } = options;
   return {
     fresh,
     durable,
@@ -36,16 +39,23 @@ export function fixtureProgram<State extends object>(
       const state = rawState as State;
       if (event.kind === 'timer') {
         const { onTimer } = module;
-        return typeof onTimer === 'function' && isOwnTimer(event.name)
-          ? (onTimer as Handler)(state, event.name, contextOf(state, context), parts)
-          : undefined;
+        if (typeof onTimer !== 'function' || !isOwnTimer(event.name)) return undefined;
+        if (isMessage) sendRepliesAsMessages(context, undefined, isMessage);
+        return (onTimer as Handler)(state, event.name, contextOf(state, context), parts);
       }
       if (event.kind !== 'client') return undefined;
       const { sets, ...call } = event.message as Call;
       Object.assign(state, thawedCopy(sets));
-      return perform(call, state, contextOf(state, context, call.with), module, parts);
+      if (isMessage) sendRepliesAsMessages(context, senderOf(call.with), isMessage);
+      return perform(call, state, contextOf(state, context), module, parts);
     },
   };
+}
+
+/** Returns the node that a call's message names as its sender. */
+function senderOf(message: unknown): NodeId | undefined {
+  const sender = isRecord(message) ? (message['signer'] ?? message['replica']) : undefined;
+  return typeof sender === 'string' ? sender : undefined;
 }
 
 /**

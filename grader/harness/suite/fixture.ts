@@ -1,8 +1,10 @@
 import type { Fault } from '../cluster/fault.ts';
-import { isSleep, type Effect, type HostedNode, type StepInput } from '../cluster/hosted-node.ts';
+import { isSleep, type Effect, type HostedNode, type StepInput, type StepOutput } from '../cluster/hosted-node.ts';
 import { isEqual, isRecord } from '../kernel/plain.ts';
-import type { Milliseconds } from '../node/node.ts';
+import type { Milliseconds, RequestId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
+import { BRIEF_MS, type Pace } from './pace.ts';
+import { RowClock } from './row-clock.ts';
 
 /**
  * One call in a row (test case) of a table-driven test. `call` names an exported function, which is called as
@@ -25,8 +27,10 @@ export interface Call {
   readonly on?: string;
   /** Omits the state argument: the function receives `with` and the context. */
   readonly stateless?: true;
-  /** The server's clock during the call. Defaults to 0. If set, background sleeps wait for the row's clock. */
+  /** The server's clock at the call. Timers and sleeps that are due by then end first. Defaults to 0. */
   readonly atMs?: Milliseconds;
+  /** The call runs on another server, which has its own clock and none of the earlier calls' timers and sleeps. */
+  readonly isOtherServer?: true;
   /** Allows the call to stay pending, for example until a later call delivers the reply to its RPC. */
   readonly mayWait?: true;
   /**
@@ -55,152 +59,210 @@ export interface FixtureOutcome {
   readonly fault?: Fault;
   /** Whether the call's promise was still unsettled after all due events were delivered. */
   readonly isPending: boolean;
-  /** Whether the clock had to advance for the call to finish. */
-  readonly hasSlept?: boolean;
 }
 
-type FollowUpEvent = Pick<StepInput, 'event' | 'settle' | 'disk'>;
+type FollowUpEvent = Pick<StepInput, 'event' | 'settle'>;
+type SendEffect = Extract<Effect, { kind: 'send' }>;
+
+/** What has happened so far during one call. */
+interface Progress {
+  readonly call: Call;
+  readonly request: RequestId;
+  readonly effects: EmittedEffect[];
+  readonly output: string[];
+  /** The effects that have not been handled yet. */
+  readonly queue: Effect[];
+  last?: StepOutput;
+  result?: unknown;
+  /** Whether the call resolved an RPC. Its result is then that of the earlier call that awaited the RPC. */
+  resolvesRpc?: boolean;
+  stepsLeft: number;
+  timersLeft: number;
+}
 
 /** Limit on follow-up steps per call, so that a polling loop or periodic timer doesn't run forever. */
 const STEPS_MAX = 200;
 
-/** How long work that a call has deferred may take after the call's `atMs`. */
-const DEFERRED_WORK_MS = 20;
+export interface FixtureTiming {
+  readonly pace: Pace;
+  /** Whether a timer belongs to the node's supplied code, which doesn't run on a fixture. */
+  readonly isNodeTimer: (name: string) => boolean;
+  /** Called when the pace may affect the outcome. */
+  readonly onWait: () => void;
+}
 
 /** Drives a single node without a cluster. Handlers are called one at a time, and every write completes immediately. */
 export class NodeFixture {
   readonly #node: HostedNode;
+  readonly #timing: FixtureTiming;
+  readonly #clock = new RowClock<FollowUpEvent>();
   #disk: StateCopy;
   #state: StateCopy;
   #requests = 0;
-  readonly #pendingRpcs = new Set<Extract<Effect, { kind: 'send' }>>();
+  #previousCall: Call | undefined;
+  readonly #pendingRpcs = new Map<RequestId, SendEffect>();
   /** Timers postponed to the next call because of `STEPS_MAX` or `Call.timers`. */
-  #deferredTimers: Effect[] = [];
+  readonly #deferredTimers: Effect[] = [];
 
-  /** Sleeps that wait for the row's clock, earliest first. */
-  readonly #sleeps: { readonly name: string; readonly dueMs: Milliseconds }[] = [];
-  #now: Milliseconds = 0;
-  #lastAtMs: Milliseconds = 0;
-
-  constructor(node: HostedNode) {
+  constructor(node: HostedNode, timing: FixtureTiming) {
     this.#node = node;
+    this.#timing = timing;
     this.#disk = node.durable;
     // `born` is the initial state.
     this.#state = node.born;
   }
 
-  async perform(message: Call): Promise<FixtureOutcome> {
-    const request = ++this.#requests;
-    const { atMs = 0, hasLargeInput = false } = message;
-    const followsRowClock = message.atMs !== undefined && message.timers === undefined && !message.mayWait;
-    // A clock that goes back belongs to another server, which has none of this one's sleeps.
-    if (atMs < this.#lastAtMs) this.#sleeps.length = 0;
-    this.#now = atMs < this.#lastAtMs ? atMs : Math.max(this.#now, atMs);
-    this.#lastAtMs = atMs;
-    let last = await this.#node.step({
-      event: { kind: 'client', message },
-      now: this.#now,
-      hasLargeInput,
-      disk: this.#disk,
-      request,
-    });
-    const effects: EmittedEffect[] = [];
-    const output: string[] = [...last.output];
-    const queue: Effect[] = [...this.#deferredTimers.splice(0), ...last.effects];
-    const deliver = async (due: FollowUpEvent): Promise<void> => {
-      last = await this.#node.step({ now: this.#now, hasLargeInput, ...due });
-      output.push(...last.output);
-      queue.push(...last.effects);
+  async perform(call: Call): Promise<FixtureOutcome> {
+    const progress: Progress = {
+      call,
+      request: ++this.#requests,
+      effects: [],
+      output: [],
+      queue: [],
+      stepsLeft: STEPS_MAX,
+      timersLeft: Infinity,
     };
-    const rpcReply = this.#takeRpcReply(message);
+    await this.#advanceToCall(progress);
+    if (!progress.last?.fault) await this.#runCall(progress);
+    this.#previousCall = call;
+    const { result, effects, output } = progress;
+    const { after, pending, fault } = progress.last as StepOutput;
+    return { result, state: after, effects, output, isPending: pending === 'handler', ...(fault && { fault }) };
+  }
+
+  /** Lets the time before a call pass. What happens meanwhile counts as part of that call. */
+  async #advanceToCall(progress: Progress): Promise<void> {
+    const { atMs = 0, isOtherServer } = progress.call;
+    const previousMs = this.#previousCall?.atMs ?? 0;
+    if (isOtherServer) this.#clock.clear();
+    if (isOtherServer || atMs < previousMs) return this.#clock.resetTo(atMs);
+    // A call with a limit on timers is meant to be interrupted by this one.
+    if (atMs > previousMs && this.#previousCall?.timers === undefined) await this.#proceed(progress, () => atMs);
+    this.#clock.now = Math.max(this.#clock.now, atMs);
+  }
+
+  async #runCall(progress: Progress): Promise<void> {
+    const { call, request } = progress;
+    progress.stepsLeft = STEPS_MAX;
+    progress.timersLeft = call.timers ?? Infinity;
+    progress.queue.push(...this.#deferredTimers.splice(0));
+    const before = this.#state;
+    const { fault, effects, after } = await this.#step(progress, { event: { kind: 'client', message: call }, request });
+    const rpcReply = this.#takeRpcReply(call);
     // A solution that awaits `ctx.rpc` may leave its reply handler empty. If the handler did nothing, resolve the RPC
     // instead.
-    const resolvesRpc =
-      rpcReply !== undefined &&
-      !last.fault &&
-      last.effects.length === 0 &&
-      isEqual(last.after, { ...this.#state, ...message.sets });
-    if (resolvesRpc) await deliver(rpcReply);
-    let result: unknown;
-    let steps = 0;
-    let timers = message.timers ?? Infinity;
-    let hasSlept = false;
-    while (!last.fault) {
-      const effect = queue.shift();
-      if (effect === undefined) {
-        const [sleep] = this.#sleeps;
-        if (!sleep || ++steps > STEPS_MAX) break;
-        if (sleep.dueMs > this.#now) {
-          const isDeferredWork = sleep.dueMs <= atMs + DEFERRED_WORK_MS;
-          if (last.pending !== 'handler' && !isDeferredWork) break;
-          hasSlept ||= last.pending === 'handler';
-          this.#now = sleep.dueMs;
-        }
-        this.#sleeps.shift();
-        await deliver({ event: { kind: 'timer', name: sleep.name }, disk: this.#disk });
-        continue;
-      }
-      if (followsRowClock && effect.kind === 'timer' && isSleep(effect.name) && effect.afterMs) {
-        this.#sleeps.push({ name: effect.name, dueMs: this.#now + effect.afterMs });
-        this.#sleeps.sort((a, b) => a.dueMs - b.dueMs);
-        continue;
-      }
-      // When this call resolves an RPC, its result is that of the earlier call that awaited the RPC.
-      if (effect.kind === 'reply' && (effect.request === request || resolvesRpc)) result = effect.reply;
-      if (effect.kind === 'send' && effect.timeoutMs !== undefined) this.#pendingRpcs.add(effect);
-      effects.push(...toEmittedEffects(effect));
-      const due = this.#eventTriggeredBy(effect, queue);
-      if (!due) continue;
-      if (++steps > STEPS_MAX || (effect.kind === 'timer' && timers-- <= 0)) {
-        if (effect.kind === 'timer') this.#deferredTimers.push(effect);
-        continue;
-      }
-      await deliver(due);
+    if (rpcReply && !fault && effects.length === 0 && isEqual(after, { ...before, ...call.sets })) {
+      progress.resolvesRpc = true;
+      await this.#step(progress, rpcReply);
     }
+    const startMs = call.atMs ?? this.#clock.now;
+    await this.#proceed(progress, ({ settle }) => {
+      if (progress.last?.pending === 'handler' && !call.mayWait) return Infinity;
+      // An RPC keeps waiting, because the next call may carry its reply.
+      return this.#timing.pace === 'brief' && !settle ? startMs + BRIEF_MS : startMs;
+    });
+  }
+
+  /** Handles the queued effects, and the timers and RPC timeouts that are due by their deadlines. */
+  async #proceed(progress: Progress, deadlineOf: (due: FollowUpEvent) => Milliseconds): Promise<void> {
+    while (!progress.last?.fault) {
+      const effect = progress.queue.shift();
+      const due = effect ? this.#handle(effect, progress) : this.#takeDue(progress, deadlineOf);
+      if (due) await this.#step(progress, due);
+      else if (!effect) return;
+    }
+  }
+
+  async #step(progress: Progress, input: FollowUpEvent & Pick<StepInput, 'request'>): Promise<StepOutput> {
+    const { hasLargeInput = false } = progress.call;
+    const last = await this.#node.step({ now: this.#clock.now, disk: this.#disk, hasLargeInput, ...input });
     this.#state = last.after;
-    return {
-      result,
-      state: last.after,
-      effects,
-      output,
-      isPending: last.pending === 'handler',
-      hasSlept,
-      ...(last.fault && { fault: last.fault }),
-    };
+    progress.last = last;
+    progress.output.push(...last.output);
+    progress.queue.push(...last.effects);
+    return last;
+  }
+
+  #takeDue(progress: Progress, deadlineOf: (due: FollowUpEvent) => Milliseconds): FollowUpEvent | undefined {
+    if (progress.stepsLeft-- <= 0 || progress.timersLeft <= 0) return undefined;
+    const due = this.#clock.takeDue(deadlineOf);
+    if (due) progress.timersLeft--;
+    const settle = due?.settle;
+    if (settle?.kind === 'timeout') {
+      this.#timing.onWait();
+      this.#pendingRpcs.delete(settle.id);
+    }
+    return due;
+  }
+
+  /** Records an effect, and returns the event that it triggers at once. */
+  #handle(effect: Effect, progress: Progress): FollowUpEvent | undefined {
+    progress.effects.push(...toEmittedEffects(effect));
+    switch (effect.kind) {
+      case 'reply':
+        if (effect.request === progress.request || progress.resolvesRpc) progress.result = effect.reply;
+        return undefined;
+      case 'send':
+        if (effect.timeoutMs !== undefined) this.#openRpc(effect, effect.timeoutMs);
+        return undefined;
+      case 'persist':
+        this.#disk = effect.contents;
+        return progress.stepsLeft-- > 0 ? { event: { kind: 'durable' }, settle: { kind: 'written' } } : undefined;
+      case 'cancel':
+        this.#clock.cancel(timerKey(effect.name));
+        return undefined;
+      case 'timer':
+        return this.#setTimer(effect, progress);
+      default:
+        return undefined;
+    }
+  }
+
+  /** A timer that doesn't wait for the clock fires at once, unless a later effect resets or cancels it. */
+  #setTimer(effect: Extract<Effect, { kind: 'timer' }>, progress: Progress): FollowUpEvent | undefined {
+    const { name, afterMs } = effect;
+    const due: FollowUpEvent = { event: { kind: 'timer', name } };
+    if (afterMs && this.#timing.pace !== 'instant' && !this.#timing.isNodeTimer(name)) {
+      this.#timing.onWait();
+      this.#clock.set(timerKey(name), afterMs, due);
+      return undefined;
+    }
+    this.#clock.cancel(timerKey(name));
+    const isSuperseded =
+      !isSleep(name) &&
+      progress.queue.some((other) => (other.kind === 'timer' || other.kind === 'cancel') && other.name === name);
+    if (isSuperseded) return undefined;
+    if (progress.stepsLeft-- > 0 && progress.timersLeft-- > 0) return due;
+    this.#deferredTimers.push(effect);
+    return undefined;
+  }
+
+  #openRpc(rpc: SendEffect, timeoutMs: Milliseconds): void {
+    this.#pendingRpcs.set(rpc.id, rpc);
+    if (this.#timing.pace === 'instant') return;
+    const event = { kind: 'timer', name: 'rpc timeout' } as const;
+    this.#clock.set(rpcKey(rpc), timeoutMs, { event, settle: { kind: 'timeout', id: rpc.id } });
   }
 
   /** If the call carries the reply to a pending RPC, removes that RPC and returns the event that resolves it. */
   #takeRpcReply({ with: answer }: Call): FollowUpEvent | undefined {
     if (!isRecord(answer)) return undefined;
     const { from, request, reply } = answer;
-    const rpc = [...this.#pendingRpcs].find(
+    const rpc = [...this.#pendingRpcs.values()].find(
       ({ to, message }) => to === from && isEqual(withoutUnsetFlags(message), withoutUnsetFlags(request)),
     );
     if (!rpc) return undefined;
-    this.#pendingRpcs.delete(rpc);
+    this.#pendingRpcs.delete(rpc.id);
+    this.#clock.cancel(rpcKey(rpc));
     return {
       event: { kind: 'reply', from: rpc.to, request: rpc.message, reply },
       settle: { kind: 'reply', id: rpc.id, reply },
-      disk: this.#disk,
     };
   }
-
-  /**
-   * Returns the event that an effect triggers. Writes and sleeps complete immediately; a timer fires unless a later
-   * effect resets or cancels it.
-   */
-  #eventTriggeredBy(effect: Effect, later: readonly Effect[]): FollowUpEvent | undefined {
-    if (effect.kind === 'timer') {
-      const isSuperseded =
-        !isSleep(effect.name) &&
-        later.some((other) => (other.kind === 'timer' || other.kind === 'cancel') && other.name === effect.name);
-      return isSuperseded ? undefined : { event: { kind: 'timer', name: effect.name }, disk: this.#disk };
-    }
-    if (effect.kind !== 'persist') return undefined;
-    this.#disk = effect.contents;
-    return { event: { kind: 'durable' }, settle: { kind: 'written' }, disk: this.#disk };
-  }
 }
+
+const timerKey = (name: string): string => `timer ${name}`;
+const rpcKey = ({ id }: SendEffect): string => `rpc ${id}`;
 
 /** Drops false and undefined fields, so that `preVote: false` matches a message without that flag. */
 function withoutUnsetFlags(message: unknown): unknown {

@@ -18,6 +18,7 @@ interface PendingCall {
 
 interface HasOutput {
   readonly output: readonly string[];
+  readonly caveat?: string;
 }
 
 /**
@@ -33,6 +34,8 @@ export class MonitoredCodeHost implements CodeHost {
   during = '';
   /** The first `OUTPUT_LINES` lines printed in the current test. */
   printed: readonly string[] = [];
+  /** The first thing that the submission did in the current test and that the task doesn't support. */
+  caveat: string | undefined;
   /** The number of calls so far, for budgets. */
   calls = 0;
   readonly #host: CodeHost;
@@ -51,6 +54,7 @@ export class MonitoredCodeHost implements CodeHost {
   begin(): void {
     this.during = '';
     this.printed = [];
+    this.caveat = undefined;
     this.#pending = [];
   }
 
@@ -121,6 +125,7 @@ export class MonitoredCodeHost implements CodeHost {
     // Capture only the primary copy of the submission (instance 0), since the others repeat its work.
     if (result.output.length > 0 && pending.instance === 0 && this.printed.length < OUTPUT_LINES)
       this.printed = [...this.printed, ...result.output].slice(0, OUTPUT_LINES);
+    this.caveat ??= result.caveat;
     this.#onCallReturned();
     return result;
   }

@@ -13,12 +13,13 @@ import {
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
-import { takeAsyncError, trackAsyncCalls } from '../cluster/synchronous.ts';
+import { requireSynchronous, trackAsyncCalls } from '../cluster/synchronous.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
 import { learnerFilesOf, type SuiteBinding } from './binding.ts';
+import { withCheckedCalls, withCheckedTimers } from './contract-checks.ts';
 import { bindExport } from './fixture-program.ts';
 import {
   swappableTasks,
@@ -127,7 +128,10 @@ export class RealmCodeHost implements CodeHost {
     setActiveTrialCalls(calls);
     const outcome = this.#perform(() => {
       const builtArgs = buildArguments(args, made, (spec) => this.#buildArgument(spec, instance));
-      return inNodeCode(() => implementation(...builtArgs));
+      return requireSynchronous(
+        call,
+        inNodeCode(() => implementation(...builtArgs)),
+      );
     });
     return { ...outcome, ...(calls && { calls: calls.take() }) };
   }
@@ -135,13 +139,12 @@ export class RealmCodeHost implements CodeHost {
   #perform(call: () => unknown): PureOutcome {
     try {
       const result = call();
-      const violation = takeAsyncError() ?? takeGuardViolation();
+      const violation = takeGuardViolation();
       if (violation) throw violation;
       return { result: frozenCopy(result, undefined, 'the result'), output: takeOutput() };
     } catch (thrown) {
       // Clear the guard's recorded violation even if it was thrown, or the next call would be blamed for it.
-      const asyncError = takeAsyncError();
-      return { fault: faultOf(takeGuardViolation() ?? asyncError ?? thrown, this.#learnerFiles), output: takeOutput() };
+      return { fault: faultOf(takeGuardViolation() ?? thrown, this.#learnerFiles), output: takeOutput() };
     }
   }
 
@@ -177,14 +180,18 @@ export class RealmCodeHost implements CodeHost {
     const invalidExport = exports.find((name) => typeof valueAt(module, name) !== 'function');
     if (invalidExport !== undefined) return invalidExportFault(invalidExport, valueAt(module, invalidExport));
 
-    module = trackAsyncCalls(module, nodeFactoryOf(part).synchronous ?? []);
+    const factory = nodeFactoryOf(part);
+    const returnRules = factory.returnRules?.[part] ?? {};
+    module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
     if (hasProbes) module = connectProbes(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
+    module = withCheckedCalls(module, returnRules);
     const parts = await this.#collectParts(module, new Map(others));
     // Fixtures use references for the other parts. A table-test row may start from any state, which only the part under
     // test must support.
     const fixtureParts = others.length > 0 ? await this.#collectParts(module, new Map()) : parts;
-    this.#loaded.set(instance, { module, parts, fixture: nodeFactoryOf(part).benchOf(module, fixtureParts) });
+    const fixture = withCheckedTimers(factory.benchOf(module, fixtureParts), factory, fixtureParts);
+    this.#loaded.set(instance, { module, parts, fixture });
     return undefined;
   }
 
@@ -215,8 +222,9 @@ export class RealmCodeHost implements CodeHost {
 
   #node(instance: Instance, stack?: string): NodeProgram<object> {
     const key = `${instance} ${stack ?? ''}`;
-    const node =
-      this.#nodes.get(key) ?? nodeFactoryOf(this.#submission.part).programOf(this.#get(instance).parts, stack);
+    const factory = nodeFactoryOf(this.#submission.part);
+    const { parts } = this.#get(instance);
+    const node = this.#nodes.get(key) ?? withCheckedTimers(factory.programOf(parts, stack), factory, parts);
     this.#nodes.set(key, node);
     return node;
   }

@@ -15,6 +15,7 @@ import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
 import type { LoggedRow } from './lines/case-log.ts';
 import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
+import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
 import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
@@ -80,9 +81,18 @@ const emptyStats = (): TestStats => ({
   usesSubmissionResults: false,
 });
 
+const copyStats = (stats: TestStats): TestStats => ({
+  ...stats,
+  reach: { ...stats.reach },
+  suiteFaults: [...stats.suiteFaults],
+  suiteProblems: [...stats.suiteProblems],
+  cases: [...stats.cases],
+});
+
 /** Runs the tests of one suite file in sequence and tracks the state of the current test. */
 export class Session {
   binding: SuiteBinding;
+  readonly paceChooser = new PaceChooser();
   #host: MonitoredCodeHost;
   readonly #reference: MonitoredCodeHost | undefined;
   #trialHost: CodeHost | undefined;
@@ -156,7 +166,7 @@ export class Session {
     this.binding = { ...binding, options: { ...binding.options, firstSeed: seed, seeds: 1, ...overrides } };
     this.#caseSeed = seed;
     try {
-      await body();
+      await this.#runAtBestPace(body);
     } finally {
       this.binding = binding;
       this.#caseSeed = undefined;
@@ -195,10 +205,32 @@ export class Session {
     this.#testNames.push(name);
     this.binding.register(
       name,
-      () => this.#run(name, body),
+      () => this.#run(name, () => this.#runAtBestPace(body)),
       () => this.#warmUp(body),
     );
   };
+
+  /** Runs a test or a generated case, repeating it at another pace if its rows may have failed because of the pace. */
+  async #runAtBestPace(body: () => Promise<unknown>): Promise<void> {
+    const loggedRows = this.binding.cases?.rows ?? [];
+    const [rowCount, stats, { printed }] = [loggedRows.length, copyStats(this.#stats), this.#host];
+    let isRepetition = false;
+    const failed = await this.paceChooser.run(async () => {
+      if (isRepetition) {
+        loggedRows.length = rowCount;
+        [this.#stats, this.#host.printed, this.#reproduce] = [copyStats(stats), printed, undefined];
+      }
+      isRepetition = true;
+      try {
+        await body();
+        return undefined;
+      } catch (thrown) {
+        if (!(thrown instanceof TestFailure) || thrown instanceof HostTerminated) throw thrown;
+        return { thrown, failure: thrown.failure, runs: this.#stats.runs };
+      }
+    });
+    if (failed) throw failed.thrown;
+  }
 
   /** Warms the JIT using the reference. The submission is not loaded, because it may still change. */
   async #warmUp(body: () => Promise<void>): Promise<void> {
@@ -348,8 +380,9 @@ export class Session {
   async #investigate(error: TestFailure, body: () => Promise<void>): Promise<FailedOutcome> {
     const reproduce = this.#reproduce ?? this.#repeat(body);
     const unshrunk = error.failure.shrunkFrom === undefined ? undefined : this.#otherRuns[0];
+    const failed = withCaveat(this.#withPendingCall(error), this.#host.caveat);
     await this.#checkEarly(body, error.failure);
-    const outcome = await this.#withCause(this.#withPendingCall(error), reproduce);
+    const outcome = await this.#withCause(failed, reproduce);
     if (isReproducible(outcome))
       this.binding.cases?.failedTests.push({ name: this.#test, failure: outcome.failure, reproduce, unshrunk });
     return outcome;
@@ -457,6 +490,20 @@ export class Session {
       ...(cases.length > 0 && { cases }),
     });
   }
+}
+
+/** Starts a failure's description with what the submission did that the task doesn't support. */
+function withCaveat({ verdict, failure }: FailedOutcome, caveat: string | undefined): FailedOutcome {
+  if (caveat === undefined || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
+  const { summary, violation } = failure;
+  return {
+    verdict,
+    failure: {
+      ...failure,
+      summary: `${caveat} ${summary}`,
+      ...(violation !== undefined && { violation: `${caveat} ${violation}` }),
+    },
+  };
 }
 
 /** Whether rerunning the failure can show a faulty line. Hidden state would carry over from one rerun to the next. */

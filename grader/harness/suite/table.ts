@@ -8,6 +8,7 @@ import { passedCallsOf } from './early-check.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from './code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
+import type { Pace } from './pace.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import { HostTerminated, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
@@ -38,9 +39,10 @@ export function defineTable(session: Session) {
     // Load two separate copies (instances) of the submission, one per pass.
     const host = await session.holding([0, 1]);
     const first = await runRows(session, host, 0, rows, rule);
+    const { pace } = session.paceChooser;
     const reproducerOf = (row: Row): Reproducer =>
       repeatRow(row, async (otherHost, calls) =>
-        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls), rule),
+        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls, pace), rule),
       );
     const last = first.at(-1);
     if (isEndlessRow(last)) {
@@ -172,37 +174,26 @@ export async function runRow(
   row: Row,
   rule: Rule,
   calls: CallOutcome[] = [],
+  pace: Pace = session.paceChooser.pace,
 ): Promise<RowOutcome> {
   const details = { during: row.name, rule, schedule: describeRow(row) };
   const isPure = row.state === undefined;
   const perform = isPure
     ? (call: Call) => performPure(host, instance, call)
-    : await openFixture(session, host, instance, row, details);
+    : await openFixture(session, host, instance, row, pace, details);
   const output: string[] = [];
-  const { neverSleeps = [] } = nodeFactoryOf(session.binding.part);
-  let asyncFailure: TestFailure | undefined;
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, details));
     output.push(...performed.output);
     if (performed.fault) session.blame(performed.fault, details, output);
-    if (neverSleeps.includes(call.call) && 'hasSlept' in performed && performed.hasSlept)
-      asyncFailure ??= new TestFailure('learner-error', {
-        ...details,
-        summary: `${call.call} must not be async: it waits for ctx.after. Keep the progress in the state, and return.`,
-      });
     if (performed.isPending && !call.mayWait) {
-      throw (
-        asyncFailure ??
-        new TestFailure('learner-error', {
-          ...details,
-          summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
-        })
-      );
+      throw new TestFailure('learner-error', {
+        ...details,
+        summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
+      });
     }
     calls.push({ result: performed.result, state: performed.state, effects: performed.effects });
   }
-  const last = calls.at(-1);
-  if (asyncFailure && last && findProblem(row, calls, last)) throw asyncFailure;
   return { calls, output };
 }
 
@@ -233,7 +224,14 @@ function resolveResultOf(
 }
 
 /** Creates a single node in the row's initial state, and returns a function that performs calls on it. */
-async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, details: Partial<Failure>) {
+async function openFixture(
+  session: Session,
+  host: CodeHost,
+  instance: Instance,
+  row: Row,
+  pace: Pace,
+  details: Partial<Failure>,
+) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
     node: row.self ?? 'S1',
@@ -245,7 +243,13 @@ async function openFixture(session: Session, host: CodeHost, instance: Instance,
   };
   const node = await host.openBench(instance, init);
   if (node.fault) session.blame(node.fault, details);
-  const fixture = new NodeFixture(node);
+  const fixture = new NodeFixture(node, {
+    pace,
+    isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,
+    onWait: () => {
+      session.paceChooser.matters = true;
+    },
+  });
   return (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call'));
 }
 
@@ -285,7 +289,11 @@ function withoutPlaceholders(arg: unknown): unknown {
 function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   const last = calls.at(-1);
   if (!last) return;
-  const problem = findProblem(row, calls, last);
+  const call = row.calls.at(-1)?.call ?? '';
+  const problem =
+    compare('result', row.returns, last.result, call) ??
+    compare('state', row.leaves, last.state, call) ??
+    runCustomCheck(row, calls);
   if (!problem) return;
   throw new RowFailure({
     summary: row.because,
@@ -295,15 +303,6 @@ function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
     ...problem,
     ...(output.length > 0 && { output }),
   });
-}
-
-function findProblem(row: Row, calls: readonly CallOutcome[], last: CallOutcome): Problem | undefined {
-  const call = row.calls.at(-1)?.call ?? '';
-  return (
-    compare('result', row.returns, last.result, call) ??
-    compare('state', row.leaves, last.state, call) ??
-    runCustomCheck(row, calls)
-  );
 }
 
 function runCustomCheck(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {

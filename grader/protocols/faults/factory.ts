@@ -60,6 +60,12 @@ export const faultsFactory: NodeFactory = {
     ...pbftFactory.partsWith('pbft'),
     part,
   ],
+  returnRules: {
+    faults: {
+      synchronous: ['withChecksum'],
+      declaredSynchronous: ['byzantine.sends', 'byzantine.replies', 'byzantine.hears'],
+    },
+  },
   programOf: (parts, stack) => factoryForStack(stack).programOf(parts),
   // Wraps a node's program to make it Byzantine.
   shelled: (program, behaviour, parts, stack) =>

@@ -1,16 +1,16 @@
 import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { isClient } from '../../harness/node/node.ts';
 import { raftView } from '../raft/view.ts';
 import { assembleLockService } from './assemble.ts';
 import { increment } from './client.ts';
 import { createFixture } from './fixture.ts';
 import type { LockServiceParts } from './parts.ts';
 import { lockInvariants, lockRules } from './rules.ts';
-import { electiveBaseParts } from '../raft/factory.ts';
+import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
 
 export const lockServiceFactory: NodeFactory = {
-  synchronous: ['applyEntry', 'findExpired'],
   tasks: { lockService: 'lock-service' },
   partsWith: (part) => [...electiveBaseParts, part],
   // Each pair shares a data format.
@@ -18,6 +18,8 @@ export const lockServiceFactory: NodeFactory = {
     ['applyEntry', 'findExpired'],
     ['onRead', 'onWrite'],
   ],
+  returnRules: { lockService: { synchronous: ['applyEntry', 'findExpired'] } },
+  isNodeTimer: (name, node) => (isClient(node) ? name === 'retry' : isRaftTimer(name)),
   programOf: (parts) => assembleLockService(parts as unknown as LockServiceParts),
   benchOf: createFixture,
   view: {

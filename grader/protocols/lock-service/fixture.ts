@@ -5,7 +5,6 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { freshStorage, storageDurableFields } from './assemble.ts';
 import type { LockEntry } from './messages.ts';
-import { requireSynchronous } from '../../harness/node/eventually.ts';
 
 /**
  * Builds the node for table tests, which has the state of both a replica and the storage server.
@@ -39,7 +38,7 @@ export function createFixture(module: LoadedModule): NodeProgram<object> {
         context,
       );
       if (isRecord(result) && 'token' in result) granted[entry.index] = result['token'];
-      return requireSynchronous('applyEntry', result);
+      return result;
     },
   };
 }

@@ -10,7 +10,6 @@ import type { RaftContext, WholeParts } from '../raft/parts.ts';
 import type { Command, RaftState } from '../raft/state.ts';
 import type { LockEntry } from './messages.ts';
 import type { LockServicePart, LockServiceParts } from './parts.ts';
-import { requireSynchronous } from '../../harness/node/eventually.ts';
 
 /** The offset between consecutive servers' clocks. It exposes code that compares readings from different servers. */
 const CLOCK_OFFSET_MS = 100_000;
@@ -77,7 +76,7 @@ function applyCommitted(state: RaftState, ctx: RaftContext, lockService: LockSer
       entry.command.op === 'noop'
         ? { ok: true }
         : lockService.applyEntry(state, copyOf({ index, ...entry }) as unknown as LockEntry, withLocalClock(ctx));
-    ctx.apply(index, entry, requireSynchronous('applyEntry', result));
+    ctx.apply(index, entry, result);
   }
 }
 

@@ -3,8 +3,10 @@ import { electionTiming } from '../../harness/node/timing.ts';
 import { lastIndexOf, termOf } from '../raft/accessors.ts';
 import { dispatch, finishStep, notifyOnApply } from '../raft/assemble.ts';
 import { lastDurableIndex } from '../raft/replication.ts';
+import type { Index } from '../raft/state.ts';
 import { adaptParts, type ServerContext } from './adapt-parts.ts';
 import { withCheckedAppend, withCheckedResults } from './checked-part.ts';
+import { configurationAt } from './configuration.ts';
 import { isChangeRequest, type MembershipPart, type MembershipParts } from './parts.ts';
 import { freshMembershipState, membershipDurableFields, type ServerState } from './state.ts';
 
@@ -20,16 +22,21 @@ export function assembleMembership(supplied: MembershipParts): NodeProgram<Serve
     return ctx;
   };
 
-  /** Runs `action`. If that changes the log, updates the configuration; a leader replicates a new one at once. */
+  /** A leader replicates a new configuration at once. */
+  const updateConfiguration = (state: ServerState, ctx: ServerContext, indexBefore: Index): void => {
+    state.configuration = membership.currentConfiguration(state, ctx);
+    if (state.role === 'leader' && state.configuration.index !== indexBefore)
+      void parts.live.replicate(state, ctx, parts);
+  };
+
+  /** Runs `action`, and updates the configuration if that changes the log. */
   const trackLog = (state: ServerState, ctx: ServerContext, action: () => unknown): unknown => {
     const configurationIndex = state.configuration.index;
     const lastIndex = lastIndexOf(state);
     const lastTerm = termOf(state, lastIndex);
     const result = action();
-    if (lastIndexOf(state) === lastIndex && termOf(state, lastIndex) === lastTerm) return result;
-    state.configuration = membership.currentConfiguration(state, ctx);
-    if (state.role === 'leader' && state.configuration.index !== configurationIndex)
-      void parts.live.replicate(state, ctx, parts);
+    if (lastIndexOf(state) !== lastIndex || termOf(state, lastIndex) !== lastTerm)
+      updateConfiguration(state, ctx, configurationIndex);
     return result;
   };
 
@@ -55,6 +62,9 @@ export function assembleMembership(supplied: MembershipParts): NodeProgram<Serve
     afterStep: (state, before, context) => {
       const ctx = contextOf(state, context);
       if (before.role === 'leader' && state.role === 'leader') {
+        // The part may have appended a configuration after a sleep, outside any handler.
+        if (lastIndexOf(state) > lastIndexOf(before) && configurationAt(state).index > state.configuration.index)
+          updateConfiguration(state, ctx, state.configuration.index);
         advanceCommit(state, ctx, membership);
         void parts.machine.applyCommitted(state, ctx);
         trackLog(state, ctx, () => membership.advanceChange(state, ctx));

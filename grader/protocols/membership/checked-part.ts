@@ -1,16 +1,12 @@
 import { short } from '../../harness/kernel/short.ts';
 import type { MembershipPart } from './parts.ts';
 import type { Configuration, MembershipEntry } from './state.ts';
-import { requireSynchronous } from '../../harness/node/eventually.ts';
 import type { LogAccess } from '../raft/log.ts';
 
 /** Validates the results that the node relies on, so that an error names the function responsible. */
 export function withCheckedResults(part: MembershipPart): MembershipPart {
   return {
     ...part,
-    isQuorum: (...args) => requireSynchronous('isQuorum', part.isQuorum(...args)),
-    mayCampaign: (...args) => requireSynchronous('mayCampaign', part.mayCampaign(...args)),
-    admitsVote: (...args) => requireSynchronous('admitsVote', part.admitsVote(...args)),
     currentConfiguration: (state, ctx) =>
       copyConfiguration(part.currentConfiguration(state, ctx), 'currentConfiguration'),
     snapshotConfiguration: (state, ctx) =>

@@ -12,22 +12,27 @@ import { membershipInvariants, membershipRules } from './rules.ts';
 import { addServer, removeServer } from './script.ts';
 import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
 import { withCheckedAppend } from './checked-part.ts';
-import { electiveBaseParts } from '../raft/factory.ts';
+import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
 
 export const membershipFactory: NodeFactory = {
-  synchronous: [
-    'currentConfiguration',
-    'snapshotConfiguration',
-    'isQuorum',
-    'mayCampaign',
-    'admitsVote',
-    'replicationTargets',
-  ],
-  neverSleeps: ['onChangeRequest', 'advanceChange', 'onSteppedDown'],
   tasks: { membership: 'membership' },
   partsWith: (part) => [...electiveBaseParts, part],
   // These share the record of the change in progress.
   together: [['replicationTargets', 'onChangeRequest', 'advanceChange', 'onSteppedDown']],
+  returnRules: {
+    membership: {
+      synchronous: [
+        'currentConfiguration',
+        'snapshotConfiguration',
+        'isQuorum',
+        'mayCampaign',
+        'admitsVote',
+        'replicationTargets',
+      ],
+      declaredSynchronous: ['onChangeRequest', 'advanceChange', 'onSteppedDown'],
+    },
+  },
+  isNodeTimer: isRaftTimer,
   programOf: (parts) => assembleMembership(parts as unknown as MembershipParts) as NodeProgram<object>,
   benchOf: (module, parts) => createFixture(module, parts as unknown as MembershipParts),
   view: { ...raftView, members: leadersMembers, liveness: membershipRules.progress } as unknown as ProtocolView,

@@ -14,6 +14,7 @@ const nodeParts: readonly (keyof MultiPaxosParts)[] = ['machine', 'prepare', 're
 export const multiPaxosFactory: NodeFactory = {
   tasks: { replica: 'task-14-multi-paxos' },
   partsWith: () => nodeParts,
+  isNodeTimer: (name) => name === 'election' || name === 'heartbeat',
   programOf: (parts) => assembleMultiPaxos(parts as unknown as MultiPaxosParts) as NodeProgram<object>,
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {

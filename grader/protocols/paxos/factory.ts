@@ -28,10 +28,14 @@ function withAnyBallotFormat({ prepare, accept }: PaxosParts): PaxosParts {
 }
 
 export const paxosFactory: NodeFactory = {
-  synchronous: ['compareBallots', 'nextBallot', 'chooseValue', 'checkTrace', 'explore', 'explain'],
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),
+  returnRules: {
+    prepare: { synchronous: ['compareBallots'], declaredSynchronous: ['nextBallot'] },
+    accept: { declaredSynchronous: ['chooseValue'] },
+  },
+  isNodeTimer: (name) => name === 'retry',
   programOf: (parts) => assemblePaxos(parts as unknown as PaxosParts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {

@@ -1,6 +1,7 @@
 import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
 import type { Signed } from '../../harness/node/signing.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import { assemblePbft, pbftContext } from './assemble.ts';
 import {
   advance,
@@ -33,6 +34,7 @@ export function assembleEvidence(parts: EvidenceParts): NodeProgram<object> {
     step: (nodeState, event, context) => {
       if (isClient(context.id)) return client.step(nodeState, event, context);
       const state = nodeState as EvidenceState;
+      sendRepliesAsMessages(context, senderOfEvent(event), isPbftOrEvidenceMessage);
       return replicaStep(state, event, pbftContext(state, context), parts);
     },
     afterStep: (nodeState, _before, context: Context) => {

@@ -5,6 +5,7 @@ import { copyOf } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import { applyMachineOp } from './machine.ts';
 import { isPbftMessage, type Invoke, type Invoked, type PbftMessage, type PbftReply } from './messages.ts';
 import type { PbftContext, PbftPart, PbftParts } from './parts.ts';
@@ -23,12 +24,17 @@ export function assemblePbft({ pbft }: PbftParts): NodeProgram<object> {
     // PBFT nodes never restart here: the paper's replicas keep their logs (§2), and other tasks cover persistence.
     durable: [],
     step: (state, event, context) => {
+      if (!isClient(context.id)) sendRepliesAsMessages(context, senderOfEvent(event), isPbftMessage);
       const ctx = pbftContext(state, context);
       return isClient(context.id)
         ? clientStep(state as PbftClientState, event, ctx, pbft)
         : replicaStep(state as PbftState, event, ctx, pbft);
     },
   };
+}
+
+export function isClientTimer(name: string, node: NodeId): boolean {
+  return name === 'retry' && isClient(node);
 }
 
 function freshPbft(id: NodeId, peers: readonly NodeId[]): PbftState | PbftClientState {

@@ -1,8 +1,8 @@
 import { pbftView } from './view.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import { pbftContext } from './assemble.ts';
+import { isClientTimer, pbftContext } from './assemble.ts';
 import { assembleEvidence, type EvidenceParts } from './assemble-evidence.ts';
-import { freshEvidenceState } from './evidence.ts';
+import { freshEvidenceState, isPbftOrEvidenceMessage } from './evidence.ts';
 import { pbftForgeries } from './forgeries.ts';
 import { pbftPlayConfig } from './factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
@@ -13,12 +13,20 @@ const nodeParts: readonly (keyof EvidenceParts)[] = ['pbft', 'evidence'];
 
 /** Builds PBFT nodes that detect equivocation (task 18). */
 export const evidenceFactory: NodeFactory = {
-  synchronous: ['observe', 'verifyEvidence', 'toEmbed', 'isCertified', 'report'],
   // To locate a bug, the grader replaces submitted functions with the reference solution's. These two must be replaced
   // together: either can spread conflicting votes, so a correct `toEmbed` would mask missing gossip in `onMessage`.
   together: [['onMessage', 'toEmbed']],
   tasks: { evidence: 'task-18-equivocation' },
   partsWith: () => nodeParts,
+  returnRules: {
+    evidence: {
+      synchronous: ['toEmbed', 'isCertified', 'report'],
+      declaredSynchronous: ['observe', 'verifyEvidence'],
+      resultIgnored: ['onMessage'],
+    },
+  },
+  isNodeTimer: isClientTimer,
+  timerPart: () => 'evidence',
   programOf: (parts) => assembleEvidence(parts as unknown as EvidenceParts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
@@ -26,6 +34,7 @@ export const evidenceFactory: NodeFactory = {
       fresh: (id: NodeId, peers: readonly NodeId[]) => freshEvidenceState(peers.length + (isClient(id) ? 0 : 1)),
       durable: [],
       contextOf: (state, context) => pbftContext(state, context),
+      isMessage: isPbftOrEvidenceMessage,
       // A solution may set any timer to check for equivocation periodically.
       isOwnTimer: () => true,
     }),

@@ -1,12 +1,13 @@
 import { pbftView } from './view.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import { assemblePbft, pbftContext } from './assemble.ts';
+import { assemblePbft, isClientTimer, pbftContext } from './assemble.ts';
 import { pbftForgeries } from './forgeries.ts';
 import type { PbftParts } from './parts.ts';
 import { freshPbftClient, freshReplica } from './state.ts';
 import { invoke, put } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { isPbftMessage } from './messages.ts';
 
 /** The task that implements each module ("part") of a node. */
 const nodeTasks = {
@@ -28,6 +29,8 @@ export const pbftFactory: NodeFactory = {
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'threshold' ? Object.keys(tasks) : Object.keys(nodeTasks)),
+  returnRules: { pbft: { resultIgnored: ['onRequest', 'onPrePrepare', 'onPrepare', 'onCommit'] } },
+  isNodeTimer: isClientTimer,
   programOf: (parts) => assemblePbft(parts as unknown as PbftParts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
@@ -39,6 +42,7 @@ export const pbftFactory: NodeFactory = {
       },
       durable: [],
       contextOf: (state, context) => pbftContext(state, context),
+      isMessage: isPbftMessage,
     }),
   // How a Byzantine node forges this protocol's messages.
   shell: { lies: pbftForgeries, isSigned: true },

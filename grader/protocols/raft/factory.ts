@@ -8,7 +8,9 @@ import type { KvOperation } from '../../harness/node/kv.ts';
 import type { LeaderPart, RaftParts } from './parts.ts';
 import { raftDurableFields, type RaftState } from './state.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { isClient } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { wholeLog } from './log.ts';
 
 /** The modules ("parts") that form a Raft node, and the task that implements each. */
 const tasks = {
@@ -32,28 +34,32 @@ const partOrder = Object.keys(tasks) as (keyof RaftParts)[];
  */
 const CORE_PART_COUNT = 5;
 
+export function isRaftTimer(name: string): boolean {
+  return name === 'election' || name === 'heartbeat';
+}
+
 export const raftFactory: NodeFactory = {
-  synchronous: [
-    'makeAppendEntries',
-    'quorumMatch',
-    'nextCommitIndex',
-    'newMachine',
-    'applyCommand',
-    'digest',
-    'isUpToDate',
-    'canServeRead',
-    'takeSnapshot',
-    'makeInstallSnapshot',
-    'trim',
-    'toReply',
-    'admitsVote',
-    'specify',
-  ],
   // These share a data format, so the search for a faulty function replaces them only as a group.
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => partOrder.slice(0, Math.max(CORE_PART_COUNT, partOrder.indexOf(part as keyof RaftParts) + 1)),
+  returnRules: {
+    leader: { synchronous: ['makeAppendEntries'], declaredSynchronous: ['becomeLeader'] },
+    commitment: { synchronous: ['quorumMatch', 'nextCommitIndex'] },
+    machine: { synchronous: ['newMachine', 'digest'], declaredSynchronous: ['applyCommand'] },
+    election: { declaredSynchronous: ['isUpToDate'] },
+    live: { declaredSynchronous: ['onApplied', 'onSteppedDown'] },
+    channel: { synchronous: ['onRequest'], declaredSynchronous: ['onSteppedDown'] },
+    noop: { synchronous: ['canServeRead'] },
+    snapshots: {
+      synchronous: ['trim', 'makeInstallSnapshot'],
+      declaredSynchronous: ['takeSnapshot', 'restore', ...Object.keys(wholeLog).map((name) => `log.${name}`)],
+    },
+    store: { declaredSynchronous: ['toReply', 'admitsVote'] },
+  },
+  isNodeTimer: isRaftTimer,
+  timerPart: (node) => (isClient(node) ? 'store' : 'channel'),
   programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts as unknown as RaftParts)),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
@@ -63,7 +69,7 @@ export const raftFactory: NodeFactory = {
       durable: raftDurableFields,
       contextOf,
       // Election and heartbeat timers have no effect in a single-node fixture.
-      isOwnTimer: (name) => name !== 'election' && name !== 'heartbeat',
+      isOwnTimer: (name) => !isRaftTimer(name),
     });
   },
   // How a Byzantine node forges this protocol's messages.

@@ -4,6 +4,7 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import {
   answerGossipRequest,
   requestMissedMessages,
@@ -26,6 +27,7 @@ export function assembleTendermint({ tendermint }: TendermintParts): NodeProgram
     durable: tendermintDurableFields,
     step: (nodeState, event, context) => {
       const state = nodeState as ValidatorState;
+      sendRepliesAsMessages(context, senderOfEvent(event), isTendermintMessage);
       return step(state, event, tendermintContext(state, context), tendermint);
     },
     afterStep: (nodeState, _before, context) => {

@@ -6,6 +6,9 @@ import type { TendermintParts } from './parts.ts';
 import { freshValidator, tendermintDurableFields, type ValidatorState } from './state.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { timeoutOf } from './accessors.ts';
+import { gossipTimer } from './gossip.ts';
+import { isTendermintMessage } from './messages.ts';
 
 /** The task that implements each module ("part") of a validator. */
 const tasks = {
@@ -16,6 +19,8 @@ export const tendermintFactory: NodeFactory = {
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: () => Object.keys(tasks),
+  returnRules: { tendermint: { resultIgnored: ['onStart', 'onProposal', 'onPrevote', 'onPrecommit', 'onTimeout'] } },
+  isNodeTimer: (name) => name === gossipTimer || timeoutOf(name) !== undefined,
   programOf: (parts) => assembleTendermint(parts as unknown as TendermintParts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
@@ -23,6 +28,7 @@ export const tendermintFactory: NodeFactory = {
       fresh: (id, peers) => freshValidator(validatorsOf(id, peers)),
       durable: tendermintDurableFields,
       contextOf: (state, context) => tendermintContext(state as ValidatorState, context),
+      isMessage: isTendermintMessage,
     }),
   // How a Byzantine node forges this protocol's messages.
   shell: { lies: tendermintForgeries, isSigned: true },

@@ -1,16 +1,18 @@
 import { short } from '../../harness/kernel/short.ts';
+import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type Message, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
 import type { SigningContext } from '../../harness/node/signing.ts';
 import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import { assemblePbft, pbftContext } from '../pbft/assemble.ts';
 import { isBallot, isPbftMessage } from '../pbft/messages.ts';
 import { countCheckpointVote, isStable } from './checkpoints.ts';
-import { isCheckpointVote, isNewView, isViewChange } from './messages.ts';
+import { isCheckpointVote, isNewView, isViewChange, isViewChangeOrNewView } from './messages.ts';
 import { enterView, proceed, receiveBallot, receiveRequest, sendToPeers } from './normal-operation.ts';
 import type { ViewChangeContext, ViewChangePart, ViewChangeParts } from './parts.ts';
 import { freshReplica, type Replica } from './state.ts';
 
-const TIMER = 'view';
+export const TIMER = 'view';
 
 /** Builds replicas with checkpoints and view changes. Task 17's clients send each request to all of them. */
 export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> {
@@ -19,8 +21,12 @@ export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> 
     fresh: (id, peers) => (isClient(id) ? client.fresh(id, peers) : freshReplica(peers.length + 1)),
     durable: [],
     step: (state, event, context) => {
-      if (!isClient(context.id))
-        return stepReplica(state as Replica, event, viewChangeContext(state as Replica, context), parts.viewChange);
+      if (!isClient(context.id)) {
+        sendRepliesAsMessages(context, senderOfEvent(event), isViewChangeOrNewView);
+        const ctx = viewChangeContext(state as Replica, context);
+        // Discard the handler's result so that it isn't sent as an RPC reply.
+        return andThen(stepReplica(state as Replica, event, ctx, parts.viewChange), () => undefined);
+      }
       const send: Context['send'] = (_primary, request) => sendToPeers(request, context);
       return client.step(state, event, event.kind === 'client' ? withOverrides(context, { send }) : context);
     },
@@ -32,7 +38,7 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
   const ctx: ViewChangeContext = Object.assign(pbftContext(state, context), {
     isStable: (checkpoint) => isStable(state, checkpoint, ctx),
     broadcast: (message) => {
-      if (!isViewChange(message) && !isNewView(message))
+      if (!isViewChangeOrNewView(message))
         throw new TypeError(
           `ctx.broadcast needs a signed VIEW-CHANGE or NEW-VIEW with signed contents, but got ${short(message)}`,
         );
@@ -59,11 +65,11 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
   return ctx;
 }
 
-function stepReplica(state: Replica, event: NodeEvent, ctx: ViewChangeContext, part: ViewChangePart): void {
-  if (event.kind === 'message') receive(state, event.message, ctx, part);
-  if (event.kind !== 'timer' || event.name !== TIMER || state.timerMs === null) return;
+function stepReplica(state: Replica, event: NodeEvent, ctx: ViewChangeContext, part: ViewChangePart): unknown {
+  if (event.kind === 'message') return receive(state, event.message, ctx, part);
+  if (event.kind !== 'timer' || event.name !== TIMER || state.timerMs === null) return undefined;
   ctx.stopTimer();
-  part.onTimeout(state, ctx);
+  return part.onTimeout(state, ctx);
 }
 
 function receive(state: Replica, message: Message, ctx: ViewChangeContext, part: ViewChangePart): void {

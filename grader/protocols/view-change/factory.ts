@@ -1,11 +1,12 @@
 import type { Lies } from '../../harness/node/behaviour.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { isClientTimer } from '../pbft/assemble.ts';
 import { pbftPlayConfig } from '../pbft/factory.ts';
 import { pbftForgeries } from '../pbft/forgeries.ts';
 import { pbftView } from '../pbft/view.ts';
-import { assembleViewChange, viewChangeContext } from './assemble.ts';
-import { isNewView, isViewChange } from './messages.ts';
+import { assembleViewChange, TIMER, viewChangeContext } from './assemble.ts';
+import { isNewView, isViewChange, isViewChangeOrNewView } from './messages.ts';
 import type { ViewChangeParts } from './parts.ts';
 import { describeView } from './presentation.ts';
 import { viewChangeInvariants, viewChangeRules } from './rules.ts';
@@ -33,17 +34,24 @@ function fixtureContext(state: Replica & { timerStarts?: number }, context: Cont
 }
 
 export const viewChangeFactory: NodeFactory = {
-  synchronous: ['makeViewChange', 'isValidViewChange', 'planNewView', 'isValidNewView'],
   tasks: { viewChange: 'view-change' },
   partsWith: (part) => ['pbft', part],
   // These share the collected VIEW-CHANGE messages.
   together: [['onTimeout', 'onViewChange', 'onNewView']],
+  returnRules: {
+    viewChange: {
+      declaredSynchronous: ['makeViewChange', 'isValidViewChange', 'isValidNewView'],
+      resultIgnored: ['onTimeout', 'onViewChange', 'onNewView'],
+    },
+  },
+  isNodeTimer: (name, node) => name === TIMER || isClientTimer(name, node),
   programOf: (parts) => assembleViewChange(parts as unknown as ViewChangeParts),
   benchOf: (module, parts) =>
     fixtureProgram<Replica>(module, parts, {
       fresh: (_id, peers) => freshReplica(peers.length + 1),
       durable: [],
       contextOf: fixtureContext,
+      isMessage: isViewChangeOrNewView,
     }),
   shell: { lies, isSigned: true },
   view: {

@@ -97,3 +97,7 @@ export function isNewView(value: unknown): value is Signed<NewView> {
     isListOf(value['prePrepares'], isPrePrepare)
   );
 }
+
+export function isViewChangeOrNewView(message: unknown): message is Signed<ViewChange> | Signed<NewView> {
+  return isViewChange(message) || isNewView(message);
+}

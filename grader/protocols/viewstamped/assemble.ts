@@ -1,6 +1,14 @@
 import { short } from '../../harness/kernel/short.ts';
-import type { Context, NodeEvent, NodeId, NodeProgram } from '../../harness/node/node.ts';
-import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { andThen } from '../../harness/node/eventually.ts';
+import {
+  isMessage,
+  type Context,
+  type Message,
+  type NodeEvent,
+  type NodeId,
+  type NodeProgram,
+} from '../../harness/node/node.ts';
+import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import type { ClientCommand } from '../raft/messages.ts';
 import { isStamped, type Received, type Stamped, type VrMessage } from './messages.ts';
@@ -19,50 +27,59 @@ import { freshReplica, type Replica } from './state.ts';
 
 /** Builds a replica from the supplied normal operation and the elective's part. It writes nothing to disk. */
 export function assembleViewstamped({ machine, viewstamped }: VrParts): NodeProgram<Replica> {
+  const part = withReturnedResponse(viewstamped);
   return {
     fresh: (...identity) => ({ ...freshReplica(...identity), machine: machine.newMachine() }),
     durable: [],
     step: (state, event, context) => {
-      const ctx = vrContext(state, context, event.kind === 'message' ? event.from : undefined);
+      sendRepliesAsMessages(context, senderOfEvent(event), isMessage);
+      const ctx = vrContext(state, context);
       if (event.kind === 'client') return receiveRequest(state, event.message as ClientCommand, ctx);
-      const { view, status } = state;
-      dispatch(state, event, ctx, viewstamped);
+      const result = dispatch(state, event, ctx, part);
+      if (event.kind === 'start') resetRole(state, ctx);
+      // Discard the handler's result so that it isn't sent as an RPC reply.
+      return andThen(result, () => undefined);
+    },
+    // The part may also change the state after a sleep or an RPC.
+    afterStep: (state, before, context) => {
       if (!Array.isArray(state.log)) throw new TypeError(`state.log must be an array, but is ${short(state.log)}`);
-      if (event.kind === 'start' || state.view !== view || state.status !== status) resetRole(state, ctx);
+      const ctx = vrContext(state, context);
+      if (state.view !== before.view || state.status !== before.status) resetRole(state, ctx);
       executeCommitted(state, machine, ctx);
-      return undefined;
     },
   };
 }
 
-/** A reply to a replica is an ordinary message. Its request id is negative and encodes `sender`, so it needs no state. */
-export function vrContext(state: Replica, context: Context, sender?: NodeId): VrContext {
-  const send: Context['send'] = (to, message) =>
-    context.send(to, { ...message, crashVector: state.crashVector } as Stamped);
-  const extended = Object.assign(context, {
-    f: state.replicas >> 1,
-    primaryOf: (view: number): NodeId => primaryOf(view, state.replicas),
-    broadcast: (message: VrMessage): void => context.peers.forEach((peer) => send(peer, message)),
-  });
-  const request =
-    sender === undefined ? context.request : -((context.request ?? 0) * state.replicas + Number(sender.slice(1)));
-  const reply: Context['reply'] = (response, id = request) => {
-    if (id !== undefined && id < 0) send(`S${((-id - 1) % state.replicas) + 1}`, response as VrMessage);
-    else context.reply(response, id);
-  };
-  return withOverrides(extended, { send, request, reply });
+/** Lets `onRecovery`, the only handler of a request that has a response, answer by returning it. */
+export function withReturnedResponse(part: VrPart): VrPart {
+  const onRecovery = (...[state, message, ctx]: Parameters<VrPart['onRecovery']>): unknown =>
+    andThen<unknown, void>(part.onRecovery(state, message, ctx), (result) => {
+      if (isMessage(result) && result.type === 'RecoveryResponse') ctx.reply(result);
+    });
+  return { ...part, onRecovery };
 }
 
-function dispatch(state: Replica, event: NodeEvent, ctx: VrContext, part: VrPart): void {
+/** Extends `context` in place. Every message carries its sender's crash vector. */
+export function vrContext(state: Replica, context: Context): VrContext {
+  const { send, rpc } = context;
+  const stamp = (message: Message): Stamped => ({ ...message, crashVector: state.crashVector }) as Stamped;
+  return Object.assign(context, {
+    f: state.replicas >> 1,
+    primaryOf: (view) => primaryOf(view, state.replicas),
+    send: (to, message) => send(to, stamp(message)),
+    rpc: (to, message, timeoutMs) => rpc(to, stamp(message), timeoutMs),
+    broadcast: (message) => context.peers.forEach((peer) => send(peer, stamp(message))),
+  } satisfies Partial<VrContext>);
+}
+
+function dispatch(state: Replica, event: NodeEvent, ctx: VrContext, part: VrPart): unknown {
   if (event.kind === 'message' && isStamped(event.message)) return receive(state, event.from, event.message, ctx, part);
   if (event.kind === 'start' && state.status === 'recovering') return part.onTimeout(state, ctx);
-  if (event.kind !== 'timer') return;
-  if (isActivePrimary(state, ctx.id)) {
-    if (event.name === 'heartbeat') sendPrepares(state, ctx);
-  } else if (event.name === 'view') {
-    ctx.setTimer('view', VIEW_TIMEOUT_MS);
-    part.onTimeout(state, ctx);
-  }
+  if (event.kind !== 'timer') return undefined;
+  if (isActivePrimary(state, ctx.id)) return event.name === 'heartbeat' ? sendPrepares(state, ctx) : undefined;
+  if (event.name !== 'view') return undefined;
+  ctx.setTimer('view', VIEW_TIMEOUT_MS);
+  return part.onTimeout(state, ctx);
 }
 
 /** Keeps quorums crash-consistent: no vote counts once its sender is known to have restarted. Michael et al. 2017, §4. */
@@ -81,7 +98,7 @@ function receive(
     Reflect.deleteProperty(state.acknowledged, peer);
     part.onPeerRestarted(state, peer, ctx);
   }
-  handle(state, { ...message, replica }, ctx, part);
+  return handle(state, { ...message, replica }, ctx, part);
 }
 
 function handle(state: Replica, message: Received<VrMessage>, ctx: VrContext, part: VrPart): void {

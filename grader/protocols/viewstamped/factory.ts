@@ -1,12 +1,12 @@
 import type { ProtocolView } from '../../harness/cluster/scenario.ts';
-import type { NodeId, NodeProgram } from '../../harness/node/node.ts';
+import { isMessage, type NodeId, type NodeProgram } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { put } from '../raft/script.ts';
 import { raftView } from '../raft/view.ts';
-import { assembleViewstamped, vrContext } from './assemble.ts';
+import { assembleViewstamped, vrContext, withReturnedResponse } from './assemble.ts';
 import { isActivePrimary } from './normal-operation.ts';
-import type { VrParts } from './parts.ts';
+import type { VrPart, VrParts } from './parts.ts';
 import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
@@ -34,13 +34,26 @@ export const viewstampedFactory: NodeFactory = {
   together: [
     ['onTimeout', 'onStartViewChange', 'onDoViewChange', 'onStartView', 'onRecoveryResponse', 'onPeerRestarted'],
   ],
+  returnRules: {
+    viewstamped: {
+      resultIgnored: [
+        'onTimeout',
+        'onStartViewChange',
+        'onDoViewChange',
+        'onStartView',
+        'onMissedView',
+        'onRecoveryResponse',
+      ],
+    },
+  },
+  isNodeTimer: (name) => name === 'view' || name === 'heartbeat',
   programOf: (parts) => assembleViewstamped(parts as unknown as VrParts) as NodeProgram<object>,
   benchOf: (module, parts) =>
-    fixtureProgram<Replica>(module, parts, {
+    fixtureProgram<Replica>({ ...withReturnedResponse(module as unknown as VrPart) }, parts, {
       fresh: freshReplica,
       durable: [],
-      contextOf: (state, context, input) =>
-        vrContext(state, context, (input as { readonly replica?: NodeId } | undefined)?.replica),
+      contextOf: vrContext,
+      isMessage,
     }),
   view: view as unknown as ProtocolView,
   byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),

@@ -106,7 +106,7 @@ export class LogHistory {
   }
 
   #call(call: Call, text: string): this {
-    this.#calls.push({ ...call, atMs: this.#nowMs, ...(this.#sets && { sets: this.#sets }) });
+    this.#calls.push({ ...call, atMs: this.#nowMs, ...(this.#sets && { sets: this.#sets, isOtherServer: true }) });
     this.#sets = undefined;
     this.#shown.push(text);
     return this;
