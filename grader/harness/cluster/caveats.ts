@@ -1,5 +1,5 @@
 import type { NodeId, NodeProgram } from '../node/node.ts';
-import { printable } from './guard.ts';
+import { FAULT_NAME_LENGTH_MAX } from './fault.ts';
 import { isSleep } from './hosted-node.ts';
 import { describeAsyncCall, takeAsyncCalls, type AsyncCall } from './synchronous.ts';
 
@@ -17,7 +17,9 @@ export function reportCaveat(caveat: string): void {
 
 export function checkTimer(name: string, node: NodeId, { handlesTimer }: NodeProgram<object>): void {
   if (handlesTimer && !handlesTimer(name, node) && !isSleep(name))
-    reportCaveat(`No handler receives the timer ${printable(name)} in this task: wait with ctx.after instead.`);
+    reportCaveat(
+      `No handler receives the timer “${name.slice(0, FAULT_NAME_LENGTH_MAX)}” in this task: wait with ctx.after instead.`,
+    );
 }
 
 /** Collects one node's caveats. */

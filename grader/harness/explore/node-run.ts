@@ -90,6 +90,8 @@ export class NodeRun {
   #writing: StateCopy | undefined;
   /** Timers of `ctx.work()` and `ctx.after(0)` that fire right after the current step. */
   readonly #immediateTimers: string[] = [];
+  /** Only the first reply to a request is sent. */
+  readonly #answered: RequestId[] = [];
   readonly #idsBefore: number;
   #emittedCount = 0;
 
@@ -218,7 +220,8 @@ export class NodeRun {
 
   #reply(request: RequestId, reply: unknown): void {
     const caller = this.#before.caller(request);
-    if (caller === undefined) return;
+    if (caller === undefined || this.#answered.includes(request)) return;
+    this.#answered.push(request);
     if (caller.from === undefined) return this.#recordEffect({ kind: 'answer', request: caller.request, reply, id: 0 });
     this.sent.push({ kind: 'reply', request, reply });
     this.#recordEffect({ kind: 'reply', to: caller.from, request: caller.request as Message, reply, id: 0 });

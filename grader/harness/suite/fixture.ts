@@ -200,7 +200,9 @@ export class NodeFixture {
     progress.effects.push(...toEmittedEffects(effect));
     switch (effect.kind) {
       case 'reply':
-        if (effect.request === progress.request || progress.resolvesRpc) progress.result = effect.reply;
+        // Only the first reply to a request would be sent.
+        if (progress.resolvesRpc || (effect.request === progress.request && progress.result === undefined))
+          progress.result = effect.reply;
         return undefined;
       case 'send':
         if (effect.timeoutMs !== undefined) this.#openRpc(effect, effect.timeoutMs);

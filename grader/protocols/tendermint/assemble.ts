@@ -32,9 +32,9 @@ export function assembleTendermint({ tendermint }: TendermintParts): NodeProgram
     },
     afterStep: (nodeState, _before, context) => {
       const state = nodeState as ValidatorState;
-      return state.later.length === 0
-        ? undefined
-        : deliverBuffered(state, tendermintContext(state, context), tendermint);
+      if (state.later.length === 0) return undefined;
+      sendRepliesAsMessages(context, undefined, isTendermintMessage);
+      return deliverBuffered(state, tendermintContext(state, context), tendermint);
     },
   };
 }

@@ -27,7 +27,8 @@ const lies: Lies = {
 
 /** Counts the timer's starts in the state, because a table's judge can't see timer effects. */
 function fixtureContext(state: Replica & { timerStarts?: number }, context: Context): Context {
-  const setTimer = (): void => {
+  const setTimer: Context['setTimer'] = (name, afterMs) => {
+    if (name !== TIMER) return context.setTimer(name, afterMs);
     state.timerStarts = (state.timerStarts ?? 0) + 1;
   };
   return viewChangeContext(state, withOverrides(context, { setTimer }));
