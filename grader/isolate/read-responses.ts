@@ -79,8 +79,8 @@ export function readState(value: unknown, before?: StateCopy): StateCopy {
 
 /** Reads the outcome of a call to a pure function. */
 export function readPureOutcome(value: Json, mapLocation: LocationMapper): PureOutcome {
-  const { result, fault, output, calls } = requireRecord(decode(value), 'outcome of a call');
-  const common = { output: readOutput(output), ...readCalls(calls) };
+  const { result, fault, output, calls, caveat } = requireRecord(decode(value), 'outcome of a call');
+  const common = { output: readOutput(output), ...readCalls(calls), ...readCaveat(caveat) };
   return fault === undefined
     ? { ...common, result: frozenCopy(result) }
     : { ...common, fault: readFault(fault, mapLocation) };
@@ -102,7 +102,7 @@ export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<
     ...(doings !== undefined && {
       doings: requireArray(doings, 'actions').map((action) => readAction(action, mapLocation)),
     }),
-    ...(caveat !== undefined && { caveat: text(caveat, 'caveat', SUMMARY_CHARACTERS) }),
+    ...readCaveat(caveat),
     ...(fault !== undefined && { fault: readFault(fault, mapLocation) }),
   };
 }
@@ -118,6 +118,17 @@ function readAction(json: unknown, mapLocation: LocationMapper): CallAction {
   if (kind !== 'write' && kind !== 'leave') throw new MalformedResponse('an unknown kind of action');
   const mapped = at === undefined ? undefined : readLocation(at, mapLocation);
   return { kind, says: text(says, 'description of an action', SUMMARY_CHARACTERS), ...(mapped && { at: mapped }) };
+}
+
+function readCaveat(value: unknown): Pick<StepOutput, 'caveat'> {
+  if (value === undefined) return {};
+  const { text: sentence, function: name } = requireRecord(value, 'caveat');
+  return {
+    caveat: {
+      text: text(sentence, 'text of a caveat', SUMMARY_CHARACTERS),
+      ...(name !== undefined && { function: text(name, 'name of a function', FAULT_NAME_LENGTH_MAX) }),
+    },
+  };
 }
 
 function readCalls(value: unknown): Pick<StepOutput, 'calls'> {

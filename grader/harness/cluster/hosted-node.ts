@@ -118,6 +118,16 @@ export function isSleep(timer: string): boolean {
   return isImmediateTimer(timer) || timer.startsWith('after ');
 }
 
+/**
+ * Something that code did and its task doesn't support, such as setting a timer that no handler receives. That may be
+ * harmless, so a caveat never fails a test. It explains one that fails.
+ */
+export interface Caveat {
+  readonly text: string;
+  /** The function at fault, if its promise was taken for its result. */
+  readonly function?: string;
+}
+
 export interface StepOutput {
   readonly effects: readonly Effect[];
   /** The state after the step. Unchanged parts are shared with the previous state. */
@@ -135,7 +145,6 @@ export interface StepOutput {
   readonly calls?: readonly RecordedCall[];
   /** In a trial, the actions of the recorded call and the state changes made while it waited. */
   readonly doings?: readonly CallAction[];
-  /** A sentence on something that the code did and the task doesn't support. It is shown only if the test fails. */
-  readonly caveat?: string;
+  readonly caveat?: Caveat;
   readonly fault?: Fault;
 }

@@ -12,7 +12,7 @@ import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
-import { CaveatFinder, checkTimer } from './caveats.ts';
+import { CaveatFinder, checkTimer, takeCaveat } from './caveats.ts';
 import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
   canDrain,
@@ -54,6 +54,8 @@ export function openLive(program: NodeProgram<object>, init: NodeInit, files: re
   try {
     return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
+    // The fault says it all.
+    takeCaveat();
     const fault = takeGuardViolation() ?? thrown;
     return createFailedNode(faultOf(fault, files));
   }
@@ -264,7 +266,7 @@ export class LiveNode implements HostedNode {
       ...(this.#isWaiting() && { pending: this.#unsettled > 0 ? 'handler' : 'other' }),
       ...(this.#calls && { calls: this.#calls.take() }),
       ...(actions && { doings: actions }),
-      ...(caveat !== undefined && { caveat }),
+      ...(caveat && { caveat }),
       ...(fault && { fault }),
     };
   }

@@ -1,5 +1,5 @@
 import type { Fault } from '../cluster/fault.ts';
-import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
+import type { Caveat, NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import type { RecordedCall, Trial } from '../cluster/trial-data.ts';
 
 /**
@@ -34,6 +34,7 @@ export type LoadFault = Fault & { readonly output: readonly string[] };
 
 export interface PureOutcome {
   readonly result?: unknown;
+  readonly caveat?: Caveat;
   readonly fault?: Fault;
   readonly output: readonly string[];
   /** In a trial, the functions under test that were called, in order. */

@@ -1,6 +1,5 @@
-import { reportCaveat } from '../cluster/caveats.ts';
+import { reportCaveat, requireSynchronous } from '../cluster/caveats.ts';
 import type { Callable } from '../cluster/exchange.ts';
-import { requireSynchronous } from '../cluster/synchronous.ts';
 import { andThen } from '../node/eventually.ts';
 import { isMessage, type NodeProgram } from '../node/node.ts';
 import type { LoadedModule, NodeFactory, Parts, ReturnRules } from '../protocol/node-factory.ts';
@@ -25,7 +24,7 @@ export function withCheckedCalls(
 
 function reportReturnedMessage(name: string, result: unknown): unknown {
   return andThen(result, (value) => {
-    if (isMessage(value)) reportCaveat(`This task does not send what ${name} returns: use ctx.send.`);
+    if (isMessage(value)) reportCaveat({ text: `This task does not send what ${name} returns: use ctx.send.` });
     return value;
   });
 }

@@ -1,4 +1,4 @@
-import type { NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
+import type { Caveat, NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
 import { isRecord } from '../kernel/plain.ts';
 import type { NodeEvent } from '../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './code-host.ts';
@@ -18,7 +18,7 @@ interface PendingCall {
 
 interface HasOutput {
   readonly output: readonly string[];
-  readonly caveat?: string;
+  readonly caveat?: Caveat;
 }
 
 /**
@@ -35,7 +35,7 @@ export class MonitoredCodeHost implements CodeHost {
   /** The first `OUTPUT_LINES` lines printed in the current test. */
   printed: readonly string[] = [];
   /** The first thing that the submission did in the current test and that the task doesn't support. */
-  caveat: string | undefined;
+  caveat: Caveat | undefined;
   /** The number of calls so far, for budgets. */
   calls = 0;
   readonly #host: CodeHost;

@@ -1,6 +1,8 @@
 import { valueAt } from '../cluster/condition.ts';
 import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
+import { trackAsyncCalls } from '../cluster/async-calls.ts';
 import { beginStep } from '../cluster/calls.ts';
+import { requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
 import { faultOf, loadFaultOf } from '../cluster/fault.ts';
 import {
   inAsyncNodeCode,
@@ -13,7 +15,6 @@ import {
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
-import { requireSynchronous, trackAsyncCalls } from '../cluster/synchronous.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
@@ -133,7 +134,8 @@ export class RealmCodeHost implements CodeHost {
         inNodeCode(() => implementation(...builtArgs)),
       );
     });
-    return { ...outcome, ...(calls && { calls: calls.take() }) };
+    const caveat = takeCaveat();
+    return { ...outcome, ...(caveat && { caveat }), ...(calls && { calls: calls.take() }) };
   }
 
   #perform(call: () => unknown): PureOutcome {

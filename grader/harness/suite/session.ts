@@ -1,6 +1,7 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
 import { isEndlessLoop, type Fault } from '../cluster/fault.ts';
 import { takeGuardViolation, takeOutput } from '../cluster/guard.ts';
+import type { Caveat } from '../cluster/hosted-node.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
 import { digestOf } from '../trace/trace.ts';
@@ -382,6 +383,8 @@ export class Session {
     const unshrunk = error.failure.shrunkFrom === undefined ? undefined : this.#otherRuns[0];
     const failed = withCaveat(this.#withPendingCall(error), this.#host.caveat);
     await this.#checkEarly(body, error.failure);
+    // If the function is known to be wrongly async, a search would only mark correct lines.
+    if (this.#host.caveat?.function !== undefined) return failed;
     const outcome = await this.#withCause(failed, reproduce);
     if (isReproducible(outcome))
       this.binding.cases?.failedTests.push({ name: this.#test, failure: outcome.failure, reproduce, unshrunk });
@@ -493,15 +496,17 @@ export class Session {
 }
 
 /** Starts a failure's description with what the submission did that the task doesn't support. */
-function withCaveat({ verdict, failure }: FailedOutcome, caveat: string | undefined): FailedOutcome {
+function withCaveat({ verdict, failure }: FailedOutcome, caveat: Caveat | undefined): FailedOutcome {
   if (caveat === undefined || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
   const { summary, violation } = failure;
+  const { text } = caveat;
   return {
     verdict,
     failure: {
       ...failure,
-      summary: `${caveat} ${summary}`,
-      ...(violation !== undefined && { violation: `${caveat} ${violation}` }),
+      summary: summary.includes(text) ? text : `${text} ${summary}`,
+      ...(violation !== undefined && { violation: `${text} ${violation}` }),
+      ...(caveat.function !== undefined && { cause: { function: caveat.function, isAlone: true } }),
     },
   };
 }

@@ -127,7 +127,7 @@ export async function observe(
       close: () => node.close(),
       step: async (input) => {
         const output = await node.step(input);
-        if (output.caveat !== undefined) caveats.add(output.caveat);
+        if (output.caveat) caveats.add(output.caveat.text);
         if (output.fault) faults.add(output.fault.summary);
         return output;
       },

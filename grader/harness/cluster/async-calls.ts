@@ -1,11 +1,6 @@
 import { valueAt } from './condition.ts';
 import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
-
-/** Returns the result of a call, and throws if it is a promise. */
-export function requireSynchronous<T>(name: string, result: T): T {
-  if (result instanceof Promise) throw new TypeError(`${name} returned a promise, but must not be async`);
-  return result;
-}
+import type { Caveat } from './hosted-node.ts';
 
 /** A call of an async function that its contract declares synchronous. */
 export interface AsyncCall {
@@ -63,10 +58,13 @@ function track(original: Callable, name: string): Callable {
  * Describes how a call went beyond its contract, if it did. `isWriting` says whether a write is pending: waiting for
  * one is harmless.
  */
-export function describeAsyncCall({ name, isAwaited, outcome }: AsyncCall, isWriting: boolean): string | undefined {
+export function describeAsyncCall({ name, isAwaited, outcome }: AsyncCall, isWriting: boolean): Caveat | undefined {
   if (outcome === 'value' && !isAwaited)
-    return `${name} must not be async: its caller got a promise instead of the result, and did not await it.`;
+    return {
+      text: `${name} must not be async: its caller got a promise instead of the result, and did not await it.`,
+      function: name,
+    };
   if (outcome === undefined && !isWriting)
-    return `${name} must not be async: it waits, but this task needs it to finish at once.`;
+    return { text: `${name} must not be async: it waits, but this task needs it to finish at once.` };
   return undefined;
 }
