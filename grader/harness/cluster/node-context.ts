@@ -87,6 +87,11 @@ export class NodeContext implements Context {
     },
   };
 
+  static {
+    // All nodes share the getter, so code must not be able to attach data to it.
+    Object.freeze(Reflect.get(NodeContext.#diskProperty, 'get'));
+  }
+
   constructor(node: NodeOperations, operations: BoundOperations, request: RequestId | undefined) {
     this.id = node.id;
     this.peers = node.peers;

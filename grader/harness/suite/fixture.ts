@@ -62,6 +62,14 @@ export interface FixtureOutcome {
 }
 
 type FollowUpEvent = Pick<StepInput, 'event' | 'settle'>;
+
+/** An event that waits for the row's clock. */
+interface Delayed {
+  readonly due: FollowUpEvent;
+  /** `retry` is a timer that was set in a call that sent a message. */
+  readonly kind: 'timer' | 'retry' | 'rpc';
+}
+
 type SendEffect = Extract<Effect, { kind: 'send' }>;
 
 /** What has happened so far during one call. */
@@ -95,7 +103,7 @@ export interface FixtureTiming {
 export class NodeFixture {
   readonly #node: HostedNode;
   readonly #timing: FixtureTiming;
-  readonly #clock = new RowClock<FollowUpEvent>();
+  readonly #clock = new RowClock<Delayed>();
   #disk: StateCopy;
   #state: StateCopy;
   #requests = 0;
@@ -156,15 +164,20 @@ export class NodeFixture {
       await this.#step(progress, rpcReply);
     }
     const startMs = call.atMs ?? this.#clock.now;
-    await this.#proceed(progress, ({ settle }) => {
+    await this.#proceed(progress, (delayed) => {
       if (progress.last?.pending === 'handler' && !call.mayWait) return Infinity;
-      // An RPC keeps waiting, because the next call may carry its reply.
-      return this.#timing.pace === 'brief' && !settle ? startMs + BRIEF_MS : startMs;
+      return this.#waitsBrieflyFor(delayed, call) ? startMs + BRIEF_MS : startMs;
     });
   }
 
+  #waitsBrieflyFor({ kind }: Delayed, { atMs }: Call): boolean {
+    // The next call may carry an RPC's reply.
+    if (kind === 'rpc') return false;
+    return this.#timing.pace === 'brief' || (kind === 'timer' && atMs === undefined);
+  }
+
   /** Handles the queued effects, and the timers and RPC timeouts that are due by their deadlines. */
-  async #proceed(progress: Progress, deadlineOf: (due: FollowUpEvent) => Milliseconds): Promise<void> {
+  async #proceed(progress: Progress, deadlineOf: (delayed: Delayed) => Milliseconds): Promise<void> {
     while (!progress.last?.fault) {
       const effect = progress.queue.shift();
       const due = effect ? this.#handle(effect, progress) : this.#takeDue(progress, deadlineOf);
@@ -183,9 +196,9 @@ export class NodeFixture {
     return last;
   }
 
-  #takeDue(progress: Progress, deadlineOf: (due: FollowUpEvent) => Milliseconds): FollowUpEvent | undefined {
+  #takeDue(progress: Progress, deadlineOf: (delayed: Delayed) => Milliseconds): FollowUpEvent | undefined {
     if (progress.stepsLeft-- <= 0 || progress.timersLeft <= 0) return undefined;
-    const due = this.#clock.takeDue(deadlineOf);
+    const due = this.#clock.takeDue(deadlineOf)?.due;
     if (due) progress.timersLeft--;
     const settle = due?.settle;
     if (settle?.kind === 'timeout') {
@@ -226,7 +239,8 @@ export class NodeFixture {
     const due: FollowUpEvent = { event: { kind: 'timer', name } };
     if (afterMs && this.#timing.pace !== 'instant' && !this.#timing.isNodeTimer(name)) {
       this.#timing.onWait();
-      this.#clock.set(timerKey(name), afterMs, due);
+      const hasSent = [...progress.effects, ...progress.queue].some(({ kind }) => kind === 'send');
+      this.#clock.set(timerKey(name), afterMs, { due, kind: hasSent ? 'retry' : 'timer' });
       return undefined;
     }
     this.#clock.cancel(timerKey(name));
@@ -243,7 +257,7 @@ export class NodeFixture {
     this.#pendingRpcs.set(rpc.id, rpc);
     if (this.#timing.pace === 'instant') return;
     const event = { kind: 'timer', name: 'rpc timeout' } as const;
-    this.#clock.set(rpcKey(rpc), timeoutMs, { event, settle: { kind: 'timeout', id: rpc.id } });
+    this.#clock.set(rpcKey(rpc), timeoutMs, { due: { event, settle: { kind: 'timeout', id: rpc.id } }, kind: 'rpc' });
   }
 
   /** If the call carries the reply to a pending RPC, removes that RPC and returns the event that resolves it. */

@@ -6,10 +6,11 @@ import type { Failure } from './outcome.ts';
  * its work, and another sets a watchdog that must not expire. A test therefore passes if all its rows pass at one pace.
  *
  * - `brief`: up to `BRIEF_MS` pass, for work that is deferred or found by polling.
- * - `exact`: no time passes.
+ * - `strict`: likewise, but not after a call with `atMs`, and not for a timer that was set along with a message, which
+ *   is a retry or a timeout. Other deferred work always runs, or rows that forbid an action would miss its bugs.
  * - `instant`: every timer fires at once, and the clock stands still.
  */
-const paces = ['brief', 'exact', 'instant'] as const;
+const paces = ['brief', 'strict', 'instant'] as const;
 export type Pace = (typeof paces)[number];
 
 export const BRIEF_MS: Milliseconds = 50;

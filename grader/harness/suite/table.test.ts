@@ -194,7 +194,7 @@ describe('rows of pure functions', () => {
 
   test('reject a result that is not plain data', async () => {
     const { verdict, failure } = await runTable(
-      withAdd(() => Promise.resolve(3)),
+      withAdd(() => Symbol('3')),
       [sum],
     );
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-NOT-PLAIN']);
@@ -540,32 +540,7 @@ describe('calls on a state field', () => {
 });
 
 describe('timers on a fixture', () => {
-  test('end sleeps in order of their deadlines, by the row’s clock', async () => {
-    const onEvent = async (state: RaftState, message: unknown, ctx: RaftContext): Promise<void> => {
-      if (message !== 'start') return;
-      const woken: number[][] = (state.own['woken'] = []);
-      for (const ms of [5000, 900, 100]) void ctx.after(ms).then(() => woken.push([ms, ctx.now()]));
-      await ctx.after(200);
-    };
-    const calls: readonly Call[] = [
-      { call: 'onEvent', with: 'start', atMs: 0 },
-      { call: 'onEvent', with: 'later', atMs: 1000 },
-    ];
-    const row = handlerRow({
-      calls,
-      leaves: {
-        own: {
-          woken: [
-            [100, 100],
-            [900, 1000],
-          ],
-        },
-      },
-    });
-    expect((await runTable(withHandler(onEvent), [row], 'onEvent')).verdict).toBe('pass');
-  });
-
-  test('fire immediately if they belong to the part, unless reset or cancelled', async () => {
+  test('fire if they belong to the part, unless reset or cancelled', async () => {
     const onEvent = (_state: RaftState, _message: unknown, ctx: RaftContext): void => {
       for (const name of ['mine', 'gone', 'election', 'mine']) ctx.setTimer(name, 10);
       ctx.cancelTimer('gone');

@@ -1,3 +1,4 @@
+/* oxlint-disable typescript/unbound-method -- a context's members must work when they are destructured */
 import type {
   MultiPaxosContext,
   PaxosContext,
