@@ -80,6 +80,7 @@ const call: Schema = object<Call>({
   on: optional(),
   stateless: optional(),
   atMs: optional(),
+  thenMs: optional(),
   isOtherServer: optional(),
   mayWait: optional(),
   timers: optional(),

@@ -18,7 +18,8 @@ export function sendRepliesAsMessages(
   sender: NodeId | undefined,
   isMessage: (response: unknown) => response is Message,
 ): void {
-  const { reply, request: plainRequest } = ctx;
+  const reply = ctx.reply.bind(ctx);
+  const plainRequest = ctx.request;
   const code = sender === undefined || sender === ctx.id ? NaN : 2 * Number(sender.slice(1)) + Number(isClient(sender));
   const request = plainRequest !== undefined && code > 0 ? -(plainRequest * SENDER_CODES + code) : plainRequest;
   const replyAndSend: Context['reply'] = (response, id = request) => {

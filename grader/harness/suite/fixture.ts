@@ -29,6 +29,8 @@ export interface Call {
   readonly stateless?: true;
   /** The server's clock at the call. Timers and sleeps that are due by then end first. Defaults to 0. */
   readonly atMs?: Milliseconds;
+  /** How much time passes after the call, if the task lets code defer its work for that long. */
+  readonly thenMs?: Milliseconds;
   /** The call runs on another server, which has its own clock and none of the earlier calls' timers and sleeps. */
   readonly isOtherServer?: true;
   /** Allows the call to stay pending, for example until a later call delivers the reply to its RPC. */
@@ -166,7 +168,7 @@ export class NodeFixture {
     const startMs = call.atMs ?? this.#clock.now;
     await this.#proceed(progress, (delayed) => {
       if (progress.last?.pending === 'handler' && !call.mayWait) return Infinity;
-      return this.#waitsBrieflyFor(delayed, call) ? startMs + BRIEF_MS : startMs;
+      return startMs + (call.thenMs ?? (this.#waitsBrieflyFor(delayed, call) ? BRIEF_MS : 0));
     });
   }
 

@@ -46,6 +46,10 @@ test('a quick retry need not happen, but briefly deferred work does', async () =
   expect(await verdictOf({ afterMs: 5 }, rowOf(0, start, idle))).toBe('fail');
 });
 
+test('work that is deferred for long runs if the row lets the time pass', async () => {
+  expect(await verdictOf({ afterMs: 5000 }, rowOf(0, { ...start, thenMs: 5000 }))).toBe('fail');
+});
+
 test('all rows of a test run at the same pace', async () => {
   expect(await verdictOf({ afterMs: 5000 }, rowOf(0, start), rowOf(1, start))).toBe('fail');
 });

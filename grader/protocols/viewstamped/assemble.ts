@@ -53,7 +53,7 @@ export function assembleViewstamped({ machine, viewstamped }: VrParts): NodeProg
 /** Lets `onRecovery`, the only handler of a request that has a response, answer by returning it. */
 export function withReturnedResponse(part: VrPart): VrPart {
   const onRecovery = (...[state, message, ctx]: Parameters<VrPart['onRecovery']>): unknown =>
-    andThen<unknown, void>(part.onRecovery(state, message, ctx), (result) => {
+    andThen<unknown, unknown>(part.onRecovery(state, message, ctx), (result) => {
       if (isMessage(result) && result.type === 'RecoveryResponse') ctx.reply(result);
     });
   return { ...part, onRecovery };
@@ -61,7 +61,8 @@ export function withReturnedResponse(part: VrPart): VrPart {
 
 /** Extends `context` in place. Every message carries its sender's crash vector. */
 export function vrContext(state: Replica, context: Context): VrContext {
-  const { send, rpc } = context;
+  const send = context.send.bind(context);
+  const rpc = context.rpc.bind(context);
   const stamp = (message: Message): Stamped => ({ ...message, crashVector: state.crashVector }) as Stamped;
   return Object.assign(context, {
     f: state.replicas >> 1,

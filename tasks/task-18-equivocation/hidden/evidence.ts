@@ -1,5 +1,10 @@
-import { canonicalText, isSignedBy, mismatch } from '#harness/suite';
+import { canonicalText, isSignedBy, mismatch, type Call } from '#harness/suite';
 import type { Evidence, NodeId } from '#tasks/task-18-equivocation';
+
+/** Delivers a message, and waits for the five seconds within which a solution must look for contradictions. */
+export function deliver(message: unknown): Call {
+  return { call: 'onMessage', with: message, thenMs: 5000 };
+}
 
 /** Returns an equal value with its object keys reversed, as a relayed copy might have them. */
 export function reordered<T>(value: T): T {

@@ -32,7 +32,7 @@ import type {
   PbftBallot,
   Signed,
 } from '#tasks/task-18-equivocation';
-import { flawIn, reordered } from './evidence.ts';
+import { deliver, flawIn, reordered } from './evidence.ts';
 
 type Ballot = Signed<PbftBallot>;
 type Replica = ReturnType<typeof drawReplica>;
@@ -145,7 +145,7 @@ function drawVerifyRow(random: Random): Row<EvidenceState> {
   };
 }
 
-const deliver = (message: unknown): readonly Call[] => [{ call: 'onMessage', with: message }, { call: 'report' }];
+const deliverAndReport = (message: unknown): readonly Call[] => [deliver(message), { call: 'report' }];
 
 /** A design may ignore ways of relaying that it doesn't use, so only ballots that arrive directly must be noticed. */
 function drawReportRow(random: Random): Row<EvidenceState> {
@@ -165,7 +165,7 @@ function drawReportRow(random: Random): Row<EvidenceState> {
   return {
     ...replica.node,
     name: 'generated messages',
-    calls: shuffled([...direct, ...relayed], random).flatMap(deliver),
+    calls: shuffled([...direct, ...relayed], random).flatMap(deliverAndReport),
     judge: (outcomes) => judgeReport(culpritsIn(direct), replica.liars, outcomes),
     because: 'A replica keeps, reports and passes on evidence against every equivocator, and accuses nobody else.',
   };
@@ -237,10 +237,7 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
   return {
     ...replica.node,
     name: `generated votes of ${config.n} replicas`,
-    calls: [
-      ...lies.map((lie) => ({ call: 'onMessage', with: lie })),
-      ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate })),
-    ],
+    calls: [...lies.map(deliver), ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate }))],
     leaves: { config },
     judge: (outcomes) => {
       const wrong = cases.find(({ isCertified }, i) => outcomes[lies.length + i]?.result !== isCertified);

@@ -14,7 +14,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Candidate, Evidence, EvidenceState, NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
-import { flawIn, reordered } from './evidence.ts';
+import { deliver, flawIn, reordered } from './evidence.ts';
 import { certificates, observations, pairs } from './fuzz.ts';
 
 type Outcome = CallOutcome<EvidenceState>;
@@ -52,8 +52,6 @@ const noEvidenceRow = (name: string, received: readonly unknown[], because: stri
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
     return found && mismatch('false-accusation', `it returned ${canonicalText(found)}; expected no evidence`);
   });
-
-const deliver = (message: unknown): Call => ({ call: 'onMessage', with: message });
 
 /** Requires the final report to contain evidence against each culprit. */
 const reportRow = (
