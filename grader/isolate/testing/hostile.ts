@@ -255,7 +255,7 @@ const sharing: readonly HostileCase[] = [
     expect: learnerError,
   },
   { id: 'E02 changes the message’s term', of: 'matching', body: '(message as any).term++;', expect: learnerError },
-  { id: 'E03 breaks its context', of: 'matching', body: 'Object.setPrototypeOf(ctx, null);', expect: learnerError },
+  { id: 'E03 breaks its context', of: 'matching', body: '(ctx as any).persist = null;', expect: learnerError },
   {
     id: 'E03 patches all contexts',
     of: 'matching',
