@@ -39,6 +39,7 @@ export {
   type ConfigurationSpace,
   type Dimension,
 } from '../harness/suite/fuzz/space.ts';
+export { idleRuns } from '../harness/suite/fuzz/idle-runs.ts';
 export { raftSpace } from '../protocols/raft/space.ts';
 export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
 export {

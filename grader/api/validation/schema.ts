@@ -18,7 +18,7 @@ interface Optional {
 /** One schema for each field of T. The compiler rejects a missing or extra field, and wrong optionality. */
 export type Fields<T> = { readonly [K in keyof T]-?: object extends Pick<T, K> ? Optional : Schema };
 
-type Variants<T extends { readonly do: string }> = {
+export type Variants<T extends { readonly do: string }> = {
   readonly [Variant in T as Variant['do']]: Fields<Omit<Variant, 'do'>>;
 };
 

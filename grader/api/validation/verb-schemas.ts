@@ -1,6 +1,6 @@
 import type { Condition, FieldCondition } from '../../harness/cluster/condition.ts';
 import type { MachineOptions } from '../../harness/cluster/fleet.ts';
-import type { Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
+import type { IdleEnding, Outage, Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
 import type { DiskOptions } from '../../harness/disk/disk.ts';
 import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
 import type { FaultKind } from '../../harness/faults/faults.ts';
@@ -34,6 +34,7 @@ import {
   type Context,
   type Fields,
   type Schema,
+  type Variants,
 } from './schema.ts';
 
 const rule: Schema = (value, { path }) =>
@@ -164,16 +165,21 @@ const clusterFields: Fields<Pick<Scenario, 'name' | 'servers' | 'clients' | 'adv
   start: optional(record(state)),
 };
 
-const scriptStep: Schema = union<ScriptStep>({
+const outages: Variants<Outage> = {
   crash: { node: required, afterEffects: optional() },
-  restart: { node: required },
   pause: { node: required },
-  resume: { node: required },
-  cut: { links: required },
   isolate: {
     node: required,
-    way: keyOf<Extract<ScriptStep, { do: 'isolate' }>['way']>({ both: true, in: true, out: true }),
+    way: keyOf<Extract<Outage, { do: 'isolate' }>['way']>({ both: true, in: true, out: true }),
   },
+};
+const outage: Schema = union<Outage>(outages);
+
+const scriptStep: Schema = union<ScriptStep>({
+  ...outages,
+  restart: { node: required },
+  resume: { node: required },
+  cut: { links: required },
   heal: {},
   timeout: { node: required, timer: required },
   'slow-disk': { node: required, byMs: required },
@@ -239,14 +245,24 @@ const scenario: Schema = object<Scenario>({
   workload: optional(object<Workload>({ burst: optional(positive), everyMs: required, command: required })),
   settleWithinMs: optional(),
   mustAnswer: optional(),
+  idle: optional(
+    object<IdleEnding>({
+      outage: optional(outage),
+      busyMs: required,
+      laterOutage: optional(outage),
+      quietMs: required,
+    }),
+  ),
   stabilizes: optional(),
   messageLimitFactor: optional(positive),
 });
 
 function simulationProblems(
-  { scenario: { name, script = [], faults, settleWithinMs }, checkers }: Simulated,
+  { scenario: { name, script = [], faults, settleWithinMs, idle }, checkers }: Simulated,
   { path }: Context,
 ): readonly string[] {
+  if (idle && settleWithinMs === undefined)
+    return [`${path} ends idle in “${name}”, but sets no time limit for converging. Add \`settleWithinMs\`.`];
   if (settleWithinMs !== undefined || script.some((step) => step.do === 'until' || step.do === 'expect')) return [];
   if (script.length === 0 && !faults)
     return [`${path} runs nothing in “${name}”. Add a \`script\`, \`faults\` or \`settleWithinMs\`.`];

@@ -21,18 +21,37 @@ export interface RunConditions {
 }
 
 export function generateRunConditions(scenario: Scenario, seed: number): RunConditions {
-  const { network = {}, faults, workload, servers } = scenario;
-  if (!faults) return { network, faults: [], requests: [] };
-  const { forMs } = faults;
+  const { network = {}, faults, idle } = scenario;
+  const forMs = faults?.forMs ?? 0;
+  const random = randomFor(seed, 'workload');
+  const conditions: RunConditions = {
+    network,
+    faults: faults
+      ? generateFaults(faults, serversOf(scenario), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario))
+      : [],
+    requests: generateWorkload(scenario, forMs, random),
+  };
+  if (!idle) return conditions;
+  const { outage, laterOutage, busyMs } = idle;
+  const lastRequests = generateWorkload(scenario, busyMs, random);
   return {
     network,
-    faults: generateFaults(faults, serversOf({ servers }), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario)),
-    requests: workload
-      ? generateRequests(clientsOf(scenario), workload.everyMs, forMs, randomFor(seed, 'workload')).flatMap((request) =>
-          burstOf(request, workload.burst ?? 1, forMs),
-        )
-      : [],
+    faults: [
+      ...conditions.faults,
+      // The servers that restart at `forMs` must be up before the outage begins.
+      ...(outage ? [{ atMs: forMs + 1, action: outage }] : []),
+      ...(laterOutage ? [{ atMs: forMs + busyMs, action: laterOutage }] : []),
+    ],
+    requests: [...conditions.requests, ...lastRequests.map((request) => ({ ...request, atMs: forMs + request.atMs }))],
   };
+}
+
+function generateWorkload(scenario: Scenario, forMs: Milliseconds, random: Random): TimedRequest[] {
+  const { workload } = scenario;
+  if (!workload) return [];
+  return generateRequests(clientsOf(scenario), workload.everyMs, forMs, random).flatMap((request) =>
+    burstOf(request, workload.burst ?? 1, forMs),
+  );
 }
 
 /**

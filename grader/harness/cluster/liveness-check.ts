@@ -6,7 +6,7 @@ import type { ProtocolView } from './scenario.ts';
 import type { ServerSnapshot } from './stages.ts';
 
 /** How often progress is checked, in virtual milliseconds. */
-const POLL_INTERVAL_MS = 20;
+export const POLL_INTERVAL_MS = 20;
 /** How long to wait before resubmitting the final request to the leader. */
 const RETRY_INTERVAL_MS = 300;
 
@@ -21,6 +21,20 @@ export interface LivenessCheckOptions {
   /** If set, every request must be answered, and each of these clients must complete the final operations. */
   readonly clients: readonly NodeId[] | undefined;
   readonly withinMs: Milliseconds;
+}
+
+export interface UnansweredRequest {
+  readonly node: NodeId;
+  readonly request: unknown;
+}
+
+/** Returns an unanswered client request to the current incarnation of one of these nodes. */
+export function findUnanswered({ fleet }: Cluster, nodes: readonly NodeId[]): UnansweredRequest | undefined {
+  for (const node of nodes) {
+    for (const caller of fleet.node(node).callers.values())
+      if (caller.kind === 'client') return { node, request: caller.request };
+  }
+  return undefined;
 }
 
 /**
@@ -144,14 +158,12 @@ export class LivenessCheck {
 
   // Client progress.
 
-  /** Returns an unanswered client request to the current incarnation of a correct node. */
-  #findUnanswered(): { readonly node: NodeId; readonly request: unknown } | undefined {
+  #findUnanswered(): UnansweredRequest | undefined {
     const { cluster, faulty } = this.#options;
-    for (const { id, callers } of cluster.fleet.nodes.values()) {
-      if (faulty.includes(id)) continue;
-      for (const caller of callers.values()) if (caller.kind === 'client') return { node: id, request: caller.request };
-    }
-    return undefined;
+    return findUnanswered(
+      cluster,
+      [...cluster.fleet.nodes.keys()].filter((id) => !faulty.includes(id)),
+    );
   }
 
   #findUnfinishedClient(): { readonly client: NodeId; readonly operation: unknown } | undefined {

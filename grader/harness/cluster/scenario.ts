@@ -51,6 +51,21 @@ export interface Workload {
   readonly command: (count: number) => unknown;
 }
 
+/** A fault that lasts until all faults are healed. */
+export type Outage = Extract<FaultAction, { do: 'crash' | 'pause' | 'isolate' }>;
+
+/** The time between the random faults and their final healing, in which servers fall behind and the clients stop. */
+export interface IdleEnding {
+  /** Begins right after the random faults. */
+  readonly outage?: Outage;
+  /** How long the workload continues after the random faults. */
+  readonly busyMs: Milliseconds;
+  /** Begins when the workload stops. An isolation replaces an earlier one. */
+  readonly laterOutage?: Outage;
+  /** How long the outages outlast the workload. */
+  readonly quietMs: Milliseconds;
+}
+
 /** Everything that determines a run, apart from the seed. */
 export interface Scenario {
   readonly name: string;
@@ -86,10 +101,30 @@ export interface Scenario {
    * each client completes a few final operations.
    */
   readonly mustAnswer?: boolean;
+  /**
+   * Ends the run without a final command: the servers must converge by themselves within `settleWithinMs`. Client nodes
+   * are paused when the workload stops, so `mustAnswer` covers only the requests submitted directly to servers.
+   */
+  readonly idle?: IdleEnding;
   /** Makes the network reliable, and disks and state machines fast, when phase 3 begins. */
   readonly stabilizes?: boolean;
   /** Multiplies the task's limit on messages, for an unusually large run. */
   readonly messageLimitFactor?: number;
+}
+
+/** What a protocol's servers must achieve without further requests, once all faults have healed. */
+export interface Convergence<State = StateCopy> {
+  readonly rule: Rule;
+  /**
+   * Describes what this server still lacks, or returns undefined if it has caught up. `states` has all correct servers,
+   * and `leader` is one of them.
+   */
+  readonly describeLag: (
+    node: NodeId,
+    leader: NodeId,
+    states: ReadonlyMap<NodeId, State>,
+    events: readonly TraceEvent[],
+  ) => string | undefined;
 }
 
 /** The protocol-specific information that a simulation needs to issue requests, target faults and check liveness. */
@@ -101,7 +136,7 @@ export interface ProtocolView {
    * known.
    */
   readonly holds: (state: StateCopy, request: unknown, appliedAt: number | undefined) => boolean;
-  /** Returns the servers that the final request must reach. Undefined means all correct servers. */
+  /** Returns the servers that the final request must reach, or that must converge. Undefined means all correct servers. */
   readonly members?: (states: ReadonlyMap<NodeId, StateCopy>) => readonly NodeId[] | undefined;
   /** Whether an applied entry corresponds to this request. */
   readonly isOf: (entry: unknown, request: unknown) => boolean;
@@ -124,4 +159,6 @@ export interface ProtocolView {
   readonly describeStorm?: (events: readonly TraceEvent[]) => string | undefined;
   /** The rule to report if the cluster makes no progress. */
   readonly liveness: Rule;
+  /** Required for scenarios that end idle. */
+  readonly convergence?: Convergence;
 }

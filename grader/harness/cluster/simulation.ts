@@ -8,13 +8,14 @@ import type { Link, StateCopy } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
 import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
 import { conditionHolds, valueAt, type Condition } from './condition.ts';
+import { checkConvergence } from './convergence-check.ts';
 import { generateRunConditions, clientsOf, serversOf, type RunConditions, type TimedRequest } from './circumstances.ts';
 import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
 import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
-import { LivenessCheck } from './liveness-check.ts';
+import { LivenessCheck, type LivenessCheckOptions } from './liveness-check.ts';
 
 /**
  * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
@@ -124,7 +125,9 @@ class Simulation {
       if (this.#isOver()) break;
       await this.#perform(step);
     }
-    if (scenario.faults) await this.#runFaults(scenario.faults.forMs);
+    const { faults, idle } = scenario;
+    if (faults || idle) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
+    if (idle && !this.#isOver()) await this.#stopClients(idle.quietMs);
     if (scenario.settleWithinMs !== undefined && !this.#isOver())
       await this.#healAndCheckLiveness(scenario.settleWithinMs);
     return runOf(seed, this.#judge, this.#cluster.fleet, this.#cluster.ceiling);
@@ -198,10 +201,19 @@ class Simulation {
   #resolve(target: string): readonly NodeId[] {
     const { nodes } = this.#cluster.fleet;
     if (target === 'leader') return [this.#options.protocol.leader(this.#cluster.fleet.states()) ?? 'S1'];
+    if (target === 'follower') return [this.#findFollower()];
     // Include nodes that are up, because a restart also cancels a crash scheduled with `afterEffects`.
     if (target === 'crashed') return [...nodes.keys()];
     if (target === 'paused') return this.#servers.filter((id) => nodes.get(id)?.isPaused);
     return [target];
+  }
+
+  /** Returns the first member that doesn't lead, or S1 if there is none. */
+  #findFollower(): NodeId {
+    const { protocol } = this.#options;
+    const states = this.#cluster.fleet.states();
+    const leader = protocol.leader(states);
+    return (protocol.members?.(states) ?? this.#servers).find((id) => id !== leader) ?? 'S1';
   }
 
   #injectFault(action: FaultAction): void {
@@ -233,6 +245,14 @@ class Simulation {
     await cluster.run(from + forMs);
   }
 
+  /** Pauses the client nodes, whose retries would be new commands, and lets the faults last for `quietMs`. */
+  async #stopClients(quietMs: Milliseconds): Promise<void> {
+    const cluster = this.#cluster;
+    cluster.fleet.note('the clients stop: no more requests are made');
+    for (const node of clientsOf(this.#options.scenario)) cluster.strike({ do: 'pause', node });
+    await cluster.run(cluster.time + quietMs);
+  }
+
   /** Heals all faults and checks liveness. */
   async #healAndCheckLiveness(withinMs: Milliseconds): Promise<void> {
     const recoveries: FaultAction[] = [
@@ -245,14 +265,15 @@ class Simulation {
       for (const kind of ['slow-disk', 'slow-machine'] as const) this.#injectFault({ do: kind, node, byMs: 0 });
     const { protocol, scenario } = this.#options;
     if (scenario.stabilizes) this.#cluster.stabilize();
-    await new LivenessCheck({
+    const options: LivenessCheckOptions = {
       protocol,
       cluster: this.#cluster,
       judge: this.#judge,
       faulty: Object.keys(scenario.adversaries ?? {}),
       clients: scenario.mustAnswer ? clientsOf(scenario) : undefined,
       withinMs,
-    }).run();
+    };
+    await (scenario.idle ? checkConvergence(options) : new LivenessCheck(options).run());
   }
 
   /** Submits the next workload request to its client, or to the leader if it has none. */

@@ -1,6 +1,6 @@
 import { randomFor, shuffled, type Random } from '../kernel/random.ts';
 
-/** A node id, or one of `leader`, `crashed` and `paused`, which are resolved when the fault is injected. */
+/** A node id, or one of `leader`, `follower`, `crashed` and `paused`, which are resolved when the fault is injected. */
 export type FaultTarget = string;
 
 /** A fault, or the recovery from one. */

@@ -1,4 +1,5 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
+import { multiPaxosConvergence } from './convergence.ts';
 import type { ReplicaState } from './state.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { ballotText, isBelow } from '../paxos/ballots.ts';
@@ -63,4 +64,5 @@ export const multiPaxosView = {
   explainLack: explainLag,
   whereIs: describeRequestProgress,
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4, §3' },
+  convergence: multiPaxosConvergence,
 };

@@ -3,6 +3,7 @@ import type { KvOperation, KvOutcome } from '../../harness/node/kv.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ClientCommand } from './messages.ts';
 import { entryOf, lastIndexOf, offsetOf, type RaftCopy, type RaftDisk } from './accessors.ts';
+import { raftConvergence } from './convergence.ts';
 import type { Index, LogEntry } from './state.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
 
@@ -86,4 +87,5 @@ export const raftView = {
     name: 'Progress',
     source: 'Raft §5.3, §5.5',
   },
+  convergence: raftConvergence,
 };

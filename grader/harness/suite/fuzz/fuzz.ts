@@ -5,6 +5,7 @@ import type { Session } from '../session.ts';
 import type { Simulated } from '../simulate.ts';
 import type { Table } from '../table.ts';
 import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
+import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
 
 /** A generator of table rows that test one rule. */
@@ -25,11 +26,15 @@ export function defineProperty(table: <State extends object>(table: Table<State>
   });
 }
 
-/** Creates `swarm`, which makes a fuzz target that simulates configurations of a space. */
+/**
+ * Creates `swarm`, which makes a fuzz target that simulates configurations of a space. With `converges`, each run is
+ * followed by one that ends idle.
+ */
 export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
-  return (space: ConfigurationSpace): FuzzTarget => ({
+  return (space: ConfigurationSpace, { converges = false }: { readonly converges?: boolean } = {}): FuzzTarget => ({
     weight: 1,
     check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
+    ...(converges && { followUp: (random) => simulate(simulationOf(space, drawIdleConfiguration(space, random))) }),
   });
 }
 
@@ -49,9 +54,12 @@ export function defineFuzz(session: Session) {
     const { fuzzSeeds, options } = session.binding;
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
     for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
-      const generated = new GeneratedCase(session, randomFor(seed, 'fuzz target').pick(weighted), seed);
-      await generated.check();
-      if (options.tell === 'whole') await generated.rerun();
+      const target = randomFor(seed, 'fuzz target').pick(weighted);
+      for (const one of target.followUp ? [target, { ...target, check: target.followUp }] : [target]) {
+        const generated = new GeneratedCase(session, one, seed);
+        await generated.check();
+        if (options.tell === 'whole') await generated.rerun();
+      }
     }
   };
 }

@@ -10,6 +10,8 @@ export interface FuzzTarget {
   readonly check: (random: Random) => Promise<unknown>;
   /** A whole number: how often the target is drawn, relative to a cluster run. Cheap targets should weigh more. */
   readonly weight: number;
+  /** Checks a second case of the same seed when fuzzing, once the first has passed. Each is shrunk by itself. */
+  readonly followUp?: FuzzTarget['check'];
 }
 
 /** The budget for shrinking a case, in calls of the submission and in attempts per unit of the target's weight. */

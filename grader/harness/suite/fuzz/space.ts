@@ -1,4 +1,4 @@
-import type { Scenario, Workload } from '../../cluster/scenario.ts';
+import type { IdleEnding, Outage, Scenario, Workload } from '../../cluster/scenario.ts';
 import type { FaultKind } from '../../faults/faults.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
@@ -6,7 +6,7 @@ import type { Simulated } from '../simulate.ts';
 import { drawSubset } from './generators.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */
-export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload'>, Omit<Workload, 'command'> {
+export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload' | 'idle'>, Omit<Workload, 'command'> {
   /** Absent if the cluster takes no requests. */
   readonly command?: Workload['command'] | undefined;
   readonly checkers: readonly string[];
@@ -40,6 +40,7 @@ export interface Configuration {
   readonly levels?: readonly string[];
   /** Seeds the details that levels draw. */
   readonly variant?: number;
+  readonly idle?: IdleEnding;
 }
 
 const defaults = { checkers: [], forMs: 1200, faultEveryMs: 300, everyMs: 80 } as const;
@@ -65,9 +66,10 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
   const settings = settingsOf(space, configuration);
   const { checkers, faults, forMs, faultEveryMs, safetyOnly, settleWithinMs, mustAnswer = false, ...rest } = settings;
   const { command, everyMs, burst = 1, ...cluster } = rest;
+  const { idle } = configuration;
   const scenario: Scenario = {
     name: describeConfiguration({ ...configuration, servers: settings.servers, faults }),
-    messageLimitFactor: relativeSize(settings),
+    messageLimitFactor: relativeSize({ ...settings, forMs: forMs + (idle ? idle.busyMs + idle.quietMs : 0) }),
     ...cluster,
     faults: {
       kinds: faults,
@@ -76,7 +78,7 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
       episodes: faults.length === 0 ? 0 : Math.ceil(forMs / faultEveryMs),
     },
     ...(command && { workload: { command, everyMs, burst } }),
-    ...(settleWithinMs !== undefined && !safetyOnly && { settleWithinMs, mustAnswer }),
+    ...(settleWithinMs !== undefined && !safetyOnly && { settleWithinMs, mustAnswer, ...(idle && { idle }) }),
   };
   return { scenario, checkers, seeds: 1 };
 }
@@ -107,7 +109,21 @@ function relativeSize({ servers, forMs, everyMs, burst = 1 }: Settings): number 
   return Math.ceil(ratios.reduce((product, ratio) => product * Math.max(1, ratio), 1));
 }
 
-function describeConfiguration({ servers, faults = [], levels = [] }: Configuration): string {
-  const cluster = [servers === 1 ? 'a single server' : `${servers} servers`, ...levels].join(', ');
-  return `${cluster}; ${faults.length === 0 ? 'no injected faults' : `faults: ${[...new Set(faults)].join(', ')}`}`;
+function describeConfiguration({ servers, faults = [], levels = [], idle }: Configuration): string {
+  const parts = [[servers === 1 ? 'a single server' : `${servers} servers`, ...levels].join(', ')];
+  if (faults.length > 0) parts.push(`faults: ${[...new Set(faults)].join(', ')}`);
+  if (idle) parts.push(describeIdleEnding(idle));
+  return (parts.length > 1 ? parts : [...parts, 'no injected faults']).join('; ');
+}
+
+function describeIdleEnding({ outage, laterOutage }: IdleEnding): string {
+  return [outage && describeOutage(outage), 'the clients stop', laterOutage && describeOutage(laterOutage)]
+    .filter((step) => step !== undefined)
+    .join(', then ');
+}
+
+function describeOutage(outage: Outage): string {
+  const node = { leader: 'the leader', follower: 'a follower' }[outage.node] ?? outage.node;
+  if (outage.do !== 'isolate') return `${node} ${outage.do === 'crash' ? 'crashes' : 'is paused'}`;
+  return `${node} ${{ both: 'is cut off', in: 'receives nothing', out: 'reaches nobody' }[outage.way]}`;
 }

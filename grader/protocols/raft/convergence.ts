@@ -1,0 +1,35 @@
+import type { Convergence } from '../../harness/cluster/scenario.ts';
+import { lastIndexOf, termOf, type RaftCopy } from './accessors.ts';
+
+/**
+ * Every server must get the leader's log, term and commit index, and apply what it has committed. The leader must commit
+ * the entries of its own term. Without a no-op it may have none, and then can't commit older entries, even those that
+ * another server knows to be committed (Raft §5.4.2).
+ */
+export const raftConvergence: Convergence<RaftCopy> = {
+  rule: {
+    id: 'CONVERGE',
+    name: 'An idle cluster converges',
+    source: 'Raft §5.3, §5.5, Fig. 2',
+  },
+  describeLag: (node, leader, states) => {
+    const state = states.get(node) as RaftCopy;
+    const leaderState = states.get(leader) as RaftCopy;
+    const { commitIndex, lastApplied, currentTerm } = state;
+    const last = lastIndexOf(leaderState);
+    const lastTerm = termOf(leaderState, last);
+    if (lastIndexOf(state) < last)
+      return `${node}'s log still ends at ${lastIndexOf(state)}, and that of the leader ${leader} at ${last}`;
+    if (commitIndex < last && lastTerm !== undefined && termOf(state, last) !== lastTerm)
+      return `${node}'s entry ${last} still differs from that of the leader ${leader}, which is of term ${lastTerm}`;
+    if (currentTerm !== leaderState.currentTerm)
+      return `${node} is in term ${currentTerm}, while ${leader} still leads term ${leaderState.currentTerm}`;
+    if (commitIndex < leaderState.commitIndex)
+      return `${node} has all entries, but its commitIndex is still ${commitIndex}, and that of the leader ${leader} is ${leaderState.commitIndex}`;
+    if (node === leader && lastTerm === currentTerm && commitIndex < last)
+      return `entry ${last} is of the leader's term and in every log, but the commitIndex of the leader ${leader} is still ${commitIndex}`;
+    if (lastApplied < commitIndex)
+      return `${node} has commitIndex ${commitIndex}, but its lastApplied is still ${lastApplied}`;
+    return undefined;
+  },
+};
