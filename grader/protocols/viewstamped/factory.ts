@@ -5,6 +5,7 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { put } from '../raft/script.ts';
 import { raftView } from '../raft/view.ts';
 import { assembleViewstamped, vrContext } from './assemble.ts';
+import { vrConvergence } from './convergence.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import type { VrParts } from './parts.ts';
 import { describeStatus } from './presentation.ts';
@@ -25,6 +26,7 @@ const view = {
   explainLack: (node: NodeId, states: States): string =>
     `${node} does not execute a new operation; ${[...states].map(([id, state]) => `${id} is ${describeStatus(state)}`).join(', ')}`,
   liveness: vrRules.progress,
+  convergence: vrConvergence,
 };
 
 export const viewstampedFactory: NodeFactory = {
