@@ -3,6 +3,7 @@ import {
   connect,
   figure7Peers,
   figure7Start,
+  idleRuns,
   logOf,
   note,
   overtakenByTerm,
@@ -398,4 +399,5 @@ test('replicates through loss, duplication, delay and pauses', async () => {
   });
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
   await sample(leaderCalls, 16);
+  await simulateAll(idleRuns(space));
 });

@@ -199,4 +199,4 @@ export const space: ConfigurationSpace = {
   },
 };
 
-export const targets: readonly FuzzTarget[] = [leaderCalls, swarm(space)];
+export const targets: readonly FuzzTarget[] = [leaderCalls, swarm(space, { converges: true })];

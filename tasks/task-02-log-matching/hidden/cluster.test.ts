@@ -3,6 +3,7 @@ import {
   connect,
   figure7Peers,
   figure7Start,
+  idleRuns,
   logOf,
   note,
   put,
@@ -459,4 +460,5 @@ test('keeps the logs matching through crashes and partitions', async () => {
     simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
   );
   await sample(receiverCalls, 50);
+  await simulateAll(idleRuns(space));
 });

@@ -1,5 +1,15 @@
-import { logOf, raftRules, sample, simulate, test, type Scenario, type ScriptStep } from '#harness/suite';
-import { commits } from './fuzz.ts';
+import {
+  idleRuns,
+  logOf,
+  raftRules,
+  sample,
+  simulate,
+  simulateAll,
+  test,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import { commits, space } from './fuzz.ts';
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
@@ -172,4 +182,5 @@ test('keeps every committed entry through crashes and partitions', async () => {
     seeds: 20,
   });
   await sample(commits, 250);
+  await simulateAll(idleRuns(space));
 });

@@ -11,6 +11,7 @@ import {
   raftRules,
   shuffled,
   swarm,
+  type ConfigurationSpace,
   type FuzzTarget,
   type Random,
   type Row,
@@ -90,4 +91,6 @@ function commitRow(random: Random): Row {
 export const quorums: FuzzTarget = property({ rule: raftRules.commitment, row: quorumRow, weight: 100 });
 export const commits: FuzzTarget = property({ rule: raftRules.commitment, row: commitRow, weight: 200 });
 
-export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(raftCoreSpace([]))];
+export const space: ConfigurationSpace = raftCoreSpace([]);
+
+export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(space, { converges: true })];

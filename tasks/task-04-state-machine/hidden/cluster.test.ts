@@ -1,10 +1,12 @@
 import {
   allHoldEntry1,
   connect,
+  idleRuns,
   note,
   raftRules,
   sample,
   simulate,
+  simulateAll,
   stepsWithin,
   test,
   wait,
@@ -13,7 +15,7 @@ import {
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 import { cas, get, set } from './commands.ts';
-import { backlogOf, committedLogs, machineCalls, manyKeys } from './fuzz.ts';
+import { backlogOf, committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -265,4 +267,6 @@ test('keeps the replicas alike through crashes and partitions', async () => {
   await sample(machineCalls, 25);
   await sample(committedLogs, 10);
   await sample(manyKeys, 1);
+  await simulateAll(idleRuns(space));
+  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'erratic machines'] }));
 });

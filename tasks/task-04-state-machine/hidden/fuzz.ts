@@ -222,5 +222,5 @@ export const targets: readonly FuzzTarget[] = [
   manyKeys,
   committedLogs,
   backlogs,
-  { ...swarm(space), weight: 3 },
+  { ...swarm(space, { converges: true }), weight: 3 },
 ];

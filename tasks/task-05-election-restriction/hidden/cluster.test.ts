@@ -1,5 +1,6 @@
 import {
   connect,
+  idleRuns,
   logOf,
   note,
   overtakenByTerm,
@@ -503,4 +504,5 @@ test('recovers from crashes and flapping partitions with nothing lost', async ()
   );
   await checkTimers((all) => all.slice(0, 1));
   await sample(electionCalls, 25);
+  await simulateAll(idleRuns(space));
 });

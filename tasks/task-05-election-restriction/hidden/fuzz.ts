@@ -92,4 +92,9 @@ const timers: FuzzTarget = { weight: 1, check: (random) => checkTimers((all) => 
 
 export const space: ConfigurationSpace = raftCoreSpace(['DUR', 'TERM-DUR', 'REPLIES']);
 
-export const targets: readonly FuzzTarget[] = [electionCalls, logComparisons, timers, swarm(space)];
+export const targets: readonly FuzzTarget[] = [
+  electionCalls,
+  logComparisons,
+  timers,
+  swarm(space, { converges: true }),
+];

@@ -1,6 +1,7 @@
 import {
   allHoldEntry1,
   connect,
+  idleRuns,
   logOf,
   note,
   put,
@@ -697,4 +698,5 @@ test('goes on through partitions, crashes, pauses and slow disks', async () => {
     simulationOf(space, { servers: 2, faults: ['isolate', 'election'], levels: ['repeated operations of all kinds'] }),
   );
   await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
+  await simulateAll(idleRuns(space));
 });

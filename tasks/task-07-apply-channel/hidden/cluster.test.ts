@@ -1,10 +1,12 @@
 import {
   allHoldEntry1,
   connect,
+  idleRuns,
   note,
   raftRules,
   sample,
   simulate,
+  simulateAll,
   simulationOf,
   stepsWithin,
   test,
@@ -508,4 +510,6 @@ test('keeps machines and sessions alike through crashes and partitions', async (
   await simulate(
     simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
   );
+  await simulateAll(idleRuns(space));
+  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'erratic state machines'] }));
 });

@@ -265,7 +265,7 @@ export const anySnapshot: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space), weight: 8 },
+  { ...swarm(space, { converges: true }), weight: 8 },
   promptCommits,
   anyCommits,
   anyBacklog,

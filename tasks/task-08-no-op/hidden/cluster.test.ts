@@ -1,6 +1,7 @@
 import {
   allHoldEntry1,
   connect,
+  idleRuns,
   logOf,
   note,
   put,
@@ -402,4 +403,5 @@ test('keeps every rule through crashes and partitions', async () => {
   });
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
   await sample(anyLeaderships, 20);
+  await simulateAll(idleRuns(space));
 });

@@ -182,4 +182,4 @@ function leadershipsRow(random: Random): Row {
 
 export const anyLeaderships = property({ rule: raftRules.firstEntry, row: leadershipsRow });
 
-export const targets: readonly FuzzTarget[] = [swarm(space), anyLeaderships];
+export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true }), anyLeaderships];

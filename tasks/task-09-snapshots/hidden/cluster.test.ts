@@ -1,6 +1,7 @@
 import {
   allHoldEntry1,
   connect,
+  idleRuns,
   note,
   overtakenByTerm,
   put,
@@ -200,6 +201,7 @@ test('brings back a server that has missed what was cut off', async () => {
   await simulate({ scenario: refusedInALaterTerm, checkers: allCheckers, seeds: 3 });
   for (const scenario of [refusalThenLeader, snapshotThenLeader])
     await simulate({ scenario, checkers: [...allCheckers, 'ONE-VOTE'], seeds: 1 });
+  await simulateAll(idleRuns(space));
 });
 
 /** S2 receives a snapshot of a prefix of the entries that it has acknowledged but does not know to be committed. */

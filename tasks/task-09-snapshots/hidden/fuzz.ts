@@ -58,7 +58,7 @@ export const anyReceiver = transfers(receiverRow, 4);
 export const anyReply = transfers(lateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space), weight: 2 },
+  { ...swarm(space, { converges: true }), weight: 2 },
   anyLogAccess,
   anyTrim,
   anyCompaction,

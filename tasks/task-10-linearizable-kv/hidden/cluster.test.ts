@@ -2,11 +2,13 @@ import {
   allHoldEntry1,
   connect,
   hold,
+  idleRuns,
   logOf,
   note,
   raftRules,
   release,
   simulate,
+  simulateAll,
   simulationOf,
   stepsWithin,
   test,
@@ -801,4 +803,5 @@ test('is linearizable whatever happens', async () => {
   await simulate({ scenario: badClocks, checkers, seeds: 6 });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
+  await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
 });

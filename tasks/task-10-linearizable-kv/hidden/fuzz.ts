@@ -239,7 +239,7 @@ export const anyOutcome = property({ rule: raftRules.replies, row: outcomeRow })
 export const anyOperation = property({ rule: raftRules.specification, row: registerRow, weight: 100 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space), weight: 8 },
+  { ...swarm(space, { converges: true }), weight: 8 },
   anyFailover,
   anyUpdates,
   anyOutcome,

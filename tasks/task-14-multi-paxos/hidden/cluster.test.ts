@@ -4,6 +4,7 @@ import {
   crash,
   heal,
   hold,
+  idleRuns,
   multiPaxosRules,
   multiPaxosSpace,
   noop,
@@ -583,4 +584,5 @@ test('agrees through crashes, lost messages and rivals', async () => {
       levels: ['frequent faults', 'late retries', 'high ballots'],
     }),
   );
+  await simulateAll(idleRuns(multiPaxosSpace));
 });

@@ -175,7 +175,7 @@ export const leader: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(multiPaxosSpace), weight: 4 },
+  { ...swarm(multiPaxosSpace, { converges: true }), weight: 4 },
   acceptor,
   execution([...ordinaryClients, ['constructor', 'toString', '1', '01']], 0),
   leader,

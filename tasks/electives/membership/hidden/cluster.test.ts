@@ -4,6 +4,7 @@ import {
   crash,
   foundedBy,
   heal,
+  idleRuns,
   membershipInvariants,
   membershipRules,
   membershipSpace,
@@ -224,4 +225,5 @@ const configurations: readonly Configuration[] = [
 test('keeps every rule through random changes and faults', async () => {
   for (const configuration of configurations)
     await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 4 });
+  await simulateAll(idleRuns(membershipSpace, { servers: 4 }));
 });

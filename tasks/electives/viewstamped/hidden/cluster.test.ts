@@ -1,6 +1,7 @@
 import {
   connect,
   crash,
+  idleRuns,
   note,
   put,
   restart,
@@ -164,4 +165,5 @@ const configurations: readonly Configuration[] = [
 
 test('keeps every rule through random crashes and partitions', async () => {
   for (const configuration of configurations) await simulate({ ...simulationOf(vrSpace, configuration), seeds: 6 });
+  await simulateAll(idleRuns(vrSpace));
 });

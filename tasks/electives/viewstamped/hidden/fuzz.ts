@@ -86,4 +86,4 @@ export const anyRecovery = property({
   },
 });
 
-export const targets: readonly FuzzTarget[] = [swarm(vrSpace), anyBackup, anyPrimary, anyRecovery];
+export const targets: readonly FuzzTarget[] = [swarm(vrSpace, { converges: true }), anyBackup, anyPrimary, anyRecovery];
