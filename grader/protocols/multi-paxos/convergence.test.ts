@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import type { TraceEvent } from '../../harness/trace/events.ts';
+import { multiPaxosConvergence } from './convergence.ts';
+import type { PrepareSlots } from './messages.ts';
+import { noop, roundOf } from './script.ts';
+import { freshReplica, type ReplicaState } from './state.ts';
+
+const ballot = roundOf(2);
+
+/** Describes the lag of S2 and then of its leader S1, which has prepared the slots up to `toSlot`. */
+function lags(leader: Partial<ReplicaState>, follower: Partial<ReplicaState>, toSlot?: number): readonly string[] {
+  const states = new Map([
+    ['S1', { ...freshReplica({}), ballot, ...leader }],
+    ['S2', { ...freshReplica({}), ...follower }],
+  ]);
+  const message: PrepareSlots = { type: 'prepare', n: ballot, fromSlot: 1, ...(toSlot !== undefined && { toSlot }) };
+  const events: TraceEvent[] = [
+    { kind: 'leave', at: 0, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 0 } },
+  ];
+  return ['S2', 'S1'].flatMap((node) => multiPaxosConvergence.describeLag(node, 'S1', states, events) ?? []);
+}
+
+test('a follower must execute what the leader has, and what it knows to be chosen', () => {
+  expect(lags({ lastApplied: 5 }, { lastApplied: 3 })).toEqual([
+    'S2 has executed 3 of the 5 slots that the leader S1 has, and doesn’t know the value chosen in slot 4',
+  ]);
+  expect(lags({}, { chosen: { 1: noop } })).toEqual(['S2 knows the value chosen in slot 1, but has not executed it']);
+});
+
+test('a leader must catch up with a follower only within the slots that it has prepared', () => {
+  expect(lags({ lastApplied: 10 }, { lastApplied: 12 })).toEqual([
+    expect.stringMatching(/^the leader S1 has executed 10/),
+  ]);
+  expect(lags({ lastApplied: 9 }, { lastApplied: 12 }, 10)).toHaveLength(1);
+  expect(lags({ lastApplied: 10 }, { lastApplied: 12 }, 10)).toEqual([]);
+});
