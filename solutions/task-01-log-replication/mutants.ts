@@ -940,4 +940,18 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'repeats lost entries only when its log has grown',
+    edits: [
+      {
+        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
+        replace: '    entries: isRepeat ? [] : ctx.log.entriesFrom(state, nextIndex),',
+      },
+      {
+        find: '  const prevLogIndex = nextIndex - 1;\n',
+        replace:
+          '  const prevLogIndex = nextIndex - 1;\n  const range = `${state.currentTerm} ${nextIndex} ${ctx.log.lastIndex(state)}`;\n  const isRepeat = state.own[peer] === range;\n  state.own[peer] = range;\n',
+      },
+    ],
+  },
 ];

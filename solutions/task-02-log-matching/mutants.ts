@@ -937,4 +937,14 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
       { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },
     ],
   },
+  {
+    about: 'follows leaderCommit only in a message with entries',
+    edits: [
+      {
+        find: '  state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+        replace:
+          '  if (message.entries.length > 0)\n    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
+      },
+    ],
+  },
 ];

@@ -1053,4 +1053,26 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    mistake: 'L6-HEARTBEAT-REPLY',
+    edits: [
+      {
+        find: '  const { from } = answer;\n',
+        replace:
+          "  const { from, request } = answer;\n  if ('entries' in request && request.entries.length === 0) return;\n",
+      },
+    ],
+  },
+  {
+    mistake: 'L6-HEARTBEAT-REPLY',
+    design: 'heartbeat-only',
+    second: true,
+    edits: [
+      {
+        find: '  const taken = takeReply(state, answer, ctx, parts);',
+        replace:
+          "  const isHeartbeat = answer.request.type === 'AppendEntries' && !answer.request.entries[0];\n  const taken = isHeartbeat && answer.reply.term <= state.currentTerm ? undefined : takeReply(state, answer, ctx, parts);",
+      },
+    ],
+  },
 ];

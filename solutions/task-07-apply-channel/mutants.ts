@@ -686,4 +686,18 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'stops at the commitIndex that woke it, and wakes only when commitIndex moves again',
+    edits: [
+      {
+        find: "  if (state.own['isDraining'] === true) return;",
+        replace:
+          "  const hasMoved = state.own['seen'] !== state.commitIndex;\n  state.own['seen'] = state.commitIndex;\n  if (!hasMoved || state.own['isDraining'] === true) return;",
+      },
+      {
+        find: '  while (state.lastApplied < state.commitIndex) {',
+        replace: '  const last = state.commitIndex;\n  while (state.lastApplied < last) {',
+      },
+    ],
+  },
 ];

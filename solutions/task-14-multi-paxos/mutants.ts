@@ -703,4 +703,18 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'asks again for open slots only when a command arrives',
+    edits: [
+      {
+        find: '  ask(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        replace: '  askAgain(state, ctx);\n  ask(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+      },
+      {
+        find: 'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {',
+        replace:
+          'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {\n  tellFollowers(state, ctx);\n}\n\nfunction askAgain(state: ReplicaState, ctx: MultiPaxosContext): void {',
+      },
+    ],
+  },
 ];

@@ -1,0 +1,28 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'L6-HEARTBEAT-REPLY',
+  title: 'replies to heartbeats are ignored',
+  symptom:
+    'A follower that has missed entries stays behind for as long as no client sends a command. It rejects every heartbeat, and the leader sends the same heartbeat again.',
+  why: 'A heartbeat carries no entries, so its reply seems to confirm nothing. But a new leader assumes that every follower has its whole log, and in an idle cluster only a rejected heartbeat tells it otherwise.',
+  fix: 'Pass every reply to takeReply, whether or not its request carried entries.',
+  hints: [
+    'A new leader is elected, one follower lacks ten entries, and no client sends anything. How does the leader find out?',
+    'A heartbeat is an AppendEntries like any other: the follower makes the consistency check, and after a rejection the leader lowers nextIndex and retries (Raft §5.3, Fig. 2).',
+    'Remove the special case for requests without entries. Hand their replies to takeReply too.',
+  ],
+  source: 'Raft §5.3, Fig. 2',
+  affects: ['onReplicated', 'replicate'],
+  signals: [
+    {
+      kind: 'trace',
+      weight: 4,
+      says: 'in an idle cluster a follower kept rejecting the same heartbeat, though rejected entries are sent again',
+      seen: ({ broke, passed, live }) =>
+        broke('CONVERGE') &&
+        live.ignoredRejections.length > 0 &&
+        passed('commits when a majority holds the entry, and not before'),
+    },
+  ],
+};
