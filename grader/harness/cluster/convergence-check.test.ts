@@ -56,7 +56,7 @@ describe('an idle ending', () => {
       /^S\d has all entries, but its commitIndex is still \d, and that of the leader/,
     );
     expect(broken?.violation.summary).toContain(broken?.violation.nodes[0]);
-    expect(broken?.violation.expected).toContain('no new command has arrived');
+    expect(broken?.violation.expected).toContain('without a new command');
   });
 
   test('requires nothing of servers that are not members', async () => {

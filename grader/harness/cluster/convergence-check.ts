@@ -25,7 +25,7 @@ export async function checkConvergence(options: LivenessCheckOptions): Promise<v
   if (!lag) return;
   judge.miss(convergence.rule, {
     ...lag,
-    expected: `all faults ended ${withinMs} ms ago and no new command has arrived since, but the servers must catch up without one`,
+    expected: `all faults ended ${withinMs} ms ago, so every server has caught up, even without a new command`,
   });
 }
 

@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import type { Ballot } from '../paxos/state.ts';
 import { multiPaxosConvergence } from './convergence.ts';
-import type { PrepareSlots } from './messages.ts';
+import type { MultiPaxosMessage, PrepareSlots } from './messages.ts';
 import { noop, roundOf } from './script.ts';
-import { freshReplica, type ReplicaState } from './state.ts';
+import { freshReplica, type ReplicaState, type Slot } from './state.ts';
 
 const ballot = roundOf(2);
+
+function sent(message: MultiPaxosMessage): TraceEvent {
+  return { kind: 'leave', at: 0, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 0 } };
+}
 
 /** Describes the lag of S2 and then of its leader S1, which has prepared the slots up to `toSlot`. */
 function lags(leader: Partial<ReplicaState>, follower: Partial<ReplicaState>, toSlot?: number): readonly string[] {
@@ -14,10 +19,7 @@ function lags(leader: Partial<ReplicaState>, follower: Partial<ReplicaState>, to
     ['S2', { ...freshReplica({}), ...follower }],
   ]);
   const message: PrepareSlots = { type: 'prepare', n: ballot, fromSlot: 1, ...(toSlot !== undefined && { toSlot }) };
-  const events: TraceEvent[] = [
-    { kind: 'leave', at: 0, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 0 } },
-  ];
-  return ['S2', 'S1'].flatMap((node) => multiPaxosConvergence.describeLag(node, 'S1', states, events) ?? []);
+  return ['S2', 'S1'].flatMap((node) => multiPaxosConvergence.describeLag(node, 'S1', states, [sent(message)]) ?? []);
 }
 
 test('a follower must execute what the leader has, and what it knows to be chosen', () => {
@@ -33,4 +35,13 @@ test('a leader must catch up with a follower only within the slots that it has p
   ]);
   expect(lags({ lastApplied: 9 }, { lastApplied: 12 }, 10)).toHaveLength(1);
   expect(lags({ lastApplied: 10 }, { lastApplied: 12 }, 10)).toEqual([]);
+});
+
+test('a leader must execute the slots in which it has proposed under its current ballot', () => {
+  const states = new Map([['S1', { ...freshReplica({}), ballot, lastApplied: 2 }]]);
+  const lagAfter = (n: Ballot, slot: Slot): string | undefined =>
+    multiPaxosConvergence.describeLag('S1', 'S1', states, [sent({ type: 'accept', n, slot, v: noop })]);
+  expect(lagAfter(ballot, 4)).toMatch(/proposed a value in slot 4, .* in slot 3$/);
+  expect(lagAfter(ballot, 2)).toBeUndefined();
+  expect(lagAfter(roundOf(1), 4)).toBeUndefined();
 });

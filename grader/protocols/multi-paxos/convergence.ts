@@ -6,9 +6,16 @@ import type { Ballot } from '../paxos/state.ts';
 import type { MultiPaxosMessage } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
 
+/** The highest slots for which a leader has begun phase 1 and phase 2 under its ballot. */
+interface LastSlots {
+  prepared: Slot;
+  proposed: Slot;
+}
+
 /**
  * Every replica must execute the slots that the leader has executed, and those that it knows to be chosen. The leader
- * must execute what any replica has, as far as its phase 1 reaches: it may prepare a batch only when a command needs it.
+ * must execute the slots in which it has proposed. It must also execute what any replica has, as far as its phase 1
+ * reaches: it may prepare a batch only when a command needs it.
  */
 export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
   rule: { id: 'CONVERGE', name: 'An idle cluster converges', source: 'Paxos Made Simple §2.3, §3' },
@@ -16,20 +23,28 @@ export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
     const { lastApplied, chosen, ballot } = states.get(node) as ReplicaState;
     const next = lastApplied + 1;
     if (next in chosen) return `${node} knows the value chosen in slot ${next}, but has not executed it`;
+    if (node === leader) {
+      const { prepared, proposed } = lastSlotsOf(leader, ballot, events);
+      if (next <= proposed)
+        return `the leader ${leader} has proposed a value in slot ${proposed}, but still doesn’t know of a value chosen in slot ${next}`;
+      if (next > prepared) return undefined;
+    }
     const ahead = [...states].find(([id, other]) => (node === leader || id === leader) && other.lastApplied >= next);
-    if (!ahead || (node === leader && next > lastPreparedSlot(leader, ballot, events))) return undefined;
+    if (!ahead) return undefined;
     const [id, other] = ahead;
     const nameOf = (server: NodeId): string => (server === leader ? `the leader ${server}` : server);
     return `${nameOf(node)} has executed ${lastApplied} of the ${other.lastApplied} slots that ${nameOf(id)} has, and doesn’t know the value chosen in slot ${next}`;
   },
 };
 
-function lastPreparedSlot(leader: NodeId, ballot: Ballot | null, events: readonly TraceEvent[]): Slot {
-  let last = 0;
+function lastSlotsOf(leader: NodeId, ballot: Ballot | null, events: readonly TraceEvent[]): LastSlots {
+  const last: LastSlots = { prepared: 0, proposed: 0 };
   for (const event of events) {
     if (event.kind !== 'leave' || event.node !== leader || event.departure.kind !== 'send') continue;
     const message = event.departure.message as MultiPaxosMessage;
-    if (message.type === 'prepare' && isEqual(message.n, ballot)) last = Math.max(last, message.toSlot ?? Infinity);
+    if (message.type === 'prepare' && isEqual(message.n, ballot))
+      last.prepared = Math.max(last.prepared, message.toSlot ?? Infinity);
+    if (message.type === 'accept' && isEqual(message.n, ballot)) last.proposed = Math.max(last.proposed, message.slot);
   }
   return last;
 }

@@ -18,10 +18,12 @@ export const raftConvergence: Convergence<RaftCopy> = {
     const { commitIndex, lastApplied, currentTerm } = state;
     const last = lastIndexOf(leaderState);
     const lastTerm = termOf(leaderState, last);
+    const nextIndex = leaderState.nextIndex[node];
+    const progress = nextIndex === undefined ? '' : `; ${leader}'s nextIndex for ${node} is ${nextIndex}`;
     if (lastIndexOf(state) < last)
-      return `${node}'s log still ends at ${lastIndexOf(state)}, and that of the leader ${leader} at ${last}`;
+      return `${node}'s log still ends at ${lastIndexOf(state)}, and that of the leader ${leader} at ${last}${progress}`;
     if (commitIndex < last && lastTerm !== undefined && termOf(state, last) !== lastTerm)
-      return `${node}'s entry ${last} still differs from that of the leader ${leader}, which is of term ${lastTerm}`;
+      return `${node}'s entry ${last} still differs from that of the leader ${leader}, which is of term ${lastTerm}${progress}`;
     if (currentTerm !== leaderState.currentTerm)
       return `${node} is in term ${currentTerm}, while ${leader} still leads term ${leaderState.currentTerm}`;
     if (commitIndex < leaderState.commitIndex)

@@ -66,9 +66,10 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
   const settings = settingsOf(space, configuration);
   const { checkers, faults, forMs, faultEveryMs, safetyOnly, settleWithinMs, mustAnswer = false, ...rest } = settings;
   const { command, everyMs, burst = 1, ...cluster } = rest;
-  const { idle } = configuration;
+  const owesProgress = settleWithinMs !== undefined && !safetyOnly;
+  const idle = owesProgress ? configuration.idle : undefined;
   const scenario: Scenario = {
-    name: describeConfiguration({ ...configuration, servers: settings.servers, faults }),
+    name: describeConfiguration({ ...configuration, servers: settings.servers, faults }, idle),
     messageLimitFactor: relativeSize({ ...settings, forMs: forMs + (idle ? idle.busyMs + idle.quietMs : 0) }),
     ...cluster,
     faults: {
@@ -78,7 +79,7 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
       episodes: faults.length === 0 ? 0 : Math.ceil(forMs / faultEveryMs),
     },
     ...(command && { workload: { command, everyMs, burst } }),
-    ...(settleWithinMs !== undefined && !safetyOnly && { settleWithinMs, mustAnswer, ...(idle && { idle }) }),
+    ...(owesProgress && { settleWithinMs, mustAnswer, ...(idle && { idle }) }),
   };
   return { scenario, checkers, seeds: 1 };
 }
@@ -109,7 +110,7 @@ function relativeSize({ servers, forMs, everyMs, burst = 1 }: Settings): number 
   return Math.ceil(ratios.reduce((product, ratio) => product * Math.max(1, ratio), 1));
 }
 
-function describeConfiguration({ servers, faults = [], levels = [], idle }: Configuration): string {
+function describeConfiguration({ servers, faults = [], levels = [] }: Configuration, idle?: IdleEnding): string {
   const parts = [[servers === 1 ? 'a single server' : `${servers} servers`, ...levels].join(', ')];
   if (faults.length > 0) parts.push(`faults: ${[...new Set(faults)].join(', ')}`);
   if (idle) parts.push(describeIdleEnding(idle));
