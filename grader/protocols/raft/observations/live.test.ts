@@ -186,18 +186,3 @@ test('records a non-leader that advances commitIndex without a leader’s messag
     observe(step(0, { kind: 'message', from: 'S2', message }, followerState, { commitIndex: 2 })).ownCommits,
   ).toEqual([]);
 });
-
-test('a heartbeat that is rejected again and again counts as ignored, unlike a leader that backs up', () => {
-  const rejections = (indexOf: (i: number) => number): TraceEvent[] =>
-    Array.from({ length: 12 }, (_, i) =>
-      step(50 * i, {
-        kind: 'reply',
-        from: 'S2',
-        request: { ...message, prevLogIndex: indexOf(i), entries: [] } as AppendEntries,
-        reply: { term: 2, success: false },
-      }),
-    );
-  expect(observe(...rejections(() => 20)).ignoredRejections).toMatchObject([{ node: 'S1' }]);
-  expect(observe(...rejections((i) => 20 - i)).ignoredRejections).toEqual([]);
-  expect(observe(...rejections(() => 20), step(600, replyFrom('S2'))).ignoredRejections).toEqual([]);
-});

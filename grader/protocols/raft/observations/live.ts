@@ -33,8 +33,6 @@ export interface ReplicationObservations {
   readonly misplacedWaits: readonly ObservationSite[];
   /** A non-leader advanced commitIndex without receiving a message from the leader. */
   readonly ownCommits: readonly ObservationSite[];
-  /** The run ended with a follower rejecting the same heartbeat again and again, so the leader is not lowering nextIndex. */
-  readonly ignoredRejections: readonly ObservationSite[];
 }
 
 export interface Relay extends ObservationSite {
@@ -55,8 +53,6 @@ export interface CommitAckCount extends ObservationSite {
 const SLOW_WRITE_MS = 10;
 /** A leader's silence up to this duration is normal. */
 const HEARTBEAT_INTERVAL_MS = 50;
-/** More rejections of one heartbeat than duplicated or overlapping messages usually explain. */
-const IGNORED_REJECTIONS_MIN = 10;
 
 /** A trace event in which a node emits an effect (its `departure`), such as a sent message. */
 type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
@@ -69,8 +65,6 @@ interface Leadership {
   readonly unanswered: Map<NodeId, number>;
   /** The highest index acknowledged by each peer. */
   readonly confirmed: Map<NodeId, Index>;
-  /** For each peer whose latest reply rejected a heartbeat, its prevLogIndex and the number of rejections in a row. */
-  readonly rejected: Map<NodeId, { readonly index: Index; readonly count: number }>;
   pendingCommit: { readonly index: Index; readonly sinceMs: Milliseconds } | undefined;
   readonly unappended: { readonly command: Command; readonly sinceMs: Milliseconds }[];
 }
@@ -96,7 +90,6 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
   readonly lateWaits: ObservationSite[] = [];
   readonly misplacedWaits: ObservationSite[] = [];
   readonly ownCommits: ObservationSite[] = [];
-  readonly ignoredRejections: ObservationSite[] = [];
   readonly #states = new Map<NodeId, RaftCopy>();
   readonly #disks = new Map<NodeId, RaftDisk>();
   readonly #leaderships = new Map<NodeId, Leadership>();
@@ -137,8 +130,6 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
     for (const node of [...this.#repliesInProgress.keys()]) this.#finishReply(node);
     for (const [node, leadership] of this.#leaderships) {
       this.#recordSilence(node, leadership);
-      if ([...leadership.rejected.values()].some(({ count }) => count >= IGNORED_REJECTIONS_MIN))
-        this.ignoredRejections.push(this.at(node));
       if (leadership.pendingCommit) this.heldBack.push(this.#span(node, leadership.pendingCommit.sinceMs));
       for (const { sinceMs } of leadership.unappended) this.lateAppends.push(this.#span(node, sinceMs));
     }
@@ -192,7 +183,6 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
       sentMs: this.#nowMs,
       unanswered: new Map(),
       confirmed: new Map(),
-      rejected: new Map(),
       pendingCommit: undefined,
       unappended: [],
     };
@@ -202,10 +192,6 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
 
   #recordReply(leadership: Leadership, from: NodeId, request: AppendEntries, reply: AppendEntriesReply): void {
     leadership.unanswered.set(from, Math.max(0, (leadership.unanswered.get(from) ?? 0) - 1));
-    const index = request.prevLogIndex;
-    const earlier = leadership.rejected.get(from);
-    if (reply.success || request.entries.length > 0) leadership.rejected.delete(from);
-    else leadership.rejected.set(from, { index, count: earlier?.index === index ? earlier.count + 1 : 1 });
     if (!reply.success || request.term !== leadership.term) return;
     leadership.confirmed.set(
       from,
