@@ -76,16 +76,15 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
   const thrown = failures.flatMap(({ verdict, failure }) =>
     verdict === 'learner-error' && !failure.finding ? [failure] : [],
   );
-  const traces = failures.flatMap(({ test, failure }): TestTrace[] => {
-    const events = failure.trace === undefined ? [] : (decode(failure.trace) as readonly TraceEvent[]);
-    return isUsableTrace(failure, events) ? [[test, events]] : [];
+  // A run that failed only when repeated is stored only for display.
+  const stored = failures.flatMap(({ test, failure: { trace, finding } }): TestTrace[] => {
+    const events = trace === undefined || finding === 'G-HIDDEN-STATE' ? [] : (decode(trace) as readonly TraceEvent[]);
+    return events.length > 0 ? [[test, events]] : [];
   });
-  const observations = protocols.map(({ presentation }) =>
-    presentation?.observe?.({
-      traces: traces.filter(([, events]) => presentationOfTrace(events) === presentation),
-      rows,
-    }),
-  );
+  const observations = protocols.map(({ presentation }) => {
+    const endings = stored.filter(([, events]) => presentationOfTrace(events) === presentation);
+    return presentation?.observe?.({ traces: endings.filter(([, events]) => !isTail(events)), endings, rows });
+  });
   return {
     ...(Object.assign({}, ...observations) as Observations),
     rows: (where = {}) => rows.filter((row) => matchesFilter(row, where)),
@@ -100,12 +99,9 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
   };
 }
 
-/**
- * Rejects traces stored only for display: the tail of a longer run, whose earlier events are unknown, and a run that
- * failed only when repeated.
- */
-function isUsableTrace({ finding }: Failure, [begin]: readonly TraceEvent[]): boolean {
-  return begin !== undefined && !(begin.kind === 'begin' && begin.after) && finding !== 'G-HIDDEN-STATE';
+/** Whether a trace is the end of a longer run, whose earlier events are unknown. */
+function isTail([begin]: readonly TraceEvent[]): boolean {
+  return begin?.kind === 'begin' && begin.after !== undefined;
 }
 
 /**

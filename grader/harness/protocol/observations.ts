@@ -10,6 +10,8 @@ export type TestTrace = readonly [test: string, events: readonly TraceEvent[]];
  */
 export interface ObservationInput {
   readonly traces: readonly TestTrace[];
+  /** The same traces, and the last events of the runs that were too long to store whole. */
+  readonly endings?: readonly TestTrace[];
   readonly rows: readonly WrongRow[];
 }
 

@@ -19,9 +19,9 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'in an idle cluster a follower kept rejecting the same heartbeat, though rejected entries are sent again',
-      seen: ({ broke, passed, live }) =>
+      seen: ({ broke, passed, stalls }) =>
         broke('CONVERGE') &&
-        live.ignoredRejections.length > 0 &&
+        stalls.rejectedHeartbeats.length > 0 &&
         passed('commits when a majority holds the entry, and not before'),
     },
   ],

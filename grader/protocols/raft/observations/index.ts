@@ -3,6 +3,7 @@ import { observeApplyChannel, type ApplyChannelObservations } from './channel.ts
 import { observeClients, type ClientObservations } from './clients.ts';
 import { observeReplication, type ReplicationObservations } from './live.ts';
 import { observeLogs, type LogObservations } from './logs.ts';
+import { observeStalls, type StallObservations } from './stalls.ts';
 import { observeVotes, observeWrongVotes, type VoteObservations, type WrongVote } from './votes.ts';
 
 /** Facts extracted from failed Raft tests, which diagnosis matches against known mistakes. */
@@ -11,6 +12,8 @@ export interface RaftObservations extends LogObservations {
   readonly votes: VoteObservations;
   /** The timing of replication and commits. */
   readonly live: ReplicationObservations;
+  /** What a cluster kept repeating when its run ended. */
+  readonly stalls: StallObservations;
   /** Applying entries, and the delays it caused. */
   readonly channel: ApplyChannelObservations;
   /** Client operations and how servers handled them. */
@@ -19,11 +22,12 @@ export interface RaftObservations extends LogObservations {
   readonly wrongVotes: readonly WrongVote[];
 }
 
-export function observeRaft({ traces, rows }: ObservationInput): RaftObservations {
+export function observeRaft({ traces, endings = traces, rows }: ObservationInput): RaftObservations {
   return {
     ...observeLogs(traces),
     votes: observeVotes(traces),
     live: observeReplication(traces),
+    stalls: observeStalls(endings),
     channel: observeApplyChannel(traces),
     clients: observeClients(traces),
     wrongVotes: observeWrongVotes(rows),
