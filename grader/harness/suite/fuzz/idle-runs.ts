@@ -14,8 +14,8 @@ const fixedEndings: readonly IdleEnding[] = [
   { outage: isolate('leader'), busyMs: 60, quietMs: 15 },
   // The leader that a follower has missed must repair it.
   { outage: crash('follower'), busyMs: 800, quietMs: 100 },
-  // A new leader must find out that a follower is behind.
-  { outage: crash('follower'), busyMs: 800, laterOutage: isolate('leader'), quietMs: 400 },
+  // A new leader must find out that a follower is behind. The old one crashes, or it might repair the follower first.
+  { outage: isolate('follower'), busyMs: 800, laterOutage: crash('leader'), quietMs: 100 },
   // A former leader returns with entries that were never committed.
   { outage: isolate('leader'), busyMs: 600, quietMs: 100 },
 ];
