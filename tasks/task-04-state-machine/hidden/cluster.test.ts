@@ -268,5 +268,5 @@ test('keeps the replicas alike through crashes and partitions', async () => {
   await sample(committedLogs, 10);
   await sample(manyKeys, 1);
   await simulateAll(idleRuns(space));
-  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'erratic machines'] }));
+  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
 });

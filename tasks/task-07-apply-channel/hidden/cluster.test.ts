@@ -511,5 +511,5 @@ test('keeps machines and sessions alike through crashes and partitions', async (
     simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
   );
   await simulateAll(idleRuns(space));
-  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'erratic state machines'] }));
+  await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
 });
