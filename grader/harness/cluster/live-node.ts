@@ -13,6 +13,7 @@ import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
 import { CaveatFinder, checkTimer, takeCaveat } from './caveats.ts';
+import { setOutputSource, takeOutput } from './console/output.ts';
 import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
   canDrain,
@@ -22,7 +23,6 @@ import {
   outsideMicrotasks,
   printable,
   takeGuardViolation,
-  takeOutput,
   takeUnhandledRejection,
 } from './guard.ts';
 import {
@@ -123,6 +123,7 @@ export class LiveNode implements HostedNode {
       this.#recorder = new CallRecorder(() => frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state'), files);
     this.#calls = trial && new TrialCalls(trial, this.#recorder);
     setActiveTrialCalls(this.#calls);
+    setOutputSource({ owner: this, now: 0, isMuted: false });
     this.#state = Object.assign(program.fresh(node, this.peers, life), thawedCopy(contents));
     this.born = this.#snapshot = frozenCopy(this.#state, undefined, 'the state') as StateCopy;
     this.durable = durablePart(program, this.born);
@@ -151,8 +152,9 @@ export class LiveNode implements HostedNode {
   /** Passes the event to the code and returns the previous state. */
   #begin(input: StepInput): StateCopy {
     beginStep();
-    resetStepLimits(input.hasLargeInput);
+    resetStepLimits([this.#snapshot, input.event], input.hasLargeInput);
     setActiveTrialCalls(this.#calls);
+    setOutputSource({ owner: this, now: input.now, isMuted: input.isMuted === true });
     this.now = input.now;
     this.disk = input.disk;
     // `exchange` replaces the state with a copy, to expose references held outside it. Skip that while async code is

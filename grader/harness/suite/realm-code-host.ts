@@ -3,15 +3,9 @@ import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
 import { trackAsyncCalls } from '../cluster/async-calls.ts';
 import { beginStep } from '../cluster/calls.ts';
 import { requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
+import { setOutputSource, takeOutput } from '../cluster/console/output.ts';
 import { faultOf, loadFaultOf } from '../cluster/fault.ts';
-import {
-  inAsyncNodeCode,
-  inNodeCode,
-  installGuard,
-  throwSearchLimit,
-  takeGuardViolation,
-  takeOutput,
-} from '../cluster/guard.ts';
+import { inAsyncNodeCode, inNodeCode, installGuard, throwSearchLimit, takeGuardViolation } from '../cluster/guard.ts';
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';
 import { resetStepLimits } from '../cluster/step-limits.ts';
@@ -119,11 +113,12 @@ export class RealmCodeHost implements CodeHost {
     return openLive(this.#get(instance).fixture, init, this.#learnerFiles);
   }
 
-  callPure(instance: Instance, { call, args, made, trial, hasLargeInput }: PureCall): PureOutcome {
+  callPure(instance: Instance, { call, args, made, trial, hasLargeInput, isMuted }: PureCall): PureOutcome {
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
-    resetStepLimits(hasLargeInput);
+    resetStepLimits([args, made], hasLargeInput);
+    setOutputSource({ owner: {}, now: 0, isMuted: isMuted === true });
     beginPureTurn();
     const calls = trial && new TrialCalls(trial);
     setActiveTrialCalls(calls);
@@ -170,6 +165,7 @@ export class RealmCodeHost implements CodeHost {
     const { submission, exports, part, own = {}, task, isOnTrial, hasProbes } = this.#submission;
     installGuard(this.#learnerFiles);
     resetStepLimits();
+    setOutputSource({ owner: {}, now: 0, isMuted: false });
     let module: LoadedModule;
     const others: [string, LoadedModule][] = [];
     try {

@@ -1,6 +1,7 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
+import { takeOutput } from '../cluster/console/output.ts';
 import { isEndlessLoop, type Fault } from '../cluster/fault.ts';
-import { takeGuardViolation, takeOutput } from '../cluster/guard.ts';
+import { takeGuardViolation } from '../cluster/guard.ts';
 import type { Caveat } from '../cluster/hosted-node.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
@@ -15,7 +16,7 @@ import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
 import type { LoggedRow } from './lines/case-log.ts';
-import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
+import { MonitoredCodeHost } from './monitored-code-host.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
@@ -314,7 +315,7 @@ export class Session {
     throw new TestFailure(verdict, {
       ...details,
       ...fault,
-      ...(output.length > 0 && { output: output.slice(0, OUTPUT_LINES) }),
+      ...(output.length > 0 && { output }),
     });
   }
 
@@ -323,7 +324,7 @@ export class Session {
     this.#stats = emptyStats();
     this.#reproduce = undefined;
     this.#otherRuns = [];
-    this.#host.begin();
+    this.#host.begin(this.binding.options.tell === 'whole');
     installHangReporter(() => this.#host.describePendingCall(), learnerFilesOf(this.binding));
     takeGuardViolation();
     takeOutput();
