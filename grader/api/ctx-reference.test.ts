@@ -36,7 +36,9 @@ function usagesOf(member: Member, context: InterfaceDeclaration): readonly strin
 }
 
 test('has one section for each context type', () => {
-  expect([...sections.keys()].sort()).toEqual(contexts.map(({ name }) => name).sort());
+  expect([...sections.keys()].filter((heading) => heading !== 'Printing').sort()).toEqual(
+    contexts.map(({ name }) => name).sort(),
+  );
 });
 
 test.each(contexts)('lists the base type, members and parameters of $name', ({ name, declaration }) => {

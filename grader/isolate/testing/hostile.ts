@@ -117,7 +117,8 @@ const forging: readonly HostileCase[] = [
   {
     id: 'C02 writes to the line',
     body: `(process as any).stdout.write('[[1,{"is":{}}]]\\n'); ${wrongAnswer}`,
-    expect: learnerError,
+    // The text is captured like any print.
+    expect: ['fail'],
   },
   {
     id: 'C03 makes everything equal',
