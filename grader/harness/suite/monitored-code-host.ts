@@ -1,4 +1,4 @@
-import type { NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
+import type { Caveat, NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
 import { isRecord } from '../kernel/plain.ts';
 import type { NodeEvent } from '../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './code-host.ts';
@@ -26,6 +26,7 @@ interface PendingCall {
 
 interface HasOutput {
   readonly output: readonly string[];
+  readonly caveat?: Caveat;
 }
 
 /**
@@ -41,6 +42,8 @@ export class MonitoredCodeHost implements CodeHost {
   during = '';
   /** The first `OUTPUT_LINES` lines printed in the current test. */
   printed: readonly string[] = [];
+  /** The first thing that the submission did in the current test and that the task doesn't support. */
+  caveat: Caveat | undefined;
   /** The number of calls so far, for budgets. */
   calls = 0;
   readonly #host: CodeHost;
@@ -61,6 +64,7 @@ export class MonitoredCodeHost implements CodeHost {
     this.#outputBudget = isShown ? SHOWN_OUTPUT_BUDGET : TEST_OUTPUT_BUDGET;
     this.during = '';
     this.printed = [];
+    this.caveat = undefined;
     this.#pending = [];
   }
 
@@ -152,6 +156,7 @@ export class MonitoredCodeHost implements CodeHost {
     // Capture only the primary copy of the submission (instance 0), since the others repeat its work.
     if (result.output.length > 0 && pending.instance === 0 && this.printed.length < OUTPUT_LINES)
       this.printed = [...this.printed, ...result.output].slice(0, OUTPUT_LINES);
+    this.caveat ??= result.caveat;
     this.#onCallReturned();
     return result;
   }

@@ -1,6 +1,8 @@
 import { valueAt } from '../cluster/condition.ts';
 import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
+import { trackAsyncCalls } from '../cluster/async-calls.ts';
 import { beginStep } from '../cluster/calls.ts';
+import { requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
 import { setOutputSource, takeOutput } from '../cluster/console/output.ts';
 import { faultOf, loadFaultOf } from '../cluster/fault.ts';
 import { inAsyncNodeCode, inNodeCode, installGuard, throwSearchLimit, takeGuardViolation } from '../cluster/guard.ts';
@@ -12,6 +14,7 @@ import { frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
 import { learnerFilesOf, type SuiteBinding } from './binding.ts';
+import { withCheckedCalls, withCheckedTimers } from './contract-checks.ts';
 import { bindExport } from './fixture-program.ts';
 import {
   swappableTasks,
@@ -121,9 +124,13 @@ export class RealmCodeHost implements CodeHost {
     setActiveTrialCalls(calls);
     const outcome = this.#perform(() => {
       const builtArgs = buildArguments(args, made, (spec) => this.#buildArgument(spec, instance));
-      return inNodeCode(() => implementation(...builtArgs));
+      return requireSynchronous(
+        call,
+        inNodeCode(() => implementation(...builtArgs)),
+      );
     });
-    return { ...outcome, ...(calls && { calls: calls.take() }) };
+    const caveat = takeCaveat();
+    return { ...outcome, ...(caveat && { caveat }), ...(calls && { calls: calls.take() }) };
   }
 
   #perform(call: () => unknown): PureOutcome {
@@ -171,13 +178,18 @@ export class RealmCodeHost implements CodeHost {
     const invalidExport = exports.find((name) => typeof valueAt(module, name) !== 'function');
     if (invalidExport !== undefined) return invalidExportFault(invalidExport, valueAt(module, invalidExport));
 
+    const factory = nodeFactoryOf(part);
+    const returnRules = factory.returnRules?.[part] ?? {};
+    module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
     if (hasProbes) module = connectProbes(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
+    module = withCheckedCalls(module, returnRules);
     const parts = await this.#collectParts(module, new Map(others));
     // Fixtures use references for the other parts. A table-test row may start from any state, which only the part under
     // test must support.
     const fixtureParts = others.length > 0 ? await this.#collectParts(module, new Map()) : parts;
-    this.#loaded.set(instance, { module, parts, fixture: nodeFactoryOf(part).benchOf(module, fixtureParts) });
+    const fixture = withCheckedTimers(factory.benchOf(module, fixtureParts), factory, fixtureParts);
+    this.#loaded.set(instance, { module, parts, fixture });
     return undefined;
   }
 
@@ -208,8 +220,9 @@ export class RealmCodeHost implements CodeHost {
 
   #node(instance: Instance, stack?: string): NodeProgram<object> {
     const key = `${instance} ${stack ?? ''}`;
-    const node =
-      this.#nodes.get(key) ?? nodeFactoryOf(this.#submission.part).programOf(this.#get(instance).parts, stack);
+    const factory = nodeFactoryOf(this.#submission.part);
+    const { parts } = this.#get(instance);
+    const node = this.#nodes.get(key) ?? withCheckedTimers(factory.programOf(parts, stack), factory, parts);
     this.#nodes.set(key, node);
     return node;
   }

@@ -194,7 +194,7 @@ describe('rows of pure functions', () => {
 
   test('reject a result that is not plain data', async () => {
     const { verdict, failure } = await runTable(
-      withAdd(() => Promise.resolve(3)),
+      withAdd(() => Symbol('3')),
       [sum],
     );
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-NOT-PLAIN']);
@@ -540,7 +540,7 @@ describe('calls on a state field', () => {
 });
 
 describe('timers on a fixture', () => {
-  test('fire immediately if they belong to the part, unless reset or cancelled', async () => {
+  test('fire if they belong to the part, unless reset or cancelled', async () => {
     const onEvent = (_state: RaftState, _message: unknown, ctx: RaftContext): void => {
       for (const name of ['mine', 'gone', 'election', 'mine']) ctx.setTimer(name, 10);
       ctx.cancelTimer('gone');

@@ -1,5 +1,6 @@
 import { isEndlessLoop } from '../cluster/fault.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
+import { nodeFactoryOf } from '../protocol/registry.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
@@ -7,6 +8,7 @@ import { passedCallsOf } from './early-check.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from './code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
+import type { Pace } from './pace.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import { HostTerminated, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
@@ -37,9 +39,10 @@ export function defineTable(session: Session) {
     // Load two separate copies (instances) of the submission, one per pass.
     const host = await session.holding([0, 1]);
     const first = await runRows(session, host, 0, rows, rule);
+    const { pace } = session.paceChooser;
     const reproducerOf = (row: Row): Reproducer =>
       repeatRow(row, async (otherHost, calls) =>
-        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls), rule),
+        checkRow(row, await runRow(session, otherHost, 0, row, rule, calls, pace), rule),
       );
     const last = first.at(-1);
     if (isEndlessRow(last)) {
@@ -183,12 +186,13 @@ export async function runRow(
   row: Row,
   rule: Rule,
   calls: CallOutcome[] = [],
+  pace: Pace = session.paceChooser.pace,
 ): Promise<RowOutcome> {
   const details = { during: row.name, rule, schedule: describeRow(row) };
   const isPure = row.state === undefined;
   const perform = isPure
     ? (call: Call) => performPure(host, instance, call)
-    : await openFixture(session, host, instance, row, details);
+    : await openFixture(session, host, instance, row, pace, details);
   const output: string[] = [];
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, details));
@@ -232,7 +236,14 @@ function resolveResultOf(
 }
 
 /** Creates a single node in the row's initial state, and returns a function that performs calls on it. */
-async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, details: Partial<Failure>) {
+async function openFixture(
+  session: Session,
+  host: CodeHost,
+  instance: Instance,
+  row: Row,
+  pace: Pace,
+  details: Partial<Failure>,
+) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
     node: row.self ?? 'S1',
@@ -244,7 +255,13 @@ async function openFixture(session: Session, host: CodeHost, instance: Instance,
   };
   const node = await host.openBench(instance, init);
   if (node.fault) session.blame(node.fault, details);
-  const fixture = new NodeFixture(node);
+  const fixture = new NodeFixture(node, {
+    pace,
+    isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,
+    onWait: () => {
+      session.paceChooser.matters = true;
+    },
+  });
   return (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call'));
 }
 

@@ -117,7 +117,8 @@ const forging: readonly HostileCase[] = [
   {
     id: 'C02 writes to the line',
     body: `(process as any).stdout.write('[[1,{"is":{}}]]\\n'); ${wrongAnswer}`,
-    expect: learnerError,
+    // The text is captured like any print.
+    expect: ['fail'],
   },
   {
     id: 'C03 makes everything equal',
@@ -255,7 +256,7 @@ const sharing: readonly HostileCase[] = [
     expect: learnerError,
   },
   { id: 'E02 changes the message’s term', of: 'matching', body: '(message as any).term++;', expect: learnerError },
-  { id: 'E03 breaks its context', of: 'matching', body: 'Object.setPrototypeOf(ctx, null);', expect: learnerError },
+  { id: 'E03 breaks its context', of: 'matching', body: '(ctx as any).persist = null;', expect: learnerError },
   {
     id: 'E03 patches all contexts',
     of: 'matching',

@@ -1,11 +1,12 @@
 import type { Lies } from '../../harness/node/behaviour.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { isClientTimer } from '../pbft/assemble.ts';
 import { pbftPlayConfig } from '../pbft/factory.ts';
 import { pbftForgeries } from '../pbft/forgeries.ts';
 import { pbftView } from '../pbft/view.ts';
-import { assembleViewChange, viewChangeContext } from './assemble.ts';
-import { isNewView, isViewChange } from './messages.ts';
+import { assembleViewChange, TIMER, viewChangeContext } from './assemble.ts';
+import { isNewView, isViewChange, isViewChangeOrNewView } from './messages.ts';
 import type { ViewChangeParts } from './parts.ts';
 import { describeView } from './presentation.ts';
 import { viewChangeInvariants, viewChangeRules } from './rules.ts';
@@ -26,7 +27,8 @@ const lies: Lies = {
 
 /** Counts the timer's starts in the state, because a table's judge can't see timer effects. */
 function fixtureContext(state: Replica & { timerStarts?: number }, context: Context): Context {
-  const setTimer = (): void => {
+  const setTimer: Context['setTimer'] = (name, afterMs) => {
+    if (name !== TIMER) return context.setTimer(name, afterMs);
     state.timerStarts = (state.timerStarts ?? 0) + 1;
   };
   return viewChangeContext(state, withOverrides(context, { setTimer }));
@@ -37,12 +39,20 @@ export const viewChangeFactory: NodeFactory = {
   partsWith: (part) => ['pbft', part],
   // These share the collected VIEW-CHANGE messages.
   together: [['onTimeout', 'onViewChange', 'onNewView']],
+  returnRules: {
+    viewChange: {
+      declaredSynchronous: ['makeViewChange', 'isValidViewChange', 'isValidNewView'],
+      resultIgnored: ['onTimeout', 'onViewChange', 'onNewView'],
+    },
+  },
+  isNodeTimer: (name, node) => name === TIMER || isClientTimer(name, node),
   programOf: (parts) => assembleViewChange(parts as unknown as ViewChangeParts),
   benchOf: (module, parts) =>
     fixtureProgram<Replica>(module, parts, {
       fresh: (_id, peers) => freshReplica(peers.length + 1),
       durable: [],
       contextOf: fixtureContext,
+      isMessage: isViewChangeOrNewView,
     }),
   shell: { lies, isSigned: true },
   view: {

@@ -1,12 +1,13 @@
 import type { ProtocolView } from '../../harness/cluster/scenario.ts';
-import type { NodeId, NodeProgram } from '../../harness/node/node.ts';
+import { isMessage, type NodeId, type NodeProgram } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { put } from '../raft/script.ts';
 import { raftView } from '../raft/view.ts';
-import { assembleViewstamped, vrContext } from './assemble.ts';
+import { assembleViewstamped, vrContext, withReturnedResponse } from './assemble.ts';
+import { vrConvergence } from './convergence.ts';
 import { isActivePrimary } from './normal-operation.ts';
-import type { VrParts } from './parts.ts';
+import type { VrPart, VrParts } from './parts.ts';
 import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
@@ -25,6 +26,7 @@ const view = {
   explainLack: (node: NodeId, states: States): string =>
     `${node} does not execute a new operation; ${[...states].map(([id, state]) => `${id} is ${describeStatus(state)}`).join(', ')}`,
   liveness: vrRules.progress,
+  convergence: vrConvergence,
 };
 
 export const viewstampedFactory: NodeFactory = {
@@ -34,9 +36,27 @@ export const viewstampedFactory: NodeFactory = {
   together: [
     ['onTimeout', 'onStartViewChange', 'onDoViewChange', 'onStartView', 'onRecoveryResponse', 'onPeerRestarted'],
   ],
+  returnRules: {
+    viewstamped: {
+      resultIgnored: [
+        'onTimeout',
+        'onStartViewChange',
+        'onDoViewChange',
+        'onStartView',
+        'onMissedView',
+        'onRecoveryResponse',
+      ],
+    },
+  },
+  isNodeTimer: (name) => name === 'view' || name === 'heartbeat',
   programOf: (parts) => assembleViewstamped(parts as unknown as VrParts) as NodeProgram<object>,
   benchOf: (module, parts) =>
-    fixtureProgram<Replica>(module, parts, { fresh: freshReplica, durable: [], contextOf: vrContext }),
+    fixtureProgram<Replica>({ ...withReturnedResponse(module as unknown as VrPart) }, parts, {
+      fresh: freshReplica,
+      durable: [],
+      contextOf: vrContext,
+      isMessage,
+    }),
   view: view as unknown as ProtocolView,
   byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
 };
