@@ -21,15 +21,15 @@ test.each<[string, string, Files, string, RegExp?]>([
     'Name,Login\nAda,ak',
     { 'ada/one.ts': 5, 'ak/one.ts': 6 },
     'Ada= [ada]=5 [ak]=6',
-    /several submissions/,
+    /Ada: Several submissions fit: ada, ak/,
   ],
   ['a first name', 'Name\nBob Ross', { 'bob-One.ts': 5 }, 'Bob Ross=5', /by a part of the name only/],
   [
     'a first name beside the full one',
     'Name\nBob Ross',
     { 'bob/one.ts': 5, 'Bob Ross/one.ts': 6 },
-    'Bob Ross=6 [bob]=5',
-    /may belong to Bob Ross/,
+    'Bob Ross= [Bob Ross]=6 [bob]=5',
+    /Bob Ross: Several submissions fit/,
   ],
   [
     'a login that ends like another',
@@ -38,7 +38,13 @@ test.each<[string, string, Files, string, RegExp?]>([
     '[w-mary-ann]=5 ann= bo=6 cy=7',
     /not on the roster/,
   ],
-  ['an archive that can’t be read', 'Name\nAda\nBen', { 'ada.rar': 5, 'ben/one.ts': 6 }, 'Ada= Ben=6'],
+  [
+    'an archive that can’t be read',
+    'Name\nAda\nBen',
+    { 'ada.rar': 5, 'ben/one.ts': 6 },
+    'Ada= Ben=6',
+    /Ada: ada.rar is an archive/,
+  ],
   ['a Gradescope pair', worksheet, { 'submission_1/one.ts': 5, 'submission_metadata.yml': pair }, 'Ada=5 Ben=5 Cem='],
   [
     'numbered teams',
@@ -76,11 +82,50 @@ test.each<[string, string, Files, string, RegExp?]>([
     'Ada=5 Ben=5',
   ],
   ['GitHub teams', worksheet, { 'w3-red/one.ts': 5, 'w3-blue/one.ts': 6 }, 'Ada=5 Ben=5 Cem=6'],
+  [
+    'groups whose names differ only in separators or symbols',
+    'Name,Team\nAda,Team 1-11\nBen,Team 11-1\nCem,C++\nDan,C#\nEve,c-#',
+    { 'team 1-11/one.ts': 5, 'C#/one.ts': 6 },
+    'Ada=5 Ben= Cem= Dan=6 Eve=6',
+  ],
+  [
+    'a shortened name that fits two groups',
+    'Name,Team\nAda,Team 1-11\nBen,Team 11-1',
+    { 'team111/one.ts': 5 },
+    'Ada= Ben= [team111]=5',
+    /fits several groups[^]*Ada, Ben: It is unclear/,
+  ],
+  [
+    'a shortened name that Canvas’s id decides',
+    'Student,ID,SIS Login ID,Group\nAda,1,,Team 1-11\nBen,2,,Team 11-1',
+    { 'team111_2_9_one.ts': 5 },
+    'Ada= Ben=5',
+  ],
+  [
+    'underscores and numbers in Canvas’s names',
+    'Student,ID,SIS Login ID,Group\nAda,3,,Red\nBen,7,,Group_3\nCem,8,,',
+    { 'group_3_LATE_7_91_one.ts': 5, 'cem_8_92_3_4_notes.txt': 1, 'cem_8_93_one.ts': 6 },
+    'Ada= Ben=5 Cem=6',
+  ],
+  [
+    'Moodle’s spellings of group names',
+    'Identifier,Full name,Group\nParticipant 1,Ada,R & D\nParticipant 2,Ben,Default group\nParticipant 3,Cem,🐙\nParticipant 4,Dan,None',
+    { [moodle('R amp; D_7')]: 5, [moodle('Default group')]: 6, [moodle('🐙_8')]: 7, [moodle('None_9')]: 8 },
+    'Ada=5 Ben=6 Cem=7 Dan=8',
+  ],
+  [
+    'an unknown group’s id that is a participant’s, in a worksheet without names',
+    'Identifier,Group\nParticipant 1,Red',
+    { [moodle('Green_1')]: 5 },
+    '[1]= [Green_1]=5',
+    /It is unclear who handed in Green_1/,
+  ],
+  ['a row of totals', 'Name,Week 2\nAda,4\nTotal,4', { 'ada/one.ts': 5 }, 'Ada=5', /"Total", is not a student/],
   ['one member of a group', worksheet, { 'ada/one.ts': 5 }, 'Ada=5 Ben= Cem='],
 ])('assigns marks with %s', async (_, people, files, expected, warning = /^$/) => {
-  const { marks, warnings } = await runClass(files, { people });
+  const { marks, warnings, held } = await runClass(files, { people });
   expect(marks.join(' ')).toBe(expected);
-  expect(warnings).toMatch(warning);
+  expect(warnings + held).toMatch(warning);
 });
 
 test('with --teams, one member submits for the group', async () => {
@@ -104,7 +149,13 @@ const systems: Record<string, (student: Student) => { cells: Record<string, stri
     file: `${(last + first).toLowerCase().replaceAll(/\P{L}/gu, '')}_${id}_${id + 2}_one.ts`,
   }),
   moodle: ({ first, last, id }) => ({
-    cells: { Identifier: `Participant ${id}`, 'Full name': `${first} ${last}`, 'ID number': id + 1, Grade: '' },
+    cells: {
+      Identifier: `Participant ${id}`,
+      'Full name': `${first} ${last}`,
+      'ID number': id + 1,
+      Grade: '',
+      'Maximum grade': 20,
+    },
     file: moodle(`${first} ${last}_${id}`),
   }),
   gradescope: ({ first, last, id }) => ({
@@ -150,8 +201,11 @@ test.each(Object.entries(systems))('nobody is lost, doubled or given another’s
           .map(([heading, cell], i) => ({ heading, cell, place: columnOrder[i] ?? 0 }))
           .sort((a, b) => a.place - b.place),
       );
-      const people = [rows[0]?.map(({ heading }) => heading), ...rows.map((row) => row.map(({ cell }) => cell))]
-        .map((row, i) => Papa.unparse([row], { delimiter }) + (listed[i]?.lineEnd ?? ''))
+      const header = rows[0]?.map(({ heading }) => heading) ?? [];
+      const maxima =
+        system === 'canvas' ? [header.map((one) => ({ Student: 'Points Possible', 'W3 (7)': 20 })[one] ?? '')] : [];
+      const people = [header, ...maxima, ...rows.map((row) => row.map(({ cell }) => cell))]
+        .map((row, i) => Papa.unparse([row], { delimiter }) + (listed[i]?.lineEnd ?? '\n'))
         .join('');
       const senders = students.filter(({ part }) => part !== 'absent');
       const metadata = senders.map(
@@ -168,8 +222,13 @@ test.each(Object.entries(systems))('nobody is lost, doubled or given another’s
         `${part === 'unlisted' ? '' : email}=${part === 'absent' ? '' : points}`;
       expect(scores.map(({ email, points }) => `${email}=${points}`).sort()).toEqual(students.map(expected).sort());
       const filled = Papa.parse<Record<string, string>>(gradebook?.csv ?? '', { header: true, skipEmptyLines: true });
-      expect(filled.data.map((row) => `${row['Email']}=${row['Grade'] ?? row['W3 (7)']}`)).toEqual(
-        ['canvas', 'moodle'].includes(system) ? listed.map(expected) : [],
+      const uploaded = filled.data.filter((row) => row['Student'] !== 'Points Possible');
+      expect(
+        uploaded.map((row) => `${row['ID'] ?? row['Identifier']?.split(' ')[1]}=${row['Grade'] ?? row['W3 (7)']}`),
+      ).toEqual(
+        ['canvas', 'moodle'].includes(system)
+          ? listed.filter(({ part }) => part === 'submits').map(({ id, points }) => `${id}=${points}`)
+          : [],
       );
     },
   );

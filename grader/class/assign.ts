@@ -1,12 +1,19 @@
-import type { Download, RefusedEntry } from './download.ts';
+import { stemOf, type Download, type RefusedEntry } from './download.ts';
 import { sortAndTruncate } from './find-files.ts';
-import { createIdentifier } from './identify.ts';
-import { indexPeople } from './people-index.ts';
-import { describePerson, type Person } from './people.ts';
+import { holds, type Hold } from './holds.ts';
+import { createIdentifier, isAnonymous, type Identification } from './identify.ts';
+import { indexPeople, type PeopleIndex } from './people-index.ts';
+import type { Person } from './people.ts';
 import type { CourseSystem } from './system-names.ts';
+import { extendsName, mayContainWork } from './unread-files.ts';
 
 /** A person's submission, or the reason why there is none. */
-export type Outcome = { readonly submission: string } | { readonly submission: null; readonly why: string };
+export type Outcome = ({ readonly submission: string } | { readonly submission: null; readonly why: string }) & {
+  /** The evidence that the submission is this person's. */
+  readonly identifiedBy?: string;
+  /** Doubts about which submission is this person's. */
+  readonly holds?: readonly Hold[];
+};
 
 /** Something that the instructor should check. It may name other students, so it never appears in feedback. */
 export interface Warning {
@@ -18,20 +25,27 @@ export interface Warning {
 export interface Assignment {
   /** One for each person, in the roster's order. */
   readonly outcomes: readonly (Outcome & { readonly person: Person })[];
+  /** By submission, the other members of the team for which Moodle says it was handed in. */
+  readonly teammates: ReadonlyMap<string, readonly Person[]>;
   /** The refused files that are not mentioned in an outcome. */
   readonly refused: readonly RefusedEntry[];
   readonly warnings: readonly Warning[];
 }
 
-/** Kinds of evidence that a submission belongs to a person, strongest first. Only the strongest found is used. */
-const CLAIMS = ['match', 'guess', 'moodle-team', 'conflict'] as const;
-
+/** Evidence that a submission belongs to a person. */
 interface Claim {
-  readonly kind: (typeof CLAIMS)[number];
+  readonly kind: Identification['kind'] | 'moodle-team';
   readonly submission: string;
+  readonly evidence: string;
+  /** The submission's name has a course system's id. */
+  readonly hasId?: boolean;
+  /** Another member handed it in, so the course system lists no submission for this person. */
+  readonly isByPartner?: boolean;
 }
 
-export const NOTHING_SUBMITTED = 'nothing that was handed in has this name';
+type IdentifiedSender = Identification & { readonly submission: string; readonly hasId: boolean };
+
+const NOTHING_SUBMITTED = 'nothing that was handed in has this name';
 
 /**
  * Gives each person at most one submission. `entrants` are the downloaded submissions, and `senders` their authors as
@@ -51,62 +65,112 @@ export function assignSubmissions(
   const claims = new Map<Person, Claim[]>(people.map((person) => [person, []]));
   const warnings: Warning[] = [];
   const found = entrants.flatMap(({ id, senders }) =>
-    senders.map((sender) => ({ submission: id, ...identify(sender) })),
+    senders
+      .filter((sender) => !isAnonymous(sender))
+      .map((sender) => ({ submission: id, hasId: sender.ids.length > 0, ...identify(sender) })),
   );
-  const matched = new Set(found.flatMap((one) => (one.kind === 'match' ? one.people : [])));
-  for (const { submission, kind, people: authors, team, warning } of found) {
-    if (kind === 'guess' && authors.some((person) => matched.has(person))) {
-      const text = `It may belong to ${authors.map(describePerson).join(', ')}, but another submission counts for them.`;
-      warnings.push({ submission, text });
-      continue;
-    }
+  for (const sender of found) {
+    const { submission, kind, warning } = sender;
+    const claimed = claimsOf(sender, index, teams);
+    for (const [person, claim] of claimed) claims.get(person)?.push(claim);
     if (warning !== undefined) warnings.push({ submission, text: warning });
-    if (kind === 'unknown') continue;
-    const partners = teams && team === undefined ? authors.flatMap(({ groups }) => index.byGroup(groups[0] ?? '')) : [];
-    const sections = [...new Set([...authors, ...partners].map(({ section }) => section))].filter(Boolean);
-    if (kind !== 'conflict' && sections.length > 1)
+    const sections = [...new Set(claimed.map(([{ section }]) => section))].filter(Boolean);
+    if (kind !== 'conflict' && sender.team === undefined && sections.length > 1)
       warnings.push({
         submission,
         text: `It counts for students of sections ${sortAndTruncate(sections).join(', ')}. If they are different teams, give each its own name.`,
       });
-    for (const person of [...authors, ...partners]) claims.get(person)?.push({ kind, submission });
-    if (kind === 'match')
-      for (const person of index.byGroup(team ?? '')) claims.get(person)?.push({ kind: 'moodle-team', submission });
   }
 
-  const refusals = new Map<Person, RefusedEntry>();
-  for (const file of refused) {
-    const { kind, people: authors } = identify({
-      system: null,
-      name: file.name.replace(/(?:\.tar)?\.\w{2,4}$/, ''),
-      ids: [],
-    });
-    for (const person of authors) if (kind === 'match' && claims.get(person)?.length === 0) refusals.set(person, file);
-  }
-  const outcomes = [...claims].map(([person, personClaims]) => ({
-    person,
-    ...chooseSubmission(person, personClaims, refusals.get(person), warnings),
-  }));
-  const mentioned = new Set(refusals.values());
-  return { outcomes, refused: refused.filter((file) => !mentioned.has(file)), warnings };
+  const refusals = refused.flatMap((file) => {
+    const { kind, people: authors } = identify({ system: null, name: stemOf(file.name), ids: [] });
+    return kind === 'match' ? authors.map((person) => ({ person, file })) : [];
+  });
+  // A course system's id that isn't on the roster belongs to someone who has left the class.
+  const unknown = [
+    ...new Set(found.filter(({ kind, hasId }) => kind === 'unknown' && !hasId).map((one) => one.submission)),
+  ];
+  const isAnonymousClass = entrants.some(({ senders }) => senders.some(isAnonymous));
+  const outcomes = [...claims].map(([person, personClaims]) => {
+    const files = refusals.filter((one) => one.person === person).map(({ file }) => file);
+    return { person, ...outcomeOf(person, personClaims, { refusals: files, unknown, isAnonymousClass }) };
+  });
+  const teammates = new Map(found.flatMap(({ submission, team }) => (team ? [[submission, index.byGroup(team)]] : [])));
+  const isMentioned = (file: RefusedEntry): boolean =>
+    refusals.some((one) => one.file === file && (mayContainWork(file.name) || claims.get(one.person)?.length === 0));
+  return { outcomes, teammates, refused: refused.filter((file) => !isMentioned(file)), warnings };
 }
 
-function chooseSubmission(
-  person: Person,
-  claims: readonly Claim[],
-  refusal: RefusedEntry | undefined,
-  warnings: Warning[],
-): Outcome {
-  const kind = CLAIMS.find((one) => claims.some((claim) => claim.kind === one));
-  const submissions = [...new Set(claims.filter((claim) => claim.kind === kind).map(({ submission }) => submission))];
-  const [first] = submissions;
-  const names = sortAndTruncate(submissions).join(', ');
-  if (first === undefined)
-    return { submission: null, why: refusal ? `${refusal.name} ${refusal.why}` : NOTHING_SUBMITTED };
-  if (kind === 'conflict') return { submission: null, why: `it is unclear who handed in ${names}` };
-  // Moodle copies a team's files into each member's folder.
-  if (submissions.length === 1 || kind === 'moodle-team') return { submission: first };
-  const why = `has several submissions: ${names}. Keep the one that counts, or add a namesake to the roster.`;
-  warnings.push(...submissions.map((submission) => ({ submission, text: `${describePerson(person)} ${why}` })));
-  return { submission: null, why };
+/** Returns the claims of a sender's people and of their groups. */
+function claimsOf(
+  { submission, hasId, kind, people, team, evidence = 'the name or login' }: IdentifiedSender,
+  index: PeopleIndex,
+  teams: boolean,
+): readonly (readonly [Person, Claim])[] {
+  const partners = teams && team === undefined ? people.flatMap(({ groups }) => index.byGroup(groups[0] ?? '')) : [];
+  const moodleTeams = kind === 'match' ? index.groupsNamed(team ?? '') : [];
+  const teamClaim: Claim = {
+    kind: moodleTeams.length > 1 ? 'conflict' : 'moodle-team',
+    submission,
+    evidence: 'Moodle’s team',
+  };
+  return [
+    ...people.map((person) => [person, { kind, submission, evidence, hasId }] as const),
+    ...partners
+      .filter((person) => !people.includes(person))
+      .map((person) => [person, { kind, submission, evidence: 'a partner’s submission', isByPartner: true }] as const),
+    ...moodleTeams.flat().map((person) => [person, teamClaim] as const),
+  ];
+}
+
+/** The entries of the download that were assigned to nobody. */
+interface Unassigned {
+  /** The refused files with the person's name. */
+  readonly refusals: readonly RefusedEntry[];
+  /** The submissions without a known name or any id. */
+  readonly unknown: readonly string[];
+  readonly isAnonymousClass: boolean;
+}
+
+function outcomeOf(person: Person, claims: readonly Claim[], unassigned: Unassigned): Outcome {
+  const { refusals, unknown } = unassigned;
+  const { claim, doubts } = chooseClaim(claims);
+  const similar = claim ? unknown.filter((name) => extendsName(name, claim.submission)) : [];
+  const all = [
+    ...doubts,
+    ...refusals.filter(({ name }) => mayContainWork(name)).map(({ name, why }) => holds.refusedEntry(name, why)),
+    ...(similar.length > 0 ? [holds.similarName(similar)] : []),
+    ...(claim && person.isListedAsAbsent && !claim.isByPartner ? [holds.listedAsAbsent()] : []),
+  ];
+  if (claim)
+    return { submission: claim.submission, identifiedBy: claim.evidence, ...(all.length > 0 && { holds: all }) };
+  const reasons = all.length > 0 ? all : absenceHolds(person, unassigned);
+  const [refusal] = refusals;
+  const why = reasons[0]?.why ?? (refusal ? `${refusal.name} ${refusal.why}` : NOTHING_SUBMITTED);
+  return { submission: null, why, ...(reasons.length > 0 && { holds: reasons }) };
+}
+
+/** Doubts that a person without a submission has really submitted nothing. */
+function absenceHolds(
+  { isListedAsAbsent, submitted }: Person,
+  { unknown, isAnonymousClass }: Unassigned,
+): readonly Hold[] {
+  if (isListedAsAbsent) return [];
+  if (isAnonymousClass) return [holds.anonymous()];
+  if (unknown.length > 0) return [holds.unidentifiedSubmissions(unknown)];
+  return submitted.length > 0 ? [holds.missingFromDownload()] : [];
+}
+
+function chooseClaim(claims: readonly Claim[]): { readonly claim?: Claim; readonly doubts: readonly Hold[] } {
+  const ofKind = (...kinds: readonly Claim['kind'][]): readonly Claim[] =>
+    claims.filter(({ kind }) => kinds.includes(kind));
+  const submissionsOf = (some: readonly Claim[]): readonly string[] => [...new Set(some.map((one) => one.submission))];
+  const own = ofKind('match', 'guess');
+  if (submissionsOf(own).length > 1) return { doubts: [holds.severalSubmissions(submissionsOf(own))] };
+  // Moodle copies a team's files into each member's folder, so any of them will do.
+  const [claim] = [...own, ...ofKind('moodle-team')];
+  // A course system gives each author one id, so a namesake with another one is somebody else.
+  const conflicts = ofKind('conflict').filter(({ hasId }) => !(hasId && claim?.hasId));
+  const unclear = submissionsOf(conflicts).filter((submission) => submission !== claim?.submission);
+  return { ...(claim && { claim }), doubts: unclear.length > 0 ? [holds.unclearAuthor(unclear)] : [] };
 }

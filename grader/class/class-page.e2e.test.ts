@@ -98,16 +98,16 @@ const results = classResults(settings, submissions, tasks, root);
 test('the scores table has a row for everyone and escapes formulas', () => {
   const firstColumns = scoresTable(results)
     .split('\r\n')
-    .map((row) => row.replace(/(?:,[^,]*){10}$/, ''));
+    .map((row) => row.replace(/(?:,(?:"[^"]*"|[^,"]*)){14}$/, ''));
   expect(firstColumns).toEqual([
     '"submission","points of 40","task-01 of 20","task-02 of 20","remark"',
     '"\'=1+1, #1?",0,0,0,""',
     '"ada",20,20,0,""',
     // A starter counts as not submitted.
     '"ben",0,0,"","task-01: 1 test had to be stopped (timeout)."',
-    '"<img src=x onerror=alert(1)>\\u{202e}","","","","Not graded: has a name that isn’t a valid file name on every system: rename it"',
+    '"<img src=x onerror=alert(1)>\\u{202e}","","","","Held: <img src=x onerror=alert(1)>\\u{202e} has a name that isn’t a valid file name on every system: rename it. Correct or remove it."',
     '"cem","","","","Not graded: It has no folder `tasks`. It is empty."',
-    '"dan","","","","Not graded yet. Run the same command again to grade the remaining submissions."',
+    '"dan","","","","Not graded yet. Run the command for the whole class to grade the remaining submissions."',
     '',
   ]);
   const onlyStarters = classResults(
@@ -142,13 +142,12 @@ test.runIf(hasBrowser())(
         'students/%3D1%2B1%2C%20%231%3F/report.html',
       );
       expect(await page.locator('.notice').allTextContents()).toEqual([
-        'Some names or ids need checking before you publish the marks.',
+        'Some marks are held, and will not be uploaded until you resolve them.',
+        'Some things need checking before you publish the marks.',
         '1 of 5 submissions not graded yet.',
       ]);
       expect(await page.locator('#same-code ~ table td').allTextContents()).toEqual(['=1+1, #1?, ada']);
-      expect(await page.locator('#not-graded + table').textContent()).toContain(
-        '<img src=x onerror=alert(1)>\\u{202e}',
-      );
+      expect(await page.locator('#held + table').textContent()).toContain('<img src=x onerror=alert(1)>\\u{202e}');
       expect(await page.locator('.tests th code + *, .tests code').allTextContents()).toEqual([
         'functionA',
         'functionB',

@@ -1,8 +1,12 @@
 import type { Mistake } from '../diagnosis/mistake.ts';
 import type { Results, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
+import { maxPointsOf } from '../results/total-points.ts';
+import { classRows, type ClassRow } from './class-rows.ts';
 import { compareTexts } from './compare-texts.ts';
+import { hasTaskSelection } from './describe-settings.ts';
+import { findMarkColumn, readCell, type GradebookProblem, type MarkColumn } from './gradebook-column.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
-import type { ClassSettings } from './settings.ts';
+import type { ClassSettings, Member } from './settings.ts';
 import { selectShard } from './shard.ts';
 import type { StoredSubmission } from './stored.ts';
 
@@ -17,7 +21,14 @@ export interface ClassResults {
   readonly tasks: readonly Task[];
   readonly workbookTasks: readonly Task[];
   readonly sameCode: readonly SameCode[];
+  /** Null if the roster is not a gradebook. */
+  readonly gradebook: ScaledColumn | GradebookProblem | null;
+  /** The decision for each student. */
+  readonly rows: readonly ClassRow[];
 }
+
+/** `total` is the number of points that earn the column's maximum. */
+type ScaledColumn = MarkColumn & { readonly total: number };
 
 export interface MistakeGroup {
   readonly mistake: Mistake;
@@ -36,13 +47,37 @@ export function classResults(
 ): ClassResults {
   const tasks = workbookTasks.filter(({ id }) => submissions.some((one) => resultOf(one, id)));
   const graded = new Set(submissions.map(({ id }) => id));
+  const pendingIds = selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id));
+  const gradebook = findScaledColumn(settings, tasks, workbookTasks);
+  const cellOf =
+    gradebook && 'total' in gradebook ? (member: Member) => readCell(gradebook, gradebook.total, member) : undefined;
   return {
     settings,
     submissions,
-    pendingIds: selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id)),
+    pendingIds,
     tasks,
     workbookTasks,
     sameCode: findSameCode(root, tasks, submissions),
+    gradebook,
+    rows: classRows(settings, submissions, pendingIds, cellOf),
+  };
+}
+
+/** Without `--tasks`, marks are written only if the maximum shows which tasks were assigned. */
+function findScaledColumn(
+  settings: ClassSettings,
+  attempted: readonly Task[],
+  workbookTasks: readonly Task[],
+): ClassResults['gradebook'] {
+  const column = settings.roster && !settings.shard ? findMarkColumn(settings.roster) : null;
+  if (!column || 'problem' in column) return column;
+  const { maximum } = column;
+  const chosen = maxPointsOf(workbookTasks.filter(({ id }) => settings.tasks.includes(id)));
+  if (hasTaskSelection(settings, workbookTasks) || attempted.length === settings.tasks.length || maximum === null)
+    return { ...column, total: chosen };
+  if ([chosen, maxPointsOf(attempted)].includes(maximum)) return { ...column, total: maximum };
+  return {
+    problem: `Name the assignment’s tasks with --tasks, so that the marks can be scaled to its ${maximum} points.`,
   };
 }
 

@@ -1,54 +1,60 @@
-import type { ClassResults } from './class-results.ts';
 import { compareTexts } from './compare-texts.ts';
+import { decide, type Decision, type GradebookCell, type StudentFacts } from './decision.ts';
 import { groupBy } from './group-by.ts';
-import type { Member } from './settings.ts';
+import { holds } from './holds.ts';
+import type { ClassSettings, Member } from './settings.ts';
 import type { StoredSubmission } from './stored.ts';
+import { mayContainWork } from './unread-files.ts';
 
-/** A row of the scores table. */
+/** A person on the roster, or a submission or file that belongs to nobody on it. */
 export interface ClassRow {
   /** The submission's id or, if there is no submission, the name of the person or rejected file. */
   readonly label: string;
-  /** `not-graded`: missing or impossible to grade. `open`: still waiting to be graded. */
-  readonly status: 'graded' | 'not-graded' | 'open';
-  /** With `not-graded`: the reason. */
-  readonly why: string;
-  readonly member?: Member;
+  readonly member?: Member | undefined;
   readonly submission?: StoredSubmission;
+  /** The submission is still waiting to be graded. */
+  readonly isPending: boolean;
+  readonly decision: Decision;
 }
 
-/** One row for each person on the roster, and one for each submission or file that belongs to nobody on it. */
-export function classRows({ settings, submissions, pendingIds }: ClassResults): readonly ClassRow[] {
-  const { members = [], refused } = settings;
+/** Returns the marked rows, then those without a mark, then the pending ones. */
+export function classRows(
+  { members = [], refused, deadline }: ClassSettings,
+  submissions: readonly StoredSubmission[],
+  pendingIds: readonly string[],
+  cellOf: ((member: Member) => GradebookCell) | undefined,
+): readonly ClassRow[] {
+  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'cell'>): ClassRow => ({
+    label,
+    member: facts.member,
+    isPending: facts.submission === 'pending',
+    decision: decide({ ...facts, deadline, cell: facts.member && cellOf?.(facts.member) }),
+  });
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);
-  const perAuthor = (row: ClassRow): readonly ClassRow[] =>
-    authors.get(row.label)?.map((member) => ({ ...row, member })) ?? [row];
-  const stored = submissions.flatMap((submission) =>
-    perAuthor({
-      label: submission.id,
-      status: submission.problem === null ? 'graded' : 'not-graded',
-      why: submission.problem ?? '',
-      submission,
-    }),
-  );
-  const notGraded: ClassRow[] = [
-    ...stored.filter(({ status }) => status === 'not-graded'),
-    ...refused.map(({ name, why }): ClassRow => ({ label: name, status: 'not-graded', why })),
-    ...members.flatMap((member): readonly ClassRow[] =>
-      member.submission === null
-        ? [
-            {
-              label: member.name || member.email || member.login || member.id,
-              status: 'not-graded',
-              why: member.why,
-              member,
-            },
-          ]
-        : [],
+  const authorsOf = (id: string): readonly (Member | undefined)[] => authors.get(id) ?? [undefined];
+  const rows = [
+    ...submissions.flatMap((submission) =>
+      authorsOf(submission.id).map((member) => ({ ...rowOf(submission.id, { member, submission }), submission })),
+    ),
+    ...refused.map(({ name, why }) =>
+      rowOf(name, { submission: { absence: why }, holds: mayContainWork(name) ? [holds.refusedEntry(name, why)] : [] }),
+    ),
+    ...members.flatMap((member) =>
+      member.submission === null ? rowOf(nameOf(member), { member, submission: { absence: member.why } }) : [],
     ),
   ];
   return [
-    ...stored.filter(({ status }) => status === 'graded'),
-    ...notGraded.sort((a, b) => compareTexts(a.label, b.label)),
-    ...pendingIds.flatMap((label) => perAuthor({ label, status: 'open', why: '' })),
+    ...rows.filter(({ decision }) => decision.kind === 'marked'),
+    ...rows.filter(({ decision }) => decision.kind !== 'marked').sort((a, b) => compareTexts(a.label, b.label)),
+    ...pendingIds.flatMap((id) => authorsOf(id).map((member) => rowOf(id, { member, submission: 'pending' }))),
   ];
+}
+
+/** Names a row in a message for the instructor. */
+export function describeRow({ label, member }: ClassRow): string {
+  return member ? nameOf(member) : label;
+}
+
+function nameOf({ name, email, login, id }: Member): string {
+  return name || email || login || id;
 }

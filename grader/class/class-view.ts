@@ -5,11 +5,12 @@ import { plural } from '../support/plural.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { groupByMistake, resultOf, stoppedTests, type ClassResults, type MistakeGroup } from './class-results.ts';
-import { classRows } from './class-rows.ts';
+import { uploadedEntry } from './decision.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
+import { fillGradebook } from './gradebook.ts';
 import { groupBy } from './group-by.ts';
-import { markOf } from './marks.ts';
+import { groupHolds, groupWarnings } from './notices.ts';
 import type { StoredSubmission } from './stored.ts';
 
 /** The class page's template data. Plain JSON; untrusted text has been through `escapeText`. */
@@ -20,6 +21,10 @@ interface ClassView {
   readonly notices: readonly string[];
   /** How the deadline and the roster were understood. */
   readonly settings: readonly string[];
+  /** Each reason for holding marks, with the students that it concerns. */
+  readonly held: readonly { readonly names: string; readonly why: string; readonly remedy: string }[];
+  /** What the gradebook upload contains. */
+  readonly gradebook: string;
   readonly warnings: readonly { readonly submission: string; readonly text: string }[];
   /** Numbered sets of submissions with identical code. `solution` names a workbook solution that also matches. */
   readonly sameCode: readonly {
@@ -33,6 +38,7 @@ interface ClassView {
   readonly others: readonly MistakeView[];
   readonly tasks: readonly TaskView[];
   readonly students: readonly StudentView[];
+  readonly hasGradebookMarks: boolean;
   readonly notGraded: readonly { readonly name: string; readonly why: string }[];
   /** Submissions with tests that crashed or exceeded a limit. `what` lists the tasks and verdicts. */
   readonly stopped: readonly { readonly student: Link; readonly what: string }[];
@@ -90,6 +96,8 @@ interface TaskView {
 
 interface StudentView extends Link {
   readonly points: number;
+  /** The mark in the gradebook upload; empty if there is none. */
+  readonly mark: string;
   /** The points for each task; empty if it was not submitted. */
   readonly cells: readonly string[];
 }
@@ -109,8 +117,14 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         : []),
     ],
     settings: describeSettings(settings).map(escapeText),
-    warnings: (settings.warnings ?? []).map(({ submission = 'Roster', text }) => ({
-      submission: escapeText(submission),
+    held: groupHolds(results.rows).map(({ names, hold }) => ({
+      names: escapeText(names.join(', ')),
+      why: escapeText(hold.why),
+      remedy: escapeText(hold.remedy),
+    })),
+    gradebook: escapeText(fillGradebook(results)?.summary ?? ''),
+    warnings: groupWarnings(settings.warnings ?? []).map(({ submissions: ids, text }) => ({
+      submission: escapeText(ids.join(', ') || 'Class'),
       text: escapeText(text),
     })),
     sameCode: results.sameCode.map((same) => ({
@@ -122,19 +136,22 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
     explain: mistakeViews.slice(0, EXPLAINED_MAX),
     others: mistakeViews.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
-    students: submissions
-      .filter(({ problem }) => problem === null)
-      .map((submission) => {
-        const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
-        return {
-          ...linkTo(submission),
-          points: markOf(submission).points,
-          cells: points.map((one) => (one === undefined ? '' : String(one))),
-        };
-      }),
-    notGraded: classRows(results)
-      .filter(({ status }) => status === 'not-graded')
-      .map(({ label, member, why }) => ({ name: withName(label, member?.name), why: escapeText(why) })),
+    students: results.rows.flatMap(({ submission, member, decision }) =>
+      submission && decision.kind === 'marked'
+        ? {
+            ...linkTo({ ...submission, ...(member?.name && { name: member.name }) }),
+            points: decision.points,
+            mark: String(uploadedEntry(decision)?.mark ?? ''),
+            cells: tasks.map(({ id }) => String(resultOf(submission, id)?.points ?? '')),
+          }
+        : [],
+    ),
+    hasGradebookMarks: results.rows.some(({ decision }) => uploadedEntry(decision)),
+    notGraded: results.rows.flatMap(({ label, member, decision }) =>
+      decision.kind === 'nothing submitted'
+        ? { name: withName(label, member?.name), why: escapeText(decision.why) }
+        : [],
+    ),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
       const text = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { followRenames } from './deadline.ts';
 import { readOutputFiles } from './testing/fake-class.ts';
 import { runClass, type Files } from './testing/run-class.ts';
 
@@ -45,11 +46,7 @@ test('an extension is a date or a duration, and never shortens the deadline', as
   const people = 'Login,Extension (days)\na,2026-12-22\nb,2\nc,+24h\nd,2026-12-01';
   const { scores, warnings } = await runClass(files, { due, people, latePenalty: '10' });
   expect(scores.map(({ points }) => points)).toEqual(['10', '10', '9', '8']);
-  expect(warnings).toMatch(/^Roster row 5, d: a date before/);
-  for (const cell of ['2', 'yes', '01/02/2027'])
-    await expect(runClass(files, { due, people: `Login,Extension\na,${cell}` })).rejects.toThrow(
-      'Roster row 2, a: an extension is',
-    );
+  expect(warnings).toMatch(/^A date before .* ignored for d\.$/);
 });
 
 test('Moodle’s worksheet gives times and extensions', async () => {
@@ -60,7 +57,6 @@ test('Moodle’s worksheet gives times and extensions', async () => {
     'Participant 2;Ben;Submitted for grading - Extension granted until: Tuesday, 22 December 2026, 6:00 PM;Monday, 21 December 2026, 9:00 AM',
   ].join('\n');
   expect((await runClass(files, { due, people })).marks).toEqual(['Ada=', 'Ben=10']);
-  await expect(runClass(files, { due, people: people.replace('Monday', 'maandag') })).rejects.toThrow('Roster row 2');
 });
 
 test('timestamp.txt counts only in nbgrader’s layout', async () => {
@@ -94,8 +90,27 @@ test.each([
     /^$/,
   ],
   ['a week’s extension', 'Extension\nAda,1,2026-12-27 12:00,1 week', 10, /^$/],
-  ['an unknown heading for extensions', 'Extra days\nAda,1,2026-12-21 12:00,2', 9, /"Extra days" was ignored/],
-  ['no time', 'Status\nAda,1,-,No submission', 10, /no submission time/],
+  [
+    'a Spanish status',
+    'Estado\nAda,1,2026-12-21 12:00,"Enviado - Plazo ampliado hasta: martes, 22 de diciembre de 2026, 18:00 - "',
+    10,
+    /^$/,
+  ],
+  ['a French due date', 'Date limite\nAda,1,2026-12-21 12:00,"mardi 22 décembre 2026, 18:00"', 10, /^$/],
+  ['a Spanish cut-off date', 'Fecha límite\nAda,1,2026-12-21 12:00,2026-12-30', 9, /^$/],
+  ['an unknown column with an earlier date', 'Enrolled\nAda,1,2026-12-21 12:00,2026-09-01', 9, /^$/],
+  [
+    'an unknown heading for a punctual student’s extension',
+    'Extra days\nAda,1,2026-12-19 12:00,2',
+    10,
+    /"Extra days" was ignored/,
+  ],
+  [
+    'a punctual student’s unreadable extension',
+    'Extension\nAda,1,2026-12-19 12:00,yes',
+    10,
+    /extension of Ada \(1\) can’t be read/,
+  ],
   ['two times', 'Status\nAda,1,2026-12-19 12:00,\nAda,1,2026-12-21 12:00,', 9, /latest submission time/],
 ])('a roster with %s', async (_, rest, points, warning) => {
   const people = `Name,ID,Submission Time,${rest}`;
@@ -112,7 +127,62 @@ test('going back to an earlier version after the deadline is late', async () => 
   expect((await runClass(files, { due, latePenalty: '10' })).marks).toEqual(['ada=9']);
 });
 
-test.each(['#VALUE!', '#N/A', '?'])('rejects %s as an extension', async (cell) => {
-  const people = `Name,Extension\nAda,${cell}`;
-  await expect(runClass({ 'ada/one.ts': 5 }, { people, due })).rejects.toThrow('Roster row 2, Ada');
+test('a late day is a calendar day, also when the clocks go back', async () => {
+  const people = 'Login,Submission Time\na,2026-10-25 18:00:00\nb,2026-10-25 18:00:01';
+  const options = { people, due: '2026-10-24 18:00 Europe/Berlin', latePenalty: '10' };
+  const { scores } = await runClass({ 'a/one.ts': 10, 'b/one.ts': 10 }, options);
+  expect(scores.map(({ points }) => points)).toEqual(['9', '8']);
+});
+
+test('in nbgrader’s layout, the time is that of the assignment with the file, in the deadline’s zone', async () => {
+  const files = {
+    'submitted/ada/w3/one.ts': 10,
+    'submitted/ada/w3/timestamp.txt': '2026-12-21 10:00:00.123456 CST',
+    'submitted/ada/w4/essay.zip': 1,
+    'submitted/ada/w4/timestamp.txt': 'damaged',
+    'submitted/ada/w5/timestamp.txt': '2026-12-27 10:00:00.123456 CST',
+  };
+  const { marks } = await runClass(files, { due: '2026-12-20 18:00 America/Chicago', latePenalty: '10' });
+  expect(marks).toEqual(['[ada]=9']);
+});
+
+test('a deadline without any submission time is reported once, and holds nobody', async () => {
+  const { marks, warnings } = await runClass({ 'ada/one.ts': 5, 'ben/one.ts': 6 }, { due });
+  expect([marks, warnings]).toEqual([
+    ['[ada]=5', '[ben]=6'],
+    expect.stringMatching(/^No submission times were read[^\n]*$/),
+  ]);
+});
+
+test('a team’s extension counts for the folder of each member', async () => {
+  const people =
+    'Identifier,Full name,Group,Submission Time,Extension\nParticipant 1,Ada,Red,2026-12-21 12:00,1 day\nParticipant 2,Ben,Red,2026-12-21 12:00,';
+  const files = { 'Red-Ada_1_assignsubmission_file/one.ts': 10, 'Red-Ben_2_assignsubmission_file/one.ts': 10 };
+  expect((await runClass(files, { people, due, latePenalty: '10' })).marks).toEqual(['Ada=10', 'Ben=10']);
+});
+
+test('a folder that is added to nbgrader’s is held, and the others keep their times', async () => {
+  const student = (name: string): Files => ({
+    [`${name}/w3/one.ts`]: 10,
+    [`${name}/w3/timestamp.txt`]: '2026-12-21 10:00 UTC',
+  });
+  const { marks } = await runClass(
+    { ...student('ada'), ...student('ben'), 'cem/one.ts': 10 },
+    { due, latePenalty: '10' },
+  );
+  expect(marks).toEqual(['[ada]=9', '[ben]=9', '[cem]=']);
+});
+
+test('an extension follows a student whose name has changed', () => {
+  const extensions = ['Ada King_8', 'Ben_9'].map((submission) => ({ submission, due }));
+  const deadline = { due, zone: 'UTC', isZoneExplicit: false, latePenalty: null, extensions };
+  const entrant = {
+    id: 'Ada Byron_8',
+    attempts: [],
+    senders: [{ system: 'moodle' as const, name: 'Ada Byron', ids: ['8'] }],
+  };
+  expect(followRenames(deadline, [entrant]).extensions.map(({ submission }) => submission)).toEqual([
+    'Ada Byron_8',
+    'Ben_9',
+  ]);
 });

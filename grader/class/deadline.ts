@@ -1,7 +1,9 @@
 import { DateTime, Duration } from 'luxon';
 import { plural } from '../support/plural.ts';
-import { describeTime, parseTime, toInstant, toIso, toUniqueInstant } from './dates.ts';
+import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
 import type { Attempt, Entrant } from './download.ts';
+import { holds, type Hold, type UnreadCell } from './holds.ts';
+import { looksLikeDate } from './unread-dates.ts';
 
 export interface Deadline {
   /** ISO time with offset. Work submitted at exactly this second is on time. */
@@ -14,9 +16,19 @@ export interface Deadline {
   readonly latePenalty: number | null;
   /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
   readonly extensions: readonly { readonly submission: string; readonly due: string }[];
+  /** Penalties set by regrading one submission with another `--late-penalty`. */
+  readonly penalties?: readonly { readonly submission: string; readonly latePenalty: number }[];
 }
 
-const DAY_SECONDS = 24 * 60 * 60;
+/** What the roster and the rest of the class say about the times of one submission. */
+export interface TimeContext {
+  /** The authors' own due times. */
+  readonly extensions: readonly string[];
+  /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
+  readonly unreadCells: readonly UnreadCell[];
+  /** The class has submission times, so a missing one is a gap. */
+  readonly expectsTime: boolean;
+}
 
 /** Reads an extension, which is a date or a duration such as `2 days` or `+48h`. Returns the new due time. */
 export function parseExtension(text: string, { due, zone }: Deadline): string {
@@ -33,28 +45,89 @@ export function parseExtension(text: string, { due, zone }: Deadline): string {
  * Adds the submission time, lateness and penalty (`timing`) to each attempt of a student or team (`entrant`), allowing
  * for extensions. Drops the attempts that don't count.
  */
-export function applyDeadline(
-  entrant: Entrant,
-  deadline: Deadline | undefined,
-  extensions: readonly string[] = [],
-): Entrant {
-  const granted =
-    deadline?.extensions.filter(({ submission }) => submission === entrant.id).map(({ due }) => due) ?? [];
-  const effective = deadline && { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due) };
-  const timed = entrant.attempts.map((attempt) => withTiming(attempt, effective));
-  const attempts = countedAttempts(timed, effective?.latePenalty ?? null);
-  // Some systems list each file of an attempt separately.
-  const leftOut = new Set(timed.filter((one) => !attempts.includes(one)).map(({ timing }) => timing?.submitted)).size;
-  const untimed = attempts.filter(({ timing }) => !timing);
-  const notes = [...(entrant.notes ?? [])];
-  if (effective && effective.due !== deadline.due)
-    notes.push(`Extension until ${describeTime(effective.due, effective.zone)}.`);
-  if (leftOut > 0 && attempts.length > 0) notes.push(`${plural(leftOut, 'attempt')} after the due date left out.`);
-  if (untimed.some(({ isLate }) => isLate))
-    notes.push('Marked as late by the course system, which gives no time: no penalty was applied here.');
-  else if (effective && untimed.length > 0) notes.push('The submission time is unknown.');
+export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, context: TimeContext): Entrant {
+  if (!deadline) return { ...entrant, attempts: entrant.attempts.map((attempt) => withTiming(attempt, undefined)) };
+  const own = ownDeadline(entrant.id, deadline, context.extensions);
+  // If lateness costs nothing, no doubt about a time can change the mark.
+  const isTimeRelevant = own.latePenalty !== 0;
+  // A date up to the due time is neither an extension nor a late submission.
+  const unreadCells = isTimeRelevant ? context.unreadCells.filter((cell) => !isDateUpTo(cell, own)) : [];
+  const timed = entrant.attempts.map((attempt) => {
+    const withTime = withTiming(attempt, own);
+    const doubt = withTime.timing ? dayHold(withTime, own) : untimedHold(attempt, entrant, { ...context, unreadCells });
+    const hold = isTimeRelevant && doubt;
+    return { ...withTime, ...(hold && { hold }) };
+  });
+  const attempts = countedAttempts(timed, own.latePenalty);
+  const isLate = timed.some(({ timing }) => timing?.secondsLate);
+  const doubts = [
+    ...(entrant.holds ?? []),
+    ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
+    // These attempts are not read, so it is unknown whether they matter.
+    ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
+  ];
   const tooLate = attempts.length === 0 ? timed[0]?.timing : undefined;
-  return { ...entrant, attempts, notes, ...(effective && { due: effective.due }), ...(tooLate && { tooLate }) };
+  return {
+    ...entrant,
+    attempts,
+    notes: [...(entrant.notes ?? []), ...describeOwnDeadline(own, deadline), ...describeAttempts(timed, attempts)],
+    due: own.due,
+    ...(doubts.length > 0 && { holds: doubts }),
+    ...(tooLate && { tooLate }),
+  };
+}
+
+function ownDeadline(id: string, deadline: Deadline, extensions: readonly string[]): Deadline {
+  const granted = deadline.extensions.filter(({ submission }) => submission === id).map(({ due }) => due);
+  const { latePenalty } = deadline.penalties?.find(({ submission }) => submission === id) ?? deadline;
+  return { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due), latePenalty };
+}
+
+function isDateUpTo({ text }: UnreadCell, { due, zone }: Deadline): boolean {
+  const time = tryParseTime(text, zone);
+  return time !== null && toInstant(time, zone).toMillis() <= Date.parse(due);
+}
+
+/** A date without a time of day is read as the day's end. That is certain only if its start gives the same mark. */
+function dayHold(attempt: Attempt, deadline: Deadline): Hold | undefined {
+  const { time, timing } = attempt;
+  if (time === null || !timing?.secondsLate) return undefined;
+  const { timing: _, ...untimed } = attempt;
+  const atStart = withTiming({ ...untimed, time: `${time} 00:00:01` }, deadline).timing;
+  const isSame = !atStart || (atStart.secondsLate !== 0 && atStart.penaltyPercent === timing.penaltyPercent);
+  return isSame ? undefined : holds.dayWithoutTime(time);
+}
+
+function untimedHold(
+  { time, isLate }: Attempt,
+  { senders }: Entrant,
+  { unreadCells, expectsTime }: TimeContext,
+): Hold | undefined {
+  if (time !== null) return holds.unreadableTime(time);
+  // Canvas gives no times, but marks late work.
+  if (!isLate && senders.some(({ system }) => system === 'canvas')) return undefined;
+  const date = unreadCells.find(({ text }) => looksLikeDate(text));
+  if (expectsTime) return holds.missingTime();
+  return date && holds.possibleTime(date);
+}
+
+function describeOwnDeadline(own: Deadline, deadline: Deadline): readonly string[] {
+  return [
+    ...(own.due === deadline.due ? [] : [`Extension until ${describeTime(own.due, own.zone)}.`]),
+    ...(own.latePenalty === deadline.latePenalty ? [] : [`For this submission, late work ${describePenalty(own)}.`]),
+  ];
+}
+
+function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[]): readonly string[] {
+  const leftOut = counted.length > 0 ? all.filter((one) => !counted.includes(one)) : [];
+  // Some systems list each file of an attempt separately.
+  const count = new Set(leftOut.map(({ timing }) => timing?.submitted)).size;
+  const what = leftOut[0]?.isAssignmentFolder ? leftOut.map(({ name }) => name).join(', ') : plural(count, 'attempt');
+  const notes = count > 0 ? [`${what} after the due date left out.`] : [];
+  const untimed = counted.filter(({ timing, hold }) => !timing && !hold);
+  if (untimed.some(({ isLate }) => isLate))
+    return [...notes, 'Marked as late by the course system, which gives no time: no penalty was applied here.'];
+  return untimed.length > 0 ? [...notes, 'The submission time is unknown.'] : notes;
 }
 
 function later(a: string, b: string): string {
@@ -69,7 +142,7 @@ function countedAttempts(attempts: readonly Attempt[], latePenalty: number | nul
 }
 
 function withTiming(attempt: Attempt, deadline: Deadline | undefined): Attempt {
-  const { at } = attempt;
+  const at = attempt.time === null ? null : tryParseTime(attempt.time, deadline?.zone);
   if (!at) return attempt;
   if (!deadline) {
     const submitted = at.zone === null ? at.local : toIso(toInstant(at, at.zone));
@@ -77,7 +150,9 @@ function withTiming(attempt: Attempt, deadline: Deadline | undefined): Attempt {
   }
   const time = toInstant(at, deadline.zone).setZone(deadline.zone);
   const secondsLate = Math.max(0, (time.toMillis() - Date.parse(deadline.due)) / 1000);
-  const penaltyPercent = Math.min(100, Math.ceil(secondsLate / DAY_SECONDS) * (deadline.latePenalty ?? 0));
+  // Calendar days, like those of an extension, so that a clock change doesn't start another.
+  const { days } = time.diff(DateTime.fromISO(deadline.due, { zone: deadline.zone }), 'days');
+  const penaltyPercent = Math.min(100, Math.max(0, Math.ceil(days)) * (deadline.latePenalty ?? 0));
   return { ...attempt, timing: { submitted: toIso(time), secondsLate, penaltyPercent } };
 }
 
@@ -86,11 +161,28 @@ export function formatLateness(seconds: number): string {
   return Duration.fromObject({ seconds }, { locale: 'en-US' }).toFormat('h:mm:ss');
 }
 
+/** Moves the extensions and penalties of renamed students to their submissions, by the course system's id. */
+export function followRenames(deadline: Deadline, entrants: readonly Entrant[]): Deadline {
+  const follow = <Setting extends { readonly submission: string }>(setting: Setting): Setting => {
+    if (entrants.some(({ id }) => id === setting.submission)) return setting;
+    const number = /_(\d+)$/.exec(setting.submission)?.[1] ?? '';
+    const [only, another] = entrants.filter(({ senders }) => senders.some(({ ids }) => ids.includes(number)));
+    return only && !another ? { ...setting, submission: only.id } : setting;
+  };
+  const { extensions, penalties } = deadline;
+  return { ...deadline, extensions: extensions.map(follow), ...(penalties && { penalties: penalties.map(follow) }) };
+}
+
 /** Sentences that say how the deadline was understood. */
-export function describeDeadline({ due, zone, latePenalty, extensions }: Deadline): readonly string[] {
-  const late = latePenalty === null ? 'is not graded' : `loses ${latePenalty}% per started day`;
+export function describeDeadline(deadline: Deadline): readonly string[] {
+  const { due, zone, extensions, penalties = [] } = deadline;
   return [
-    `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${late}.`,
+    `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${describePenalty(deadline)}.`,
     ...extensions.map((one) => `Extension for ${one.submission}: until ${describeTime(one.due, zone)}.`),
+    ...penalties.map((one) => `Late work of ${one.submission} ${describePenalty(one)}.`),
   ];
+}
+
+function describePenalty({ latePenalty }: Pick<Deadline, 'latePenalty'>): string {
+  return latePenalty === null ? 'is not graded' : `loses ${latePenalty}% per started day`;
 }

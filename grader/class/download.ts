@@ -2,11 +2,13 @@ import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { compareTexts } from './compare-texts.ts';
 import { copyNumber } from './copy-number.ts';
-import type { WrittenTime } from './dates.ts';
+import { tryParseTime } from './dates.ts';
 import { groupBy } from './group-by.ts';
+import type { Hold } from './holds.ts';
 import type { Sender } from './identify.ts';
-import { feedbackName, parseSystemNames, type SystemName } from './system-names.ts';
-import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords } from './system-records.ts';
+import { feedbackName, parseSystemNames, type RosterFit, type SystemName } from './system-names.ts';
+import { mayContainWork } from './unread-files.ts';
+import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords, type AssignmentFolder } from './system-records.ts';
 
 /** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
 export interface Attempt {
@@ -16,12 +18,18 @@ export interface Attempt {
   readonly kind: 'folder' | 'zip' | 'file';
   /** The name that the student gave the file. */
   readonly file?: string;
-  /** The submission time according to the course system; null if it gives none. */
-  readonly at: WrittenTime | null;
+  /** The submission time as the course system wrote it; null if it gives none. */
+  readonly time: string | null;
+  /** It is one of several assignments' folders, so a later one is not a resubmission. */
+  readonly isAssignmentFolder?: boolean;
+  /** The name under which the course system accepts feedback for it in a bulk upload. */
+  readonly feedbackFile?: string;
   /** The course system has marked it as late. */
   readonly isLate: boolean;
   /** Set by `applyDeadline` if the time is known. */
   readonly timing?: SubmissionTiming;
+  /** Set by `applyDeadline` if it isn't, and that matters. */
+  readonly hold?: Hold;
 }
 
 /** An attempt's submission time and late penalty. */
@@ -42,8 +50,9 @@ export interface Entrant {
   readonly group?: string;
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
-  /** The name under which the course system accepts feedback in a bulk upload. */
-  readonly feedbackFile?: string;
+  /** Doubts that concern all its authors. */
+  readonly holds?: readonly Hold[];
+  readonly isTimeFromRoster?: boolean;
   /** Remarks for both the student and the instructor. */
   readonly notes?: readonly string[];
   /** The due time with any extension, in ISO form. */
@@ -73,6 +82,7 @@ interface Entry {
   readonly systemName: SystemName | undefined;
   /** The authors according to the course system's metadata file, if any. */
   readonly recordedSenders: readonly Sender[] | undefined;
+  readonly assignments: readonly AssignmentFolder[] | undefined;
 }
 
 const ID_LENGTH_MAX = 120;
@@ -86,10 +96,17 @@ const RESERVED = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 const FORBIDDEN = /[<>:"/\\|?*]|[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFD]/u;
 
 /** Lists the submissions in a folder, sorted by id. `files` are the names of the tasks' files. */
-export async function readDownload(downloadFolder: string, files: readonly string[] = []): Promise<Download> {
+export async function readDownload(
+  downloadFolder: string,
+  files: readonly string[] = [],
+  fit?: RosterFit,
+): Promise<Download> {
   const folder = await skipWrapperFolder(downloadFolder);
   const contents = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !IGNORED.test(name));
-  const systemNames = parseSystemNames(contents.map(({ name }) => name));
+  const systemNames = parseSystemNames(
+    contents.map(({ name }) => name),
+    fit,
+  );
   const plainFolders = contents.filter((one) => one.isDirectory() && !systemNames.has(one.name));
   const records = await readSystemRecords(
     folder,
@@ -103,30 +120,51 @@ export async function readDownload(downloadFolder: string, files: readonly strin
       refused.push({ name, why: `is ${entry.isSymbolicLink() ? 'a symbolic link' : 'neither a folder nor a file'}` });
       continue;
     }
-    const kind = entry.isDirectory() ? 'folder' : /\.zip$/i.test(name) ? 'zip' : 'file';
+    const kind = kindOf(name, entry.isDirectory());
     const systemName = systemNames.get(name);
     const parsedName = systemName ?? splitFileName(name, files);
     const id = parsedName?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
     const why = kind === 'file' && !parsedName ? describeStrayFile(name, files) : idProblem(id);
     const record = records.get(name);
+    const feedbackFile = systemName && feedbackName(systemName);
     const attempt: Attempt = {
       name,
       path: join(folder, name),
       kind,
-      at: record?.at ?? systemName?.at ?? null,
+      time: record?.time ?? systemName?.time ?? null,
       isLate: systemName?.isLate ?? false,
       ...(parsedName?.file != null && { file: parsedName.file }),
+      ...(feedbackFile !== undefined && { feedbackFile }),
     };
     const [copy = 0] = files.flatMap((file) => copyNumber(attempt.file ?? '', file) ?? []);
-    if (why === null) entries.push({ id, attempt, copy, systemName, recordedSenders: record?.senders });
+    if (why === null)
+      entries.push({
+        id,
+        attempt,
+        copy,
+        systemName,
+        recordedSenders: record?.senders,
+        assignments: record?.assignments,
+      });
     else refused.push({ name, why });
   }
   return groupAttempts(entries, refused);
 }
 
+function kindOf(name: string, isFolder: boolean): Attempt['kind'] {
+  return isFolder ? 'folder' : /\.zip$/i.test(name) ? 'zip' : 'file';
+}
+
+/** Returns a file's name without its extension. */
+export function stemOf(name: string): string {
+  return name.replace(/(?:\.tar)?\.\w{2,4}$/, '');
+}
+
 /** Skips the single folder that some systems and unzip programs put around all submissions. */
 async function skipWrapperFolder(folder: string): Promise<string> {
-  const [only, another] = (await readdir(folder)).filter((name) => !IGNORED.test(name));
+  const [only, another] = (await readdir(folder)).filter(
+    (name) => !IGNORED.test(name) && (mayContainWork(name) || parseSystemNames([name]).size > 0),
+  );
   if (only === undefined || another !== undefined || parseSystemNames([only]).size > 0) return folder;
   const inner = join(folder, only);
   if (!(await lstat(inner).catch(() => null))?.isDirectory()) return folder;
@@ -183,24 +221,42 @@ function groupAttempts(entries: readonly Entry[], refused: readonly RefusedEntry
 
 function compareEntries(a: Entry, b: Entry): number {
   return (
-    compareTexts(a.attempt.at?.local ?? '', b.attempt.at?.local ?? '') ||
+    compareTimes(a.attempt, b.attempt) ||
     (a.systemName?.order ?? 0) - (b.systemName?.order ?? 0) ||
     a.copy - b.copy ||
     compareTexts(a.attempt.name, b.attempt.name)
   );
 }
 
+function compareTimes(a: Attempt, b: Attempt): number {
+  // Parsing is slow, and most students have one attempt or one time.
+  if (a.time === b.time) return 0;
+  return compareTexts(tryParseTime(a.time ?? '')?.local ?? '', tryParseTime(b.time ?? '')?.local ?? '');
+}
+
+/** Splits a folder in nbgrader's layout into its assignments, which have separate times. */
+function attemptsOf({ attempt, assignments }: Entry): readonly Attempt[] {
+  const folders = assignments?.map(({ name, isFolder, time }) => ({
+    ...attempt,
+    name: `${attempt.name}/${name}`,
+    path: join(attempt.path, name),
+    kind: kindOf(name, isFolder),
+    file: name,
+    time,
+    isAssignmentFolder: true,
+  }));
+  return folders?.sort((a, b) => compareTimes(a, b) || compareTexts(a.name, b.name)) ?? [attempt];
+}
+
 function toEntrant(entries: readonly Entry[]): Entrant {
   const { id, systemName, recordedSenders } = entries[0] as Entry;
   const name = recordedSenders?.map((sender) => sender.name).join(' & ') ?? systemName?.name ?? id;
   const { system = null, number = null } = systemName ?? {};
-  const feedbackFile = entries.flatMap((entry) => (entry.systemName && feedbackName(entry.systemName)) ?? []).at(-1);
   return {
     id,
     senders: recordedSenders ?? [number === null ? { system, name: id, ids: [] } : { system, name, ids: [number] }],
     ...(name !== id && { name }),
-    attempts: entries.map(({ attempt }) => attempt),
-    ...(feedbackFile !== undefined && { feedbackFile }),
+    attempts: entries.flatMap(attemptsOf),
   };
 }
 

@@ -1,18 +1,23 @@
 import { readdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Zip, ZipDeflate } from 'fflate';
+import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { formats, type Format } from '../report/formats/formats.ts';
 import { escapeText } from '../support/escape.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../report/html/page.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { toRunResults, type ClassResults } from './class-results.ts';
+import type { ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';
-import { markOf, roundPoints } from './marks.ts';
+import type { MarkedDecision } from './decision.ts';
+import { groupBy } from './group-by.ts';
+import { roundPoints } from './marks.ts';
 import { putFile } from './put-file.ts';
 import type { StoredSubmission } from './stored.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
 const REPORT = 'report.html';
+/** A fixed local time gives the same bytes on every run and in every zone. */
+const ZIP_TIME = '2000-01-01T12:00:00';
 
 /**
  * Writes each submission's reports to `students/<id>/`, and a zip of them for bulk upload to the course system. Every
@@ -21,20 +26,23 @@ const REPORT = 'report.html';
 export async function writeFeedback(
   root: string,
   out: string,
-  { submissions }: ClassResults,
+  results: ClassResults,
   requestedFormats: readonly Format[],
 ): Promise<void> {
+  const { submissions } = results;
+  const rows = rowsBySubmission(results);
+  const uploads = feedbackUploads(results);
   const chunks: Uint8Array[] = [];
   const zip = new Zip((error, chunk) => {
     if (error) throw error;
     chunks.push(chunk);
   });
   for (const submission of submissions) {
-    const { id, tasks, feedbackFile } = submission;
+    const { id, tasks } = submission;
     const folder = join(out, 'students', id);
     const result = toRunResults(submission);
     const render = (format: PageFormat): Promise<string> =>
-      renderFeedback(format, result, root, addresseeOf(submission));
+      renderFeedback(format, result, root, addresseeOf(submission, rows.get(id) ?? []));
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
     const existing = await readdir(folder);
@@ -43,8 +51,9 @@ export async function writeFeedback(
       if (format.name === 'markdown') await putFile(file, await render('markdown'));
       else await putFile(file, tasks.length === 0 ? null : await format.write({ result, root }));
     }
-    if (feedbackFile !== undefined)
-      addToZip(zip, feedbackFile, feedbackFile.endsWith('.md') ? await render('markdown') : page);
+    const upload = uploads.get(id);
+    if (upload?.endsWith('.zip')) addToZip(zip, upload, zipSync({ [REPORT]: Buffer.from(page) }, { mtime: ZIP_TIME }));
+    else if (upload) addToZip(zip, upload, Buffer.from(upload.endsWith('.md') ? await render('markdown') : page));
   }
   const isEmpty = chunks.length === 0;
   zip.end();
@@ -52,26 +61,59 @@ export async function writeFeedback(
   await removeOtherReports(out, new Set(submissions.map(({ id }) => id)));
 }
 
-function addToZip(zip: Zip, name: string, text: string): void {
+function rowsBySubmission({ rows }: ClassResults): ReadonlyMap<string, readonly ClassRow[]> {
+  return groupBy(rows, ({ submission }) => [submission?.id ?? '']);
+}
+
+/** Returns the names of the reports to upload, by submission. A held or unidentified submission gets none. */
+export function feedbackUploads(results: ClassResults): ReadonlyMap<string, string> {
+  const rows = rowsBySubmission(results);
+  const isDecided = ({ member, decision }: ClassRow): boolean =>
+    decision.kind !== 'held' && (member !== undefined || !results.settings.roster);
+  return new Map(
+    results.submissions.flatMap(({ id, feedbackFile }) =>
+      feedbackFile !== undefined && rows.get(id)?.every(isDecided) ? [[id, feedbackFile] as const] : [],
+    ),
+  );
+}
+
+function addToZip(zip: Zip, name: string, contents: Uint8Array): void {
   const entry = new ZipDeflate(name);
-  // A fixed local time gives the same bytes on every run and in every zone.
-  entry.mtime = '2000-01-01T12:00:00';
+  entry.mtime = ZIP_TIME;
   zip.add(entry);
-  entry.push(Buffer.from(text), true);
+  entry.push(contents, true);
 }
 
 /** Returns the student's name and the personal remarks to show in their report. */
-function addresseeOf(submission: StoredSubmission): Addressee {
-  const { id, name = id, problem, tasks, tooLate, notes = [] } = submission;
-  const { points, rawPoints } = markOf(submission);
-  const lines = [
-    ...(tooLate ? [`Not graded: it was submitted at ${tooLate.submitted}, after the due date.`] : []),
-    ...(tasks.length === 0 && !tooLate ? [`Not graded: ${problem ?? 'it has no file for the assigned tasks.'}`] : []),
-    ...(points === rawPoints ? [] : [`Your mark is ${points} points: ${rawPoints} before the late penalty.`]),
-    ...latenessNotes(submission),
-    ...notes,
-  ];
+function addresseeOf(submission: StoredSubmission, rows: readonly ClassRow[]): Addressee {
+  const { id, name = id, notes = [] } = submission;
+  const lines = [...describeDecisions(submission, rows), ...latenessNotes(submission), ...notes];
   return { name: escapeText(name), notes: lines.map(escapeText) };
+}
+
+/** The authors of a submission have the same points, but one of them may be held or excused. */
+function describeDecisions({ tooLate }: StoredSubmission, rows: readonly ClassRow[]): readonly string[] {
+  const decisions = rows.map(({ decision }) => decision);
+  // The reason for a hold may name other students.
+  if (decisions.some(({ kind }) => kind === 'held'))
+    return ['There is no mark yet: your instructor has to check something about this submission first.'];
+  const decision = decisions.find((one) => one.kind === 'marked' && !one.entry?.isFixed) ?? decisions[0];
+  if (decision?.kind === 'marked') return describeMark(decision);
+  if (tooLate) return [`Not graded: it was submitted at ${tooLate.submitted}, after the due date.`];
+  return decision?.kind === 'nothing submitted' ? [`Not graded: ${decision.why}`] : [];
+}
+
+function describeMark({ points, rawPoints, entry }: MarkedDecision): readonly string[] {
+  if (!entry)
+    return points === rawPoints ? [] : [`Your mark is ${points} points: ${rawPoints} before the late penalty.`];
+  if (entry.isFixed)
+    return ['This result was not entered in the gradebook, where you are excused or your mark is locked.'];
+  const steps = [
+    `The tests gave ${rawPoints} of ${entry.total} points`,
+    ...(points === rawPoints ? [] : [`the late penalty leaves ${points}`]),
+    ...(entry.total === entry.maximum ? [] : [`the gradebook scales that to ${entry.maximum}`]),
+  ];
+  return [`Your mark is ${entry.mark} of ${entry.maximum}.${steps.length > 1 ? ` ${steps.join('; ')}.` : ''}`];
 }
 
 /** A sentence for each task that was graded although it was late. */

@@ -22,8 +22,8 @@ export interface FoundFiles {
   readonly others: readonly string[];
   /** Why no file can be graded, or null. */
   readonly problem: string | null;
-  /** Set if a limit ended the search, so that files may have been missed. */
-  readonly note?: string;
+  /** Set if files may have been missed: all of them, or some if a limit ended the search. */
+  readonly unsearched?: { readonly problem: string; readonly isPartial: boolean };
 }
 
 /** The expected entries of the workbook's root folder and of its `tasks` folder. */
@@ -51,9 +51,12 @@ export async function findFiles(
 ): Promise<FoundFiles> {
   const { folders, limit } = await listFolders(tree);
   const found = findInFolders(folders, tasks, workbookNames);
-  return found.files.length === 0 && limit !== null
-    ? { ...found, problem: limit }
-    : { ...found, ...(limit !== null && { note: limit }) };
+  if (limit === null || found.unsearched) return found;
+  return {
+    ...found,
+    problem: found.files.length === 0 ? limit : null,
+    unsearched: { problem: limit, isPartial: true },
+  };
 }
 
 function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workbookNames: WorkbookNames): FoundFiles {
@@ -61,11 +64,8 @@ function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workb
   const [top, another] = workbookRoots;
   if (another) {
     const names = workbookRoots.map(({ path }) => path.join('/')).sort();
-    return {
-      files: [],
-      others: [],
-      problem: `It has several folders that contain \`${TASKS}\`: ${names.join(', ')}. Keep only the one to grade.`,
-    };
+    const problem = `It has several folders that contain \`${TASKS}\`: ${names.join(', ')}.`;
+    return { files: [], others: [], problem, unsearched: { problem, isPartial: false } };
   }
   if (top) return findInWorkbook(folders, top, tasks, workbookNames);
   const files = folders.flatMap((folder) => {
@@ -77,7 +77,8 @@ function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workb
     .flatMap(({ path, names }) => names.map((name) => [...path, name].join('/')))
     .filter((path) => !used.has(path));
   const isFolder = (path: string): boolean => folders.some((one) => one.path.join('/') === path);
-  const expectedFolders = [ELECTIVES, ...tasks.map(({ id }) => id)];
+  // What lies beside a task's file in its own folder is reported with that file.
+  const expectedFolders = [ELECTIVES, ...files.map(({ task }) => task.id)];
   const topLevelNames = folders[0]?.names ?? [];
   return {
     files,
@@ -131,9 +132,15 @@ function findInWorkbook(
       .filter((name) => name !== ELECTIVES && !workbookNames.tasks.includes(name))
       .map((name) => `${TASKS}/${name}`),
   ].filter((name) => !misplaced.some(({ path }) => path.slice(top.path.length).join('/') === name));
+  // What lies beside the folders around the workbook.
+  const outside = folders
+    .filter(({ path }) => path.length < top.path.length && path.every((name, i) => name === top.path[i]))
+    .flatMap(({ path, names }) =>
+      names.filter((name) => name !== top.path[path.length]).map((name) => [...path, name].join('/')),
+    );
   return {
     files,
-    others,
+    others: [...others, ...outside],
     problem:
       files.length > 0
         ? null

@@ -46,7 +46,7 @@ export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: stri
  * the downloaded files are stored.
  */
 export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
-  return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
+  return hashOf([tasks, entrant, attempts.map(({ name, timing, hold }) => [name, timing, hold])]);
 }
 
 function hashOf(value: unknown): string {

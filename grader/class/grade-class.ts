@@ -164,7 +164,7 @@ async function openSubmission(
 ): Promise<PendingSubmission> {
   // Unassigned numbered tasks are read too, because an assigned task may run their code.
   const relevant = tasks.filter(({ id }) => !isElective(id) || chosen.includes(id));
-  const submission = await readSubmission(entrant, relevant, known);
+  const submission = await readSubmission(entrant, relevant, known, chosen);
   const stored = await readStored(out, entrant.id);
   const files = tasks.flatMap((one) => {
     const file = submission.tasks.get(one.id);
@@ -183,11 +183,16 @@ async function openSubmission(
     if (earlier) job.result ??= earlier.result;
     return [{ ...rest, job }];
   });
-  const { senders: _, attempts, notes: entrantNotes = [], ...identity } = entrant;
+  const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
   const notes = [...entrantNotes, ...submission.notes];
+  const holds = [...entrantHolds, ...submission.holds];
+  const feedbackFile = [...attempts, ...submission.uploads].findLast((one) => one.feedbackFile)?.feedbackFile;
   const metadata = {
     ...identity,
+    ...(feedbackFile !== undefined && { feedbackFile }),
     ...(notes.length > 0 && { notes }),
+    ...(holds.length > 0 && { holds }),
+    uploads: submission.uploads.map(({ name }) => name),
     ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
     // Lets a later run detect that the names, attempts or deadline have changed.
     entrantPrint: fingerprintEntrant(entrant, chosen),

@@ -1,144 +1,116 @@
 import Papa from 'papaparse';
 import { plural } from '../support/plural.ts';
-import { maxPointsOf } from '../results/total-points.ts';
-import { hasTaskSelection } from './describe-settings.ts';
-import { UsageError } from '../support/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
-import { classRows } from './class-rows.ts';
+import { describeRow, type ClassRow } from './class-rows.ts';
+import { uploadedEntry, type GradebookEntry } from './decision.ts';
 import { sortAndTruncate } from './find-files.ts';
-import { markOf, roundPoints } from './marks.ts';
-import { exportingSystem, findColumns, isPointsPossible, nameKey, type RosterTable } from './roster-table.ts';
-import type { Roster } from './settings.ts';
+import { parseNumber, readCell, type MarkColumn } from './gradebook-column.ts';
+import { findColumns, isPointsPossible, nameKey } from './roster-table.ts';
 
 /*
- * Fills marks into a gradebook exported from Canvas or Moodle, so that it can be imported again. The format follows
- * their importers: lib/gradebook_importer.rb in Canvas, and mod/assign/feedback/offline in Moodle. Both take
- * comma-separated UTF-8 with their own headings and ids. In Canvas an empty cell erases a mark, so a cell for which
- * there is no mark keeps its value.
+ * Writes the marks in a form that Canvas or Moodle imports. The format follows their importers:
+ * lib/gradebook_importer.rb in Canvas, and mod/assign/feedback/offline in Moodle. An import overwrites every cell in the
+ * file, and in Canvas an empty cell erases a mark, so the file has no other cells than the importer requires.
  */
 
 export const GRADEBOOK_FILE = 'upload/gradebook.csv';
 
 export interface Gradebook {
-  /** Null if the gradebook can't be filled in. */
+  /** Null if there is nothing to import. */
   readonly csv: string | null;
   /** What was filled in, or why nothing was. */
   readonly summary: string;
 }
 
-type MarkColumn = { readonly column: number; readonly maximum: string } | { readonly problem: string };
+/** Canvas's own columns, in the order in which its importer expects them. "Section" must follow. */
+const CANVAS_IDENTITY = [
+  'Student',
+  'LastName',
+  'FirstName',
+  'ID',
+  'SIS User ID',
+  'SIS Login ID',
+  'Integration ID',
+  'Root Account',
+];
 
-/** Canvas heads an assignment's column with its title and id: `Week 3 (77)`. */
-const ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
-/** Canvas's marks for "excused" and "not assigned". */
-const EXEMPT = /^(?:EX|N\/A)$/i;
-const NO = /^(?:no|nein|non)$/i;
-
-/**
- * Finds the column for the marks; null if the roster is not a gradebook. Throws a UsageError unless `--column`, if
- * given, matches exactly one column.
- */
-export function findMarkColumn({ table, column }: Roster): MarkColumn | null {
-  const system = exportingSystem(table);
-  if (system === 'canvas') return canvasMarkColumn(table, column);
-  if (column !== null) throw new UsageError('--column needs a Canvas gradebook export as --people.');
-  return system === 'moodle' ? moodleMarkColumn(table) : null;
-}
-
-function canvasMarkColumn({ header, rows }: RosterTable, wanted: string | null): MarkColumn {
-  const assignments = header.flatMap((heading, column) => {
-    const { title = '', id } = ASSIGNMENT.exec(heading.trim())?.groups ?? {};
-    return id === undefined ? [] : [{ heading, column, keys: [heading, title, id].map(nameKey) }];
-  });
-  const [only, another] = assignments.filter(({ keys }) => wanted === null || keys.includes(nameKey(wanted)));
-  if (only && !another) return { column: only.column, maximum: rows.find(isPointsPossible)?.[only.column] ?? '' };
-  const problem =
-    assignments.length === 0
-      ? 'The export has no assignment. Publish it in Canvas, and export again.'
-      : `Choose the assignment with --column: ${assignments.map(({ heading }) => `"${heading}"`).join(', ')}.`;
-  if (wanted === null) return { problem };
-  throw new UsageError(`--column \`${wanted}\` fits ${only ? 'several columns' : 'no column'}. ${problem}`);
-}
-
-function moodleMarkColumn({ header, rows }: RosterTable): MarkColumn {
-  if (findColumns(header, 'scale').length > 0)
-    return { problem: 'The assignment uses a scale. Set its grade type to Point, and download the worksheet again.' };
-  const [maximum = -1] = findColumns(header, 'maximumGrade');
-  // "Note" is French for Grade, but it may also be a column that somebody added.
-  const grades = findColumns(header, 'grade');
-  const column = grades.find((i) => i === maximum - 1) ?? grades.find((i) => nameKey(header[i] ?? '') !== 'note');
-  if (column === undefined) return { problem: 'The worksheet has no Grade column. Download it again.' };
-  return { column, maximum: rows.find((row) => row[maximum])?.[maximum] ?? '' };
-}
-
-/** Returns the roster with the marks filled in, scaled to the assignment's maximum; null if it is not a gradebook. */
-export function fillGradebook(results: ClassResults): Gradebook | null {
-  const { roster, shard, members = [] } = results.settings;
-  const target = roster && !shard ? findMarkColumn(roster) : null;
-  if (!roster || !target) return null;
+/** Returns null if the roster is not a gradebook. */
+export function fillGradebook({ gradebook: target, rows }: ClassResults): Gradebook | null {
+  if (!target) return null;
   const notWritten = (why: string): Gradebook => ({ csv: null, summary: `${GRADEBOOK_FILE} was not written. ${why}` });
   if ('problem' in target) return notWritten(target.problem);
-  const maximum = parseNumber(target.maximum);
-  const total = assignedPoints(results, maximum);
-  if (total === null)
-    return notWritten(
-      `Name the assignment’s tasks with --tasks, so that the marks can be scaled to its ${maximum} points.`,
-    );
 
-  const { header } = roster.table;
-  const rows = roster.table.rows.map((row) => header.map((_, i) => row[i] ?? ''));
-  const decimalMark = /,\d{1,2}$/.test(target.maximum) ? ',' : '.';
-  const [editable = -1] = findColumns(header, 'editable');
-  const keptMarks: string[] = [];
-  let [filled, replaced] = [0, 0];
-  for (const { label, status, member, submission } of classRows(results)) {
-    if (!member) continue;
-    const memberRows = member.rows.map((i) => rows[i] ?? []);
-    const before = memberRows.map((row) => row[target.column]?.trim() ?? '');
-    if (before.some((cell) => EXEMPT.test(cell))) continue;
-    if (status !== 'graded' || !submission || memberRows.some((row) => NO.test(row[editable] ?? ''))) {
-      if (before.some((cell) => parseNumber(cell) > 0)) keptMarks.push(member.name || label);
-      continue;
-    }
-    const mark = roundPoints((markOf(submission).points * (maximum || total)) / total);
-    for (const row of memberRows) row[target.column] = String(mark).replace('.', decimalMark);
-    filled += 1;
-    if (before.some((cell) => cell !== '' && parseNumber(cell) !== mark)) replaced += 1;
-  }
-  const facts = [
-    `${plural(filled, 'mark')} in "${header[target.column]}"`,
-    ...(maximum && maximum !== total ? [`scaled from ${total} to ${maximum} points`] : []),
-    ...(replaced > 0 ? [`${plural(replaced, 'different mark')} replaced`] : []),
-    ...(filled < members.length ? [`${plural(members.length - filled, 'student')} left unchanged`] : []),
+  const members = rows.filter(({ member }) => member);
+  const uploads = members.flatMap((row) => {
+    const entry = uploadedEntry(row.decision);
+    return entry ? [{ row, entry }] : [];
+  });
+  const unchanged = members.filter(({ decision }) => !uploadedEntry(decision));
+  const kept = unchanged.filter(({ member }) => member && parseNumber(readCell(target, target.total, member).previous));
+  const replaced = uploads.flatMap(({ row, entry }) =>
+    replacesMark(entry) ? [`${describeRow(row)} (${entry.previous} → ${entry.mark})`] : [],
+  );
+  const details = [
+    ...(replaced.length > 0 ? [`It replaces the marks of ${replaced.sort().join(', ')}.`] : []),
+    ...(kept.length > 0 ? [`An earlier mark remains for ${sortAndTruncate(kept.map(describeRow)).join(', ')}.`] : []),
   ];
-  const kept = keptMarks.length > 0 ? ` An earlier mark remains for ${sortAndTruncate(keptMarks).join(', ')}.` : '';
-  return { csv: toCsv({ ...roster.table, rows }), summary: `${GRADEBOOK_FILE}: ${facts.join(', ')}.${kept}` };
+  if (uploads.length === 0) return notWritten(['There is no mark to import.', ...details].join(' '));
+  const facts = [
+    `${plural(uploads.length, 'mark')} in "${target.table.header[target.column]}"`,
+    ...(target.maximum === target.total ? [] : [`scaled from ${target.total} to ${target.maximum} points`]),
+    ...(unchanged.length > 0 ? [`${plural(unchanged.length, 'student')} left unchanged`] : []),
+  ];
+  return { csv: toCsv(target, uploads), summary: [`${GRADEBOOK_FILE}: ${facts.join(', ')}.`, ...details].join(' ') };
 }
 
-/** The points that stand for a full mark; null if it is unknown which tasks were assigned. */
-function assignedPoints(
-  { settings, tasks: attemptedTasks, workbookTasks: all }: ClassResults,
-  maximum: number,
-): number | null {
-  const chosen = maxPointsOf(all.filter(({ id }) => settings.tasks.includes(id)));
-  if (hasTaskSelection(settings, all) || attemptedTasks.length === settings.tasks.length || !maximum) return chosen;
-  return [chosen, maxPointsOf(attemptedTasks)].includes(maximum) ? maximum : null;
+function replacesMark({ previous, mark }: GradebookEntry): boolean {
+  return previous !== '' && parseNumber(previous) !== mark;
 }
 
-/** Reads `1,000.00` and `1.000,00` alike; 0 for anything that is not a number. */
-function parseNumber(text: string): number {
-  return Number(text.replaceAll(/[.,\s](?=\d{3}[.,])/g, '').replace(',', '.')) || 0;
-}
-
-function toCsv(table: RosterTable): string {
-  const { header, rows } = table;
-  // Canvas would offer to create an assignment for each column that was added for the grader.
-  const added = exportingSystem(table) === 'canvas' ? findColumns(header, 'extension', 'group', 'submitted') : [];
-  const kept = [header, ...rows].filter((row) => row.some((cell) => cell.trim() !== ''));
+function toCsv(
+  target: MarkColumn,
+  uploads: readonly { readonly row: ClassRow; readonly entry: GradebookEntry }[],
+): string {
+  const { table, column, decimalMark } = target;
+  const marks = new Map(
+    uploads.flatMap(({ row, entry }) => row.member?.rows.map((i) => [i, entry.mark] as const) ?? []),
+  );
+  const rows = table.rows.flatMap((row, i) => {
+    const mark = marks.get(i);
+    if (mark === undefined) return isPointsPossible(row) ? [row] : [];
+    return [table.header.map((_, j) => (j === column ? String(mark).replace('.', decimalMark) : (row[j] ?? '')))];
+  });
+  const columns = target.system === 'canvas' ? canvasColumns(target) : moodleColumns(target);
   // Students choose their names, and a spreadsheet would run one that is a formula. A lone "-" is Moodle's empty date.
   const escapeFormulae = /^\s*(?:=|[+@-][^\s]*[(|])/;
-  return `${Papa.unparse(
-    kept.map((row) => row.filter((_, i) => !added.includes(i))),
-    { escapeFormulae },
-  )}\r\n`;
+  const lines = [
+    columns.map(({ heading }) => heading),
+    ...rows.map((row) => columns.map(({ index }) => row[index] ?? '')),
+  ];
+  return `${Papa.unparse(lines, { escapeFormulae })}\r\n`;
+}
+
+interface UploadedColumn {
+  readonly heading: string;
+  /** The position in the export; -1 for a required column that it lacks. */
+  readonly index: number;
+}
+
+function canvasColumns({ table: { header }, column }: MarkColumn): readonly UploadedColumn[] {
+  const named = (heading: string): UploadedColumn => ({
+    heading,
+    index: header.map(nameKey).indexOf(nameKey(heading)),
+  });
+  return [
+    ...CANVAS_IDENTITY.map(named).filter(({ index }) => index >= 0),
+    named('Section'),
+    { heading: header[column] ?? '', index: column },
+  ];
+}
+
+/** Moodle compares the time of the last grading with its own, to protect newer marks. The name is for the reader. */
+function moodleColumns({ table: { header }, column }: MarkColumn): readonly UploadedColumn[] {
+  return [...findColumns(header, 'systemId', 'name', 'gradedAt'), column]
+    .sort((a, b) => a - b)
+    .map((index) => ({ heading: header[index] ?? '', index }));
 }

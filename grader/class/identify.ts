@@ -21,6 +21,8 @@ export interface Identification {
   readonly people: readonly Person[];
   /** The group for which Moodle says the work was submitted. */
   readonly team?: string;
+  /** What the identification rests on, if not on an id, a name or a login. */
+  readonly evidence?: string;
   readonly warning?: string;
 }
 
@@ -46,10 +48,15 @@ export function createIdentifier(
       sender.ids.length > 0
         ? identifyByIds(index, sender, trusted.has(sender.system))
         : identifyByLabel(index, sender, prefixes.get(String(sender.system)) ?? new Map());
-    const isDoubtful =
-      findByIds(index, sender).length === 0 && found.people.some(({ name }) => haveOtherAccents(name, sender.name));
+    if (findByIds(index, sender).length > 0) return { evidence: 'the id', ...found };
+    const isDoubtful = found.people.some(({ name }) => haveOtherAccents(name, sender.name));
     return isDoubtful ? asGuess(found, 'a name with other accents') : found;
   };
+}
+
+/** Whether Canvas has replaced the author's name for anonymous grading. */
+export function isAnonymous({ system, ids }: Sender): boolean {
+  return system === 'canvas' && ids.length === 0;
 }
 
 /** Systems drop accents, but don't change them: Hưng and Hùng are different names. */
@@ -69,12 +76,15 @@ function findByIds(index: PeopleIndex, { system, ids }: Sender): readonly Person
 function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolean): Identification {
   const { system, ids } = sender;
   const byId = findByIds(index, sender);
-  const members = index.byName(sender.name).length > 0 || system === 'gradescope' ? [] : index.byGroup(sender.name);
+  const groups =
+    index.byName(sender.name).length > 0 || system === 'gradescope' ? [] : index.groupsNamed(sender.name, system);
   // After a group's name, Canvas puts one member's id, and Moodle the group's own id.
-  if (members.length > 0)
-    return system === 'canvas' && areIdsTrusted && intersect(byId, members).length < byId.length
-      ? contradiction(sender, byId, members)
-      : { kind: 'match', people: members };
+  if (groups.length > 0 && (system !== 'canvas' || !areIdsTrusted || byId.length === 0))
+    return matchGroup(sender.name, groups);
+  if (groups.length > 0) {
+    const confirmed = groups.filter((members) => intersect(byId, members).length === byId.length);
+    return confirmed.length > 0 ? matchGroup(sender.name, confirmed) : contradiction(sender, byId, groups.flat());
+  }
 
   const { name, team } = system === 'moodle' ? splitTeam(index, sender.name, byId) : { name: sender.name };
   const byName = index.byName(name);
@@ -86,8 +96,9 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
     return contradiction(sender, byId, byName);
   const [owner] = byId;
   if (owner) {
-    if (byName.length > 0 || !owner.name || !name || PARTICIPANT.test(name + ids.join())) return matchWithTeam(byId);
-    // Moodle's group ids overlap with its participant numbers, so there a part of the name must agree.
+    // Moodle's group ids overlap with its participant numbers, so there the name must not be a group's.
+    const isNameless = !owner.name && !(system === 'moodle' && index.hasGroups);
+    if (byName.length > 0 || isNameless || !name || PARTICIPANT.test(name + ids.join())) return matchWithTeam(byId);
     const isRenamed =
       system === 'moodle'
         ? areIdsTrusted && name.split(' ').some((word) => index.byNamePart(word).includes(owner))
@@ -176,9 +187,9 @@ function lookUpLabel(index: PeopleIndex, label: string, system: CourseSystem | n
   const people = firstNonEmpty(intersect(byId, byName), [
     ...new Set([...firstNonEmpty(byId, index.byLooseId(label)), ...byName]),
   ]);
-  const members = index.byGroup(label);
-  if (members.length > 0 && people.length === 0) return { kind: 'match', people: members };
-  return matchOne(label, [...new Set([...people, ...members])]);
+  const groups = index.groupsNamed(label, system);
+  if (groups.length > 0 && people.length === 0) return matchGroup(label, groups);
+  return matchOne(label, [...new Set([...people, ...groups.flat()])]);
 }
 
 /** Every way to read a label as a prefix followed by someone on the roster, such as `week-3-` and `ada`. */
@@ -215,7 +226,7 @@ function findPrefixes(index: PeopleIndex, senders: readonly Sender[]): ReadonlyM
 
 function matchOne(label: string, people: readonly Person[]): Identification {
   if (people.length === 1) return { kind: 'match', people };
-  if (people.length === 0) return { kind: 'unknown', people, warning: `\`${label}\` is not on the roster.` };
+  if (people.length === 0) return { kind: 'unknown', people, warning: 'The name is not on the roster.' };
   return {
     kind: 'conflict',
     people,
@@ -223,9 +234,19 @@ function matchOne(label: string, people: readonly Person[]): Identification {
   };
 }
 
+function matchGroup(label: string, groups: readonly (readonly Person[])[]): Identification {
+  const people = groups.flat();
+  if (groups.length === 1) return { kind: 'match', people, evidence: 'the group’s name' };
+  return {
+    kind: 'conflict',
+    people,
+    warning: `\`${label}\` fits several groups. Rename the submission to the exact name.`,
+  };
+}
+
 function asGuess(found: Identification, evidence: string): Identification {
   if (found.kind !== 'match') return found;
-  return { ...found, kind: 'guess', warning: `Matched to ${describeAll(found.people)} by ${evidence} only.` };
+  return { ...found, kind: 'guess', evidence, warning: `Matched to ${describeAll(found.people)} by ${evidence} only.` };
 }
 
 function contradiction({ name, ids }: Sender, byId: readonly Person[], byName: readonly Person[]): Identification {

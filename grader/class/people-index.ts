@@ -1,6 +1,7 @@
 import { groupBy } from './group-by.ts';
 import { identifiers, idKey, type Person } from './people.ts';
 import { nameKey } from './roster-table.ts';
+import type { CourseSystem } from './system-names.ts';
 
 type Lookup = (text: string) => readonly Person[];
 
@@ -17,7 +18,11 @@ export interface PeopleIndex {
   readonly byName: Lookup;
   /** By one word of the name. */
   readonly byNamePart: Lookup;
+  /** The members of the group with this name, or of all groups that it fits loosely. */
   readonly byGroup: Lookup;
+  /** The members of each group that a name fits. For Moodle, even `solo` can name a group. */
+  readonly groupsNamed: (text: string, system?: CourseSystem | null) => readonly (readonly Person[])[];
+  readonly hasGroups: boolean;
 }
 
 export function indexPeople(people: readonly Person[]): PeopleIndex {
@@ -25,6 +30,8 @@ export function indexPeople(people: readonly Person[]): PeopleIndex {
     const groups = groupBy(people, (person) => texts(person).map(key));
     return (text) => groups.get(key(text)) ?? [];
   };
+  const inRoster = indexGroups(people, ({ groups }) => groups);
+  const inMoodle = indexGroups(people, ({ groupCells }) => groupCells);
   return {
     bySystemId: index(idKey, ({ systemIds }) => systemIds),
     byId: index(idKey, identifiers),
@@ -32,9 +39,50 @@ export function indexPeople(people: readonly Person[]): PeopleIndex {
     byExactName: index(nameKey, ({ name }) => [name]),
     byName: index(nameKey, ({ name }) => [name, spellOutUmlauts(name)].flatMap(rotations)),
     byNamePart: index(nameKey, ({ name }) => name.split(' ')),
-    // Moodle lists all of a person's groups in one cell.
-    byGroup: index(nameKey, ({ groups }) => groups.flatMap((cell) => [cell, ...cell.split(',')]).flatMap(groupNames)),
+    byGroup: (text) => inRoster(text).flat(),
+    groupsNamed: (text, system) => (system === 'moodle' ? inMoodle : inRoster)(text),
+    hasGroups: people.some(({ groupCells }) => groupCells.length > 0),
   };
+}
+
+/** An exact name wins. Otherwise only letters and digits count, since Canvas and GitHub drop other characters. */
+function indexGroups(
+  people: readonly Person[],
+  cellsOf: (person: Person) => readonly string[],
+): (text: string) => readonly (readonly Person[])[] {
+  // Moodle lists all of a person's groups in one cell.
+  const exact = groupBy(people, (person) =>
+    cellsOf(person)
+      .flatMap((cell) => [cell, ...cell.split(',')])
+      .flatMap(groupNames)
+      .map(groupKey),
+  );
+  const loose = groupBy(exact.keys(), (key) => [nameKey(key)]);
+  return (text) => {
+    const key = groupKey(text);
+    const fitting = exact.has(key) ? [key] : (loose.get(nameKey(key)) ?? []).filter((one) => canBecome(one, key));
+    return fitting.map((one) => exact.get(one) ?? []);
+  };
+}
+
+/** Ignores case, accents and separators, except between digits. Moodle turns `&` into `amp;` in a folder's name. */
+function groupKey(name: string): string {
+  return name
+    .replaceAll(/&?amp;/g, '&')
+    .normalize('NFKD')
+    .replaceAll(/\p{M}/gu, '')
+    .toLowerCase()
+    .replaceAll(/[\s_.-]+/g, '-')
+    .replaceAll(/(?<!\d)-|-(?!\d)/g, '');
+}
+
+/** Whether dropping characters turns a group's key into the other, as `team1-11` into `team111` but not `team11-1`. */
+function canBecome(key: string, shortened: string): boolean {
+  const rest = key[Symbol.iterator]();
+  return Array.from(shortened).every((character) => {
+    for (let next = rest.next(); !next.done; next = rest.next()) if (next.value === character) return true;
+    return false;
+  });
 }
 
 function rotations(name: string): readonly string[] {

@@ -1,13 +1,16 @@
 import { UsageError } from '../support/usage-error.ts';
 import { groupBy } from './group-by.ts';
+import type { UnreadCell } from './holds.ts';
 import {
   findColumns,
+  findUnknownColumns,
   isPointsPossible,
   nameKey,
   PARTICIPANT,
   type ColumnKind,
   type RosterTable,
 } from './roster-table.ts';
+import { looksLikeDate, looksLikeExtension } from './unread-dates.ts';
 
 /** A member of the roster. Missing values are empty. */
 export interface Person {
@@ -21,11 +24,17 @@ export interface Person {
   readonly logins: readonly string[];
   readonly emails: readonly string[];
   readonly groups: readonly string[];
+  /** The group cells, including words such as `solo`, which can be the name of a group in Moodle. */
+  readonly groupCells: readonly string[];
   readonly section: string;
-  readonly extensions: readonly string[];
+  readonly extensions: readonly UnreadCell[];
+  /** Cells of unknown meaning that may be an extension or a submission time. */
+  readonly unreadCells: readonly UnreadCell[];
   /** The course system's submission times, unparsed; at most one for each row. */
   readonly submitted: readonly string[];
   readonly isDraft: boolean;
+  /** The course system says that this person has submitted nothing. */
+  readonly isListedAsAbsent: boolean;
 }
 
 export interface People {
@@ -38,7 +47,12 @@ const NO_GROUP =
   /^(?:\?|#n\/a|#\w+[!?]|0|na|no(?:ne)?|solo|alone|individual|tb[ad]|unassigned|(?:no|not in an?y?|default) (?:group|team|partner)|keine(?: gruppe)?)$/i;
 /** The date in a Moodle status such as "Extension granted until: …", in each supported language. */
 const GRANTED_UNTIL =
-  /(?:exten|verläng|prolong|prórroga|ampliaci)\D*?(?:until|bis|jusqu.au|hasta(?: el)?) ?:? (.+?)(?: -|$)/i;
+  /(?:exten|verläng|prolong|prórroga|amplia)\D*?(?:until|bis|jusqu.au|hasta(?: el)?) ?:? (.+?)(?: -|$)/i;
+const DRAFT = /^(?:Draft|Entwurf|Brouillon|Borrador)/i;
+const NO_SUBMISSION =
+  /^(?:No submission|Not submitted|Missing|Keine Abgabe|Pas de travail remis|Aucun|Sin entrega|No entregado)/i;
+/** A spreadsheet's last rows. */
+const SUMMARY_ROW = /^(?:total|sum|average|mean|median|summe|durchschnitt|moyenne|promedio):?$/i;
 /** Canvas puts these into a row of their own, below the header. */
 const POSTING_POLICY = /^(?:Manual Posting|Muted)/i;
 
@@ -72,7 +86,11 @@ export function readPeople(table: RosterTable): People {
   for (const [i, row] of table.rows.entries()) {
     if (isPointsPossible(row) || ['', headerKey].includes(nameKey(row.join()))) continue;
     const person = readRow(row, i);
-    if (describePerson(person) !== '') listed.push(person);
+    if (SUMMARY_ROW.test(describePerson(person)))
+      warnings.push(
+        `Roster row ${rowNumbers([person])}, "${describePerson(person)}", is not a student, and was skipped.`,
+      );
+    else if (describePerson(person) !== '') listed.push(person);
     else if (!row.some((cell) => POSTING_POLICY.test(cell)))
       warnings.push(`Roster row ${rowNumbers([person])} has no name, id, login or email, and was skipped.`);
   }
@@ -100,43 +118,69 @@ function mergeRows(first: Person, second: Person): Person {
     ...first,
     rows: [...first.rows, ...second.rows],
     groups: [...new Set([...first.groups, ...second.groups])],
+    groupCells: [...new Set([...first.groupCells, ...second.groupCells])],
     extensions: [...first.extensions, ...second.extensions],
+    unreadCells: [...first.unreadCells, ...second.unreadCells],
+    isListedAsAbsent: first.isListedAsAbsent && second.isListedAsAbsent,
     submitted: [...new Set([...first.submitted, ...second.submitted])],
   };
 }
 
 function rowReader(header: readonly string[]): (row: readonly string[], index: number) => Person {
   const columns = new Map<ColumnKind, readonly number[]>();
+  const columnsOf = (kind: ColumnKind): readonly number[] => {
+    const indexes = columns.get(kind) ?? findColumns(header, kind);
+    columns.set(kind, indexes);
+    return indexes;
+  };
+  const unknownColumns = findUnknownColumns(header);
   return (row, index) => {
-    const cells = (kind: ColumnKind, convert = (cell: string, _heading: string): string => cell): readonly string[] => {
-      const indexes = columns.get(kind) ?? findColumns(header, kind);
-      columns.set(kind, indexes);
-      return indexes
-        .map((i) => convert((row[i] ?? '').replaceAll(/\s+/g, ' ').trim(), header[i] ?? ''))
-        .filter((cell) => !EMPTY_CELL.test(cell));
-    };
+    const filled = (indexes: readonly number[]): readonly UnreadCell[] =>
+      indexes
+        .map((i) => ({ heading: header[i]?.trim() ?? '', text: (row[i] ?? '').replaceAll(/\s+/g, ' ').trim() }))
+        .filter(({ text }) => !EMPTY_CELL.test(text));
+    const cells = (kind: ColumnKind): readonly string[] => filled(columnsOf(kind)).map(({ text }) => text);
     const cell = (kind: ColumnKind): string => cells(kind)[0] ?? '';
-    const granted = GRANTED_UNTIL.exec(cell('status'))?.slice(1) ?? [];
+    const statuses = filled(columnsOf('status'));
     return {
       rows: [index],
       name: fullName(cell('name'), cell('firstName'), cell('lastName')),
-      systemIds: cells('systemId', (id) => id.replace(PARTICIPANT, '$<number>')),
+      systemIds: cells('systemId').map((id) => id.replace(PARTICIPANT, '$<number>')),
       ids: cells('id'),
       logins: cells('login'),
       emails: cells('email'),
       groups: cells('group').filter((group) => !NO_GROUP.test(group)),
+      groupCells: cells('group'),
       section: cell('section'),
-      extensions: [...cells('extension', extensionText), ...granted],
-      submitted: cells('submitted').slice(0, 1),
-      isDraft: /^(?:Draft|Entwurf)/i.test(cell('status')),
+      extensions: [...filled(columnsOf('extension')).flatMap(readExtensionCell), ...statuses.flatMap(readGrantedUntil)],
+      unreadCells: [
+        ...filled(unknownColumns).filter((one) => looksLikeDate(one.text) || looksLikeExtension(one)),
+        ...statuses.filter(({ text }) => !GRANTED_UNTIL.test(text) && looksLikeDate(text)),
+      ],
+      // A column that the instructor has added overrides the course system's.
+      submitted: filled(columnsOf('submitted'))
+        .toSorted((a, b) => Number(isAdded(b)) - Number(isAdded(a)))
+        .slice(0, 1)
+        .map(({ text }) => text),
+      isDraft: DRAFT.test(cell('status')),
+      isListedAsAbsent: NO_SUBMISSION.test(cell('status')),
     };
   };
 }
 
+function isAdded({ heading }: UnreadCell): boolean {
+  return nameKey(heading) === 'submissiontime';
+}
+
+function readGrantedUntil({ heading, text: status }: UnreadCell): readonly UnreadCell[] {
+  const text = GRANTED_UNTIL.exec(status)?.[1];
+  return text === undefined ? [] : [{ heading, text }];
+}
+
 /** A bare number takes its unit from a heading such as "Extension (days)". */
-function extensionText(cell: string, heading: string): string {
-  if (/^(?:0|no|none)$/i.test(cell)) return '';
-  return /^[\d.]+$/.test(cell) ? `${cell}${/days|hours/i.exec(heading)?.[0] ?? ''}` : cell;
+function readExtensionCell({ heading, text }: UnreadCell): readonly UnreadCell[] {
+  if (/^(?:0|no|none)$/i.test(text)) return [];
+  return [{ heading, text: /^[\d.]+$/.test(text) ? `${text}${/days|hours/i.exec(heading)?.[0] ?? ''}` : text }];
 }
 
 function fullName(whole: string, first: string, last: string): string {

@@ -1,13 +1,18 @@
-import { UsageError, withContext } from '../support/usage-error.ts';
+import { UsageError } from '../support/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
-import { parseTime, tryParseTime, type WrittenTime } from './dates.ts';
-import { applyDeadline, parseExtension, type Deadline } from './deadline.ts';
-import type { Download, Entrant } from './download.ts';
+import { tryParseTime } from './dates.ts';
+import { applyDeadline, type Deadline } from './deadline.ts';
+import type { Download, Entrant, RefusedEntry } from './download.ts';
 import { fingerprintEntrant } from './fingerprint.ts';
 import { groupBy } from './group-by.ts';
+import { holds } from './holds.ts';
+import { indexPeople } from './people-index.ts';
 import { describePerson, identifiers, readPeople, type Person } from './people.ts';
-import { exportingSystem, findColumns, findUnreadExtensions, type RosterTable } from './roster-table.ts';
+import { readExtensions, type PersonalDates } from './read-extensions.ts';
+import { exportingSystem, findColumns } from './roster-table.ts';
 import type { ClassSettings, Member, Roster } from './settings.ts';
+import type { RosterFit } from './system-names.ts';
+import { extendsName, mayContainWork } from './unread-files.ts';
 
 export interface ClassPlan extends Pick<
   ClassSettings,
@@ -17,58 +22,85 @@ export interface ClassPlan extends Pick<
   readonly entrants: readonly Entrant[];
 }
 
+/** A download whose submissions have been matched to the roster, if there is one. */
+interface MatchedClass extends Download, Pick<ClassSettings, 'members' | 'warnings'> {
+  /** The dates of each submission's authors, by its id. */
+  readonly dates?: ReadonlyMap<string, readonly PersonalDates[]>;
+}
+
 /** Matches the downloaded submissions to the roster, and applies the deadline to decide which attempts count. */
 export function planClass(
   download: Download,
   { tasks, roster, deadline }: Pick<ClassSettings, 'tasks' | 'roster' | 'deadline'>,
 ): ClassPlan {
-  const plan = roster
-    ? planWithRoster(download, roster, deadline)
-    : { ...download, entrants: download.entrants.map((entrant) => applyDeadline(entrant, deadline)) };
+  const { dates, ...matched }: MatchedClass = roster ? matchRoster(download, roster, deadline) : download;
+  const timed = matched.entrants.filter(({ attempts }) => attempts.some(({ time }) => time !== null));
+  // One student can imitate a course system's name with a time, so half of the class must have one.
+  const expectsTime =
+    findColumns(roster?.table.header ?? [], 'submitted').length > 0 || 2 * timed.length >= matched.entrants.length;
+  const entrants = matched.entrants.map((entrant) => {
+    const own = dates?.get(entrant.id) ?? [];
+    return applyDeadline(withRefusedNamesakes(entrant, matched.refused), deadline, {
+      extensions: own.flatMap(({ extensions }) => extensions),
+      unreadCells: own.flatMap(({ unreadCells }) => unreadCells),
+      expectsTime,
+    });
+  });
+  const isCanvas = entrants.some(({ senders }) => senders.some(({ system }) => system === 'canvas'));
+  const warnings = [
+    ...(matched.warnings ?? []),
+    ...[...(deadline?.extensions ?? []), ...(deadline?.penalties ?? [])]
+      .filter(({ submission }) => !entrants.some(({ id }) => id === submission))
+      .map(({ submission }) => ({
+        submission,
+        text: 'It has an extension or penalty of its own, but is no longer in the download. If it was renamed, set that again with --only.',
+      })),
+    ...(deadline && !expectsTime && !isCanvas
+      ? [
+          {
+            text: 'No submission times were read, so --due has no effect. Add a roster with a column "Submission Time".',
+          },
+        ]
+      : []),
+  ];
   return {
-    ...plan,
-    submissions: plan.entrants.map(({ id }) => id),
+    ...matched,
+    ...(warnings.length > 0 && { warnings }),
+    entrants,
+    submissions: entrants.map(({ id }) => id),
     // These fingerprints let a later run detect stored results that are out of date.
-    entrantPrints: plan.entrants.map((entrant) => fingerprintEntrant(entrant, tasks)),
+    entrantPrints: entrants.map((entrant) => fingerprintEntrant(entrant, tasks)),
   };
 }
 
-function planWithRoster(
-  download: Download,
-  { table, teams }: Roster,
-  deadline: Deadline | undefined,
-): Omit<ClassPlan, 'submissions'> {
+/** Returns the function with which `readDownload` finds the end of a name in Canvas's file names. */
+export function rosterFitOf(roster: Roster | undefined): RosterFit | undefined {
+  if (!roster) return undefined;
+  const index = indexPeople(readPeople(roster.table).people);
+  return (name, id) => {
+    const owners = index.bySystemId(id);
+    const isNamed = [...index.byName(name), ...index.byGroup(name)].some((person) => owners.includes(person));
+    return isNamed ? 2 : Number(owners.length > 0);
+  };
+}
+
+/** Holds the mark of `ada` if `ada.rar` or `ada_v2.ts` was not read. */
+function withRefusedNamesakes(entrant: Entrant, refused: readonly RefusedEntry[]): Entrant {
+  const doubts = refused
+    .filter(({ name }) => mayContainWork(name) && extendsName(name, entrant.id))
+    .map(({ name, why }) => holds.refusedEntry(name, why));
+  return doubts.length > 0 ? { ...entrant, holds: doubts } : entrant;
+}
+
+function matchRoster(download: Download, { table, teams }: Roster, deadline: Deadline | undefined): MatchedClass {
   if (teams && findColumns(table.header, 'group').length !== 1)
     throw new UsageError('--teams needs a roster with exactly one column called Group, Team or Pair.');
   const { people, warnings: rowWarnings } = readPeople(table);
   const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
-  const warnings: Warning[] = [...rowWarnings.map((text) => ({ text })), ...assignment.warnings];
-  const extensions = deadline ? readExtensions(table, people, deadline, warnings) : undefined;
-  if (!deadline && people.some((person) => person.extensions.length > 0))
-    warnings.push({ text: 'The roster has due dates or extensions, which have no effect without --due.' });
-  // With a deadline, an unreadable time is an error, because ignoring it could let late work count as on time.
-  const readTimes = (person: Person): readonly WrittenTime[] =>
-    withContext(
-      `${describeRow(table, person)}: write the submission time like 2026-12-20 18:00, or export the roster again.`,
-      () => person.submitted.flatMap((text) => (deadline ? parseTime(text) : (tryParseTime(text) ?? []))),
-    );
-
+  const { datesOf, warnings: dateWarnings } = readExtensions(people, deadline);
+  const warnings: Warning[] = [...[...rowWarnings, ...dateWarnings].map((text) => ({ text })), ...assignment.warnings];
   const bySubmission = groupBy(assignment.outcomes, ({ submission }) => [submission ?? '']);
-  const entrants = download.entrants.map((entrant) => {
-    const authors = bySubmission.get(entrant.id)?.map(({ person }) => person) ?? [];
-    return applyDeadline(
-      withAuthors(entrant, authors, authors.flatMap(readTimes)),
-      deadline,
-      authors.flatMap((person) => extensions?.get(person) ?? []),
-    );
-  });
-  if (deadline && findColumns(table.header, 'submitted').length > 0)
-    for (const { id, attempts } of entrants)
-      if (bySubmission.has(id) && attempts.some(({ at }) => !at))
-        warnings.push({
-          submission: id,
-          text: 'The roster has no submission time for it, so it counts as punctual. Enter the time, or export the roster again.',
-        });
+  const authorsOf = (id: string): readonly Person[] => bySubmission.get(id)?.map(({ person }) => person) ?? [];
   const members = assignment.outcomes.map(({ person, ...outcome }): Member => ({
     name: person.name,
     group: groupOf(person),
@@ -78,50 +110,49 @@ function planWithRoster(
     rows: person.rows,
     ...outcome,
   }));
-  return { entrants, members, refused: assignment.refused, warnings };
-}
-
-/** Returns each person's own due times, and adds a warning for anything that is ignored. */
-function readExtensions(
-  table: RosterTable,
-  people: readonly Person[],
-  deadline: Deadline,
-  warnings: Warning[],
-): ReadonlyMap<Person, readonly string[]> {
-  for (const heading of findUnreadExtensions(table))
-    warnings.push({
-      text: `The column "${heading}" was ignored. If it has extensions for this deadline, call it Extension.`,
-    });
-  const extensions = new Map<Person, readonly string[]>();
-  for (const person of people) {
-    const row = describeRow(table, person);
-    const dues = withContext(
-      `${row}: an extension is a date such as 2026-12-22 18:00, or a duration such as 2 days.`,
-      () => person.extensions.map((text) => parseExtension(text, deadline)),
-    );
-    extensions.set(person, dues);
-    if (dues.some((due) => Date.parse(due) < Date.parse(deadline.due)))
-      warnings.push({ text: `${row}: a date before the class’s deadline is not an extension, and was ignored.` });
-  }
-  return extensions;
-}
-
-function describeRow({ firstRow }: RosterTable, person: Person): string {
-  return `Roster row ${firstRow + (person.rows[0] ?? 0)}, ${describePerson(person)}`;
+  return {
+    entrants: download.entrants.map((entrant) => withAuthors(entrant, authorsOf(entrant.id), deadline?.zone)),
+    dates: new Map(
+      download.entrants.map(({ id }) => [id, [...authorsOf(id), ...(assignment.teammates.get(id) ?? [])].map(datesOf)]),
+    ),
+    members,
+    refused: assignment.refused,
+    warnings,
+  };
 }
 
 /** Adds the roster's names, and its submission time where the download has none. */
-function withAuthors(entrant: Entrant, authors: readonly Person[], times: readonly WrittenTime[]): Entrant {
+function withAuthors(entrant: Entrant, authors: readonly Person[], zone: string | undefined): Entrant {
   const [first] = authors;
   if (!first) return entrant;
-  const at = times.length > 0 ? times.reduce((a, b) => (b.local > a.local ? b : a)) : null;
+  const time = latestTime(
+    authors.flatMap(({ submitted }) => submitted),
+    zone,
+  );
   return {
     ...entrant,
     name: authors.map((person) => person.name || describePerson(person)).join(' & '),
     ...(groupOf(first) !== '' && { group: groupOf(first) }),
-    attempts: entrant.attempts.map((attempt) => ({ ...attempt, at: attempt.at ?? at })),
+    attempts: entrant.attempts.map((attempt) => ({ ...attempt, time: chooseTime(attempt.time, time, zone) })),
+    ...(time !== null &&
+      entrant.attempts.some((one) => chooseTime(one.time, time, zone) !== one.time) && { isTimeFromRoster: true }),
     notes: authors.some(({ isDraft }) => isDraft) ? ['The course system lists it as a draft.'] : [],
   };
+}
+
+/** The roster's time also replaces one that can't be read. */
+function chooseTime(inDownload: string | null, inRoster: string | null, zone: string | undefined): string | null {
+  return inDownload !== null && (inRoster === null || tryParseTime(inDownload, zone)) ? inDownload : inRoster;
+}
+
+/** Returns the latest of some times, or one that can't be read, since that may be the latest. */
+function latestTime(texts: readonly string[], zone: string | undefined): string | null {
+  if (texts.length < 2) return texts[0] ?? null;
+  const localOf = (text: string): string | undefined => tryParseTime(text, zone)?.local;
+  return (
+    texts.find((text) => localOf(text) === undefined) ??
+    texts.reduce((a, b) => ((localOf(b) ?? '') > (localOf(a) ?? '') ? b : a))
+  );
 }
 
 function groupOf({ groups, section }: Person): string {

@@ -17,7 +17,7 @@ let number = 0;
 const entrant = (location: string, kind: Attempt['kind']): Entrant => ({
   id: 'ada',
   senders: [],
-  attempts: [{ name: 'ada', path: location, kind, at: null, isLate: false }],
+  attempts: [{ name: 'ada', path: location, kind, time: null, isLate: false }],
 });
 
 function readFolder(fill: (path: (name: string) => string) => void, workbookTasks = tasks): Promise<Submission> {
@@ -53,6 +53,10 @@ test('reads only the graded files of a folder and lists the others', async () =>
     for (const name of ['README.md', '.DS_Store', 'notes.txt']) writeFileSync(path(name), '');
   });
   expect(found).toEqual({
+    uploads: [expect.objectContaining({ name: 'ada' })],
+    holds: [
+      expect.objectContaining({ why: expect.stringMatching(/^helper\.ts, tasks\/task-3 may be the work/) as string }),
+    ],
     tasks: new Map([['task-01-one', { source: 'one', ignored: ['helper.ts'] }]]),
     ignored: ['notes.txt', 'tasks/task-3'],
     notes: [],
@@ -95,7 +99,7 @@ test('without a workbook, recognizes a file by its name or its task’s folder',
   });
   expect([zipped.tasks.get('task-01-one')?.source, zipped.notes]).toEqual([
     'one',
-    ['Of 2 zips, homework (1).zip counts.'],
+    ['task-01: of 2 versions, ada/homework (1).zip counts.'],
   ]);
 });
 
@@ -127,7 +131,7 @@ test('grades the latest copy with a note, and none if the order is unclear', asy
   );
   expect(ambiguous).toMatchObject({
     tasks: new Map(),
-    problem: 'task-01: it was found more than once, as new/one.ts, old/one.ts. Keep only the one to grade.',
+    holds: [{ why: 'task-01 has different versions in new/one.ts, old/one.ts.' }],
   });
 });
 
@@ -135,7 +139,7 @@ test('grades the last attempt that contains the task', async () => {
   const files = ['one.ts', 'one-1.ts', 'two.ts'].map((name, i) => {
     const location = join(classFolder, `attempt-${i}`);
     writeFileSync(location, name);
-    return { name: `ada_1_${i}_${name}`, path: location, kind: 'file', file: name, at: null, isLate: false } as const;
+    return { name: `ada_1_${i}_${name}`, path: location, kind: 'file', file: name, time: null, isLate: false } as const;
   });
   const found = await readSubmission({ attempts: files }, namedTasks, known);
   expect([...found.tasks].map(([, { source }]) => source)).toEqual(['one-1.ts', 'two.ts']);
@@ -191,6 +195,8 @@ test.skipIf(process.platform === 'win32')('reads a zip like a folder and ignores
     { name: '__MACOSX/my work/tasks/task-01-one/._part.ts', text: 'x' },
   ];
   expect(await readZip(entries)).toEqual({
+    uploads: [expect.objectContaining({ name: 'ada' })],
+    holds: [],
     tasks: new Map([['task-01-one', { source: 'ä', ignored: [] }]]),
     ignored: ['notes.txt'],
     notes: [],
@@ -292,7 +298,7 @@ test('similar names are other files, and copies without an order are reported', 
   const read = (...names: string[]) =>
     readNamedFiles((path) => names.forEach((name) => writeFileSync(path(name), name)));
   expect((await read('one.test.ts', 'one.d.ts', 'one.ts.bak', 'ones.ts', 'one.js')).tasks.size).toBe(0);
-  expect((await read('one-1.ts', 'one (1).ts')).problem).toContain('it was found more than once');
+  expect((await read('one-1.ts', 'one (1).ts')).holds[0]?.why).toContain('has different versions');
 });
 
 test('the depth limit is the same for folders and zips, and is reported', async () => {

@@ -10,7 +10,7 @@ export interface RosterTable {
   readonly firstRow: number;
 }
 
-/** The headings of each kind of column, as `nameKey` spells them. Other columns are never read. */
+/** The headings of each kind of column, as `nameKey` spells them. Other columns are only searched for dates. */
 const headings = {
   name: /^(?:(?:full|student|display|sortable)?name|student|participant|vollstandigername|nomcomplet|nombrecompleto)$/,
   firstName: /^(?:first(?:name)?|givennames?|forename|vorname|prenom|nombre)$/,
@@ -24,7 +24,7 @@ const headings = {
   group: /^(?:(?:project)?(?:group|team|pair)(?:s|name|number|no)?|gruppen?|groupes?|grupos?)$/,
   section: /^(?:section(?:s|name)?|class|lab)$/,
   extension:
-    /^(?:extension(?:until|date|duedate|days|hours)?|extended(?:until|to|deadline|duedate)|due(?:date)?|deadline|falligkeitsdatum)$/,
+    /^(?:extension(?:until|date|duedate|days|hours)?|extended(?:until|to|deadline|duedate)|due(?:date)?|deadline|falligkeitsdatum|datelimite|fechadeentrega)$/,
   submitted:
     /^(?:lastmodifiedsubmission|submissiontime(?:stamp)?|zuletztgeandertabgabe|dernieremodificationtravailremis|ultimamodificacionentrega)$/,
   status: /^(?:statu[st]|estado)$/,
@@ -32,6 +32,10 @@ const headings = {
   grade: /^(?:grade|bewertung|note|calificacion)$/,
   maximumGrade: /^(?:maximumgrade|bestwertung|notemaximale|calificacionmaxima)$/,
   scale: /^(?:scale|skala|bareme|escala)$/,
+  gradedAt: /^(?:lastmodifiedgrade|zuletztgeandertbewertung|dernieremodificationnote|ultimamodificacioncalificacion)$/,
+  /** Moodle's dates for opening and closing an assignment, its texts, and the times of visits. None affects lateness. */
+  irrelevant:
+    /^(?:allowsubmissionsfrom|abgabebeginn|autoriserlaremisedesle|permitirentregasdesde|cutoffdate|letzteabgabemoglichkeit|datebutoir|fechalimite|feedbackcomments|feedbackalskommentar|feedbackparcommentaires?|comentariosderetroalimentacion|onlinetext|texteingabeonline|texteenligne|textoenlinea|last(?:course)?(?:access|activity|login)|lastdownloadedfromthiscourse)$/,
 } as const;
 
 export type ColumnKind = keyof typeof headings;
@@ -47,8 +51,8 @@ export const IDENTITY_COLUMNS: readonly ColumnKind[] = [
 ];
 /** Moodle's identifier, such as `Participant 201`. */
 export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i;
-const LIKE_EXTENSION =
-  /exten|deadline|\bdue\b|days|extra.?(?:time|hours)|grace|accommodation|verläng|frist|prolong|prórroga/i;
+/** Canvas heads an assignment's column with its title and id: `Week 3 (77)`. */
+export const CANVAS_ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
 
@@ -66,12 +70,10 @@ export function findColumns(header: readonly string[], ...kinds: readonly Column
   return kinds.flatMap((kind) => keys.flatMap((key, i) => (headings[kind].test(key) ? [i] : [])));
 }
 
-/** Returns the headings of filled columns that are not read, but seem to hold extensions. */
-export function findUnreadExtensions({ header, rows }: RosterTable): readonly string[] {
-  const read = findColumns(header, 'extension');
-  return header.filter(
-    (heading, i) => LIKE_EXTENSION.test(heading) && !read.includes(i) && rows.some((row) => /[1-9]/.test(row[i] ?? '')),
-  );
+/** Returns the indexes of the columns whose meaning is unknown. */
+export function findUnknownColumns(header: readonly string[]): readonly number[] {
+  const known = findColumns(header, ...(Object.keys(headings) as ColumnKind[]));
+  return header.flatMap((heading, i) => (known.includes(i) || CANVAS_ASSIGNMENT.test(heading.trim()) ? [] : [i]));
 }
 
 /** The system that exported the table, if its ids are those in the names of the downloaded files. */

@@ -6,10 +6,12 @@ import { plural } from '../support/plural.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { resultOf, stoppedTests, type ClassResults } from './class-results.ts';
-import { classRows, type ClassRow } from './class-rows.ts';
+import type { ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';
+import { uploadedEntry } from './decision.ts';
 import { latenessNotes } from './feedback.ts';
 import { groupBy } from './group-by.ts';
+import { describeHold } from './holds.ts';
 import { markOf, timingOf } from './marks.ts';
 import type { SameCode } from './same-code.ts';
 import type { StoredSubmission } from './stored.ts';
@@ -26,11 +28,11 @@ export function scoresTable(results: ClassResults): string {
   const sets = groupBy(sameCode, ({ submissions }) => submissions.map(({ id }) => id));
   const ifGraded =
     (cell: (submission: StoredSubmission) => string | number | undefined): Column[1] =>
-    ({ status, submission }) =>
-      status === 'graded' && submission ? cell(submission) : undefined;
+    ({ submission }) =>
+      submission?.problem === null ? cell(submission) : undefined;
   const columns: readonly Column[] = [
     ['submission', ({ label }) => label],
-    [`points of ${maxPointsOf(tasks)}`, ifGraded((one) => markOf(one).points)],
+    [`points of ${maxPointsOf(tasks)}`, ({ decision }) => (decision.kind === 'marked' ? decision.points : undefined)],
     ...tasks.map((task): Column => [
       `${shortId(task.id)} of ${maxPointsOf([task])}`,
       ifGraded((one) => resultOf(one, task.id)?.points),
@@ -38,7 +40,11 @@ export function scoresTable(results: ClassResults): string {
     [
       'remark',
       (row) =>
-        [...remarks(row, tasks), ...(warnings.get(row.submission?.id ?? '') ?? []).map(({ text }) => text)].join(' '),
+        [
+          ...(settings.roster && row.submission && !row.member ? ['It counts for nobody on the roster.'] : []),
+          ...remarks(row, tasks),
+          ...(warnings.get(row.submission?.id ?? '') ?? []).map(({ text }) => text),
+        ].join(' '),
     ],
     // With a roster, only the rows of its members get a name.
     ['name', ({ member, submission }) => (settings.roster ? member : submission)?.name],
@@ -51,8 +57,12 @@ export function scoresTable(results: ClassResults): string {
     ['lateness', ({ submission }) => submission && lateness(submission)],
     ['raw points', ifGraded((one) => markOf(one).rawPoints)],
     ['same code', ifGraded(({ id }) => sets.get(id)?.map(describeSet).join('; '))],
+    ['decision', ({ decision }) => decision.kind],
+    ['gradebook mark', ({ decision }) => uploadedEntry(decision)?.mark],
+    ['previous mark', ({ decision }) => uploadedEntry(decision)?.previous],
+    ['basis', describeBasis],
   ];
-  const rows = classRows(results).map((row) =>
+  const rows = results.rows.map((row) =>
     columns.map(([, cell]) => cell(row) ?? '').map((value) => (typeof value === 'string' ? escapeText(value) : value)),
   );
   return csvTable([columns.map(([heading]) => heading), ...rows]);
@@ -72,9 +82,16 @@ function describeSet({ task, set, submissions, solution }: SameCode): string {
   return `${shortId(task)}: as ${others.join(' and ')}`;
 }
 
-function remarks({ status, why, submission }: ClassRow, tasks: readonly Task[]): readonly string[] {
-  if (status === 'not-graded') return [`Not graded: ${why}`];
-  if (!submission) return ['Not graded yet. Run the same command again to grade the remaining submissions.'];
+function describeBasis({ decision }: ClassRow): string {
+  const parts = decision.kind === 'marked' ? Object.entries(decision.basis) : [];
+  return parts.map(([input, source]) => `${input}: ${source}`).join('; ');
+}
+
+function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly Task[]): readonly string[] {
+  if (decision.kind === 'nothing submitted') return [`Not graded: ${decision.why}`];
+  if (decision.kind === 'held')
+    return decision.holds.map((hold) => `${isPending ? '' : 'Held: '}${describeHold(hold)}`);
+  if (!submission) return [];
   return [
     ...(tasks.some(({ id }) => resultOf(submission, id))
       ? []

@@ -18,6 +18,10 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
   readonly entrantPrint?: string;
   /** The course system has marked one of its attempts as late. */
   readonly isMarkedLate?: boolean;
+  /** The names of the attempts that the graded files come from. */
+  readonly uploads?: readonly string[];
+  /** The name under which the course system accepts feedback in a bulk upload. */
+  readonly feedbackFile?: string;
   /** Why nothing can be graded, or null. */
   readonly problem: string | null;
   /** Files and folders that don't belong in a workbook. */

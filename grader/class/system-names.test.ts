@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
-import { parseTime } from './dates.ts';
 import { readDownload } from './download.ts';
 import { parseSystemNames } from './system-names.ts';
 
@@ -12,15 +11,12 @@ test('parses the author, file name and time from each course system’s names', 
     ['Ada Lovelace_10001_assignsubmission_file_one.ts', { id: 'Ada Lovelace_10001', file: 'one.ts' }],
     [
       'Homework_3_ada_attempt_2026-12-20-23-59-01_one.ts',
-      { id: 'Homework_3_ada', name: 'ada', file: 'one.ts', at: parseTime('2026-12-20 23:59:01') },
+      { id: 'Homework_3_ada', name: 'ada', file: 'one.ts', time: '2026-12-20-23-59-01' },
     ],
-    [
-      'ada+hw3+2026-12-20 23:59:01.123456 UTC+x1',
-      { id: 'ada', file: null, at: { local: '2026-12-20T23:59:01', zone: 'UTC' } },
-    ],
+    ['ada+hw3+2026-12-20 23:59:01.123456 UTC+x1', { id: 'ada', file: null, time: '2026-12-20 23:59:01.123456 UTC' }],
     [
       '10001-20001 - Ada Lovelace - Dec 20, 2026 1159 PM - one.ts',
-      { id: 'Ada Lovelace_10001', file: 'one.ts', at: parseTime('2026-12-20 23:59') },
+      { id: 'Ada Lovelace_10001', file: 'one.ts', time: 'Dec 20, 2026 1159 PM' },
     ],
     [
       'lovelaceada_LATE_10001_20001_one-1.ts',
@@ -63,7 +59,7 @@ test('groups attempts by person', async () => {
   ]);
   expect(download.entrants.at(-1)).toMatchObject({
     name: 'Cem Öz',
-    attempts: [{ at: { local: '2026-12-19T08:00:00', zone: 'UTC' } }],
+    attempts: [{ time: '2026-12-19 08:00:00.123 Z' }],
   });
   expect(download.refused).toEqual([
     { name: 'one.ts', why: 'doesn’t say whose it is: put it into a folder with their name' },
@@ -84,8 +80,8 @@ test('a student’s own file name can’t change the time or the author', () => 
   const read = (...names: string[]) => [...parseSystemNames(names).values()][0];
   expect(read('W3_ada_attempt_2026-12-22-10-00-00_x_attempt_2026-12-01-10-00-00_one.ts')).toMatchObject({
     id: 'W3_ada',
-    at: { local: '2026-12-22T10:00:00' },
+    time: '2026-12-22-10-00-00',
   });
   for (const file of ['x_attempt_2026-12-01-10-00-00_one.ts', 'Ben_2_assignsubmission_file_one.ts'])
-    expect(read(`ada_LATE_1_91_${file}`, 'ben_2_92_one.ts')).toMatchObject({ id: 'ada_1', at: null, isLate: true });
+    expect(read(`ada_LATE_1_91_${file}`, 'ben_2_92_one.ts')).toMatchObject({ id: 'ada_1', time: null, isLate: true });
 });

@@ -2,14 +2,22 @@ import { lstat, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { UsageError } from '../support/usage-error.ts';
-import { tryParseTime, type WrittenTime } from './dates.ts';
+import { isClutter } from './find-files.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from './identify.ts';
 
-/** A submission's authors (`senders`) and time (`at`), from a course system's metadata files. */
+/** A submission's authors (`senders`) and times as written, from a course system's metadata files. */
 export interface SystemRecord {
   readonly senders?: readonly Sender[];
-  readonly at: WrittenTime | null;
+  readonly time: string | null;
+  /** In nbgrader's layout, the student's folder has one for each assignment, with its own time. */
+  readonly assignments?: readonly AssignmentFolder[];
+}
+
+export interface AssignmentFolder {
+  readonly name: string;
+  readonly isFolder: boolean;
+  readonly time: string | null;
 }
 
 interface GradescopeEntry {
@@ -55,33 +63,33 @@ function toRecord({ ':submitters': submitters = [], ':created_at': at = '' }: Gr
     name: name.trim(),
     ids: [sid.trim(), email.trim()].filter((id) => id !== ''),
   }));
-  return { ...(senders.length > 0 && { senders }), at: tryParseTime(at) };
+  return { ...(senders.length > 0 && { senders }), time: at.trim() || null };
 }
 
 /**
  * nbgrader writes `submitted/<student>/<assignment>/timestamp.txt`. A student could add such a file too, so in a folder
- * with another name it counts only if there are several students and each has one.
+ * with another name it counts only if several students, and half of all, have one.
  */
 async function readNbgrader(download: string, students: readonly string[]): Promise<ReadonlyMap<string, SystemRecord>> {
-  const isNbgraderFolder = basename(download) === NBGRADER_FOLDER;
   const records = new Map<string, SystemRecord>();
   for (const student of students) {
-    const at = await latestTimestamp(join(download, student));
-    if (!isNbgraderFolder && (!at || students.length === 1)) return new Map();
-    records.set(student, { at });
+    const assignments = await readAssignmentFolders(join(download, student));
+    if (assignments.some(({ time }) => time !== null)) records.set(student, { time: null, assignments });
   }
-  return records;
+  const isNbgraderFolder = basename(download) === NBGRADER_FOLDER || records.size >= Math.max(2, students.length / 2);
+  return isNbgraderFolder ? records : new Map();
 }
 
-async function latestTimestamp(student: string): Promise<WrittenTime | null> {
+async function readAssignmentFolders(student: string): Promise<readonly AssignmentFolder[]> {
   const tree = folderTree(student);
   const file = 'timestamp.txt';
-  let latest: WrittenTime | null = null;
-  for (const assignment of (await tree.names([])) ?? []) {
-    if (!(await tree.names([assignment]))?.includes(file)) continue;
-    const text = await tree.read([assignment, file], file);
-    const time = typeof text === 'string' ? tryParseTime(text.slice(0, 100)) : null;
-    if (time && (!latest || time.local > latest.local)) latest = time;
+  const assignments: AssignmentFolder[] = [];
+  for (const name of (await tree.names([]))?.filter((one) => !isClutter(one)) ?? []) {
+    const names = await tree.names([name]);
+    const text = names?.includes(file) ? await tree.read([name, file], file) : null;
+    // A file that can't be read still stands for a time.
+    const time = typeof text === 'string' ? text.slice(0, 100).trim() : text && file;
+    assignments.push({ name, isFolder: names !== null, time });
   }
-  return latest;
+  return assignments;
 }

@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readOutputFiles } from './testing/fake-class.ts';
 import { runClass } from './testing/run-class.ts';
+import { zipOf } from './testing/zip.ts';
 
 const uploads = (out: string) =>
   Object.entries(unzipSync(readFileSync(join(out, 'upload/feedback.zip')))).map(([name, bytes]) => [
@@ -20,20 +21,21 @@ const canvas = [
 ].join('\n');
 const canvasFiles = { 'kingada_1_8_one.ts': 5, 'kingada_LATE_1_91_one-1.ts': 15, 'okriben_2_92_one.ts': 20 };
 
-test('a Canvas export gets scaled marks, and keeps excused and absent students’ cells', async () => {
+test('a Canvas upload has scaled marks, and leaves out other columns and excused and absent students', async () => {
   const { out, gradebook, scores } = await runClass(canvasFiles, { people: canvas, column: 'week 3' });
   expect(readOutputFiles(out)['upload/gradebook.csv']?.split('\r\n')).toEqual([
-    'Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (76),Week 3 (77),Current Score',
-    '"    Points Possible",,,,,20.00,50.00,(read only)',
-    '"King, Ada",1,001,ada,A,9.00,37.5,45.00',
-    '"Okri, Ben",2,002,ben,A,,EX,',
-    `"'=1+1",3,003,cem,A,,7.00,`,
+    'Student,ID,SIS User ID,SIS Login ID,Section,Week 3 (77)',
+    '"    Points Possible",,,,,50.00',
+    '"King, Ada",1,001,ada,A,37.5',
     '',
   ]);
   expect(gradebook?.summary).toContain(
-    'scaled from 20 to 50 points, 1 different mark replaced, 2 students left unchanged',
+    'scaled from 20 to 50 points, 2 students left unchanged. It replaces the marks of Ada King (1.00 → 37.5).',
   );
-  expect(scores[0]).toMatchObject({ lateness: 'late', group: 'A' });
+  expect(scores[0]).toMatchObject({ lateness: 'late', group: 'A', 'gradebook mark': '37.5', 'previous mark': '1.00' });
+  const reports = readOutputFiles(join(out, 'students'));
+  expect(reports['kingada_1/report.html']).toContain('Your mark is 37.5 of 50.');
+  expect(reports['okriben_2/report.html']).toContain('was not entered in the gradebook');
   expect(uploads(out)).toEqual([
     ['kingada_1_91_feedback.md', 'Ada King'],
     ['okriben_2_92_feedback.md', 'Ben Okri'],
@@ -50,11 +52,30 @@ test('neither the assignment nor the scale is guessed, and an earlier gradebook 
   await expect(summary({ column: 'Week 4' })).rejects.toThrow('fits no column');
 });
 
-test('a Moodle worksheet changes only in its grade column', async () => {
-  const worksheet = (grade: string) =>
-    `ID,Vollständiger Name,Bewertung,Bestwertung,Zuletzt geändert (Bewertung),Feedback als Kommentar\r\nTeilnehmer/in4,Cem Öz,${grade},"10,00",-,- gut (fast)\r\n`;
-  const { out, gradebook } = await runClass({ 'Cem Öz_4_assignsubmission_file/one.ts': 15 }, { people: worksheet('') });
-  expect(gradebook?.csv).toBe(worksheet('"7,5"'));
+test('a name that is a formula is escaped in the upload', async () => {
+  const { gradebook } = await runClass({ 'cem/one.ts': 20 }, { people: canvas, column: '77' });
+  expect(gradebook?.csv).toContain(`"'=1+1",3,003,cem,A,50`);
+});
+
+test('Canvas’s feedback is attached to the graded file, and is a zip for a zip', async () => {
+  const { out } = await runClass({
+    'ada_1_8_one.ts': 5,
+    'ada_1_9_notes.txt': 1,
+    'ben_2_10_work.zip': zipOf([{ name: 'one.ts', text: 'x' }]),
+    'cem_3_11_essay.pdf': 1,
+  });
+  const files = unzipSync(readFileSync(join(out, 'upload/feedback.zip')));
+  expect(Object.keys(files)).toEqual(['ada_1_8_feedback.md', 'ben_2_10_feedback.zip']);
+  expect(Object.keys(unzipSync(files['ben_2_10_feedback.zip'] ?? new Uint8Array()))).toEqual(['report.html']);
+});
+
+test('a Moodle upload has only the columns that its importer needs, and the name', async () => {
+  const people =
+    'ID,Vollständiger Name,Bewertung,Bestwertung,Zuletzt geändert (Bewertung),Feedback als Kommentar\nTeilnehmer/in4,Cem Öz,,"10,00",-,- gut (fast)';
+  const { out, gradebook } = await runClass({ 'Cem Öz_4_assignsubmission_file/one.ts': 15 }, { people });
+  expect(gradebook?.csv).toBe(
+    'ID,Vollständiger Name,Bewertung,Zuletzt geändert (Bewertung)\r\nTeilnehmer/in4,Cem Öz,"7,5",-\r\n',
+  );
   expect(uploads(out)).toEqual([['Cem Öz_4_assignsubmission_file_feedback.html', 'Cem Öz']]);
 });
 
@@ -101,9 +122,9 @@ test('identical files are graded once, and equal code is listed for the instruct
 
 test('earlier marks that stay in the gradebook are named', async () => {
   const people =
-    'Identifier,Full name,Grade,Maximum grade,Grade can be changed\nParticipant 1,Ada,3,20,No\nParticipant 2,Ben,4,20,Yes';
+    'Identifier,Full name,Grade,Maximum grade,Grade can be changed\nParticipant 1, Ada, 3, 20, No\nParticipant 2,Ben,4,20,Yes';
   const { gradebook } = await runClass({ 'ada/one.ts': 10 }, { people });
-  expect(gradebook?.csv?.trim().split('\r\n')).toEqual(people.split('\n'));
+  expect(gradebook?.csv).toBeNull();
   expect(gradebook?.summary).toContain('An earlier mark remains for Ada, Ben.');
 });
 
@@ -119,6 +140,6 @@ test('a misplaced file replaces only a starter, and files that are passed over g
   expect(scores.map(({ points, remark }) => [points, remark])).toEqual([
     ['7', 'task-01: one.ts counts, although it is outside the task’s folder.'],
     ['5', 'task-01: not graded because of its name or folder: one.ts.'],
-    ['5', 'task-01: not graded because of its name or folder: one_fixed.ts.'],
+    ['', expect.stringMatching(/^Held: one_fixed\.ts may be the work/)],
   ]);
 });

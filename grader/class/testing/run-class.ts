@@ -8,7 +8,8 @@ import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../download.ts';
 import { gradeClass } from '../grade-class.ts';
-import { planClass } from '../plan-class.ts';
+import { groupHolds } from '../notices.ts';
+import { planClass, rosterFitOf } from '../plan-class.ts';
 import { parseRosterTable } from '../roster-table.ts';
 import { writeResults } from '../write-results.ts';
 import { readScores, requestFor } from './fake-class.ts';
@@ -21,7 +22,7 @@ const tasks = [
 ];
 
 /** File contents by path. A number stands for a file that earns so many points. */
-export type Files = Readonly<Record<string, string | number>>;
+export type Files = Readonly<Record<string, string | number | Buffer>>;
 
 interface Options extends Partial<
   Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>
@@ -44,19 +45,27 @@ export async function runClass(files: Files, options: Options = {}) {
     roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
     deadline: resolveDeadline(options, undefined),
   };
-  const { entrants, ...plan } = planClass(await readDownload(folder, ['one.ts', 'two.ts']), baseSettings);
+  const { entrants, ...plan } = planClass(
+    await readDownload(folder, ['one.ts', 'two.ts'], rosterFitOf(baseSettings.roster)),
+    baseSettings,
+  );
   // Collects the source of each file that the fake runner grades.
   const judged: string[] = [];
   const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: baseSettings.tasks };
   await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });
   const settings = { ...request.options, shard: null, ...baseSettings, ...plan };
-  const { gradebook } = await writeResults({ ...request, settings, formats: parseFormats(options.format) });
+  const { gradebook, results } = await writeResults({ ...request, settings, formats: parseFormats(options.format) });
   const scores = readScores(out);
   return {
     out,
     judged,
     scores,
     gradebook,
+    rows: results.rows,
+    /** The reasons for held marks, one for each line. */
+    held: groupHolds(results.rows)
+      .map(({ names, hold }) => `${names.join(', ')}: ${hold.why}`)
+      .join('\n'),
     warnings: (plan.warnings ?? []).map(({ text }) => text).join('\n'),
     /** Such as `Ada King=20`, sorted; a row without a name has its first cell in brackets. */
     marks: scores.map(({ name, submission, points }) => `${name || `[${submission}]`}=${points}`).sort(),

@@ -1,12 +1,20 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { followRenames } from '../../../class/deadline.ts';
 import { describeSettings } from '../../../class/describe-settings.ts';
 import { fileNameKey, readDownload, type Download, type Entrant } from '../../../class/download.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
-import { planClass, type ClassPlan } from '../../../class/plan-class.ts';
+import { findOthersAffected, hasOtherResults, withEarlierPrints } from '../../../class/only-some.ts';
+import { planClass, rosterFitOf, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
-import { readSettings, formatSeedOptions, writeSettings, type ClassSettings } from '../../../class/settings.ts';
+import {
+  readSettings,
+  formatSeedOptions,
+  writeSettings,
+  type ClassSettings,
+  type Roster,
+} from '../../../class/settings.ts';
 import { selectShard } from '../../../class/shard.ts';
 import { mergeTimes } from '../../../class/stopwatch.ts';
 import { findChangedTasks, readStored } from '../../../class/stored.ts';
@@ -28,7 +36,7 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
-import { grantExtension, resolveDeadline, resolveRoster, resolveSeeds, resolveShard } from './class-settings.ts';
+import { resolveDeadline, resolveOwnDeadline, resolveRoster, resolveSeeds, resolveShard } from './class-settings.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
@@ -136,31 +144,61 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
     session.terminal.note(
       `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
     );
-  const download = await requireSubmissions(folder, args.folder, tasks);
   const roster = await resolveRoster(session.cwd, args, stored?.roster);
+  const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
   const only =
     args.only === undefined
       ? null
       : findSubmissions(download, planClass(download, { tasks: chosen, roster }), args.only);
-  const extension = only && stored?.deadline ? args.due : undefined;
-  let deadline = resolveDeadline(extension === undefined ? args : { ...args, due: undefined }, stored?.deadline);
-  if (only && deadline && extension !== undefined) deadline = grantExtension(deadline, extension, only);
+  const selectedIds = selectShard(shard, download.entrants)
+    .map(({ id }) => id)
+    .filter((id) => only?.includes(id) ?? true);
+  if (only && selectedIds.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+  const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
+  const deadline =
+    only && storedDeadline ? resolveOwnDeadline(args, storedDeadline, only) : resolveDeadline(args, storedDeadline);
 
   const { entrants, ...plan } = planClass(download, { tasks: chosen, roster, deadline });
-  const selected = selectShard(shard, entrants).filter(({ id }) => only?.includes(id) ?? true);
-  if (only && selected.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+  const settings = { ...seeds, tasks: chosen, shard, deadline, roster, ...plan };
+  const selected = new Set(selectedIds);
+  // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
+  const isAppeal =
+    args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
   return {
     out,
-    settings: { ...seeds, tasks: chosen, shard, deadline, roster, ...plan },
-    entrants: selected,
+    settings:
+      only && earlier && !isAppeal && (await hasOtherResults(out, only, earlier))
+        ? limitTo(only, settings, earlier, download)
+        : settings,
+    entrants: entrants.filter(({ id }) => selected.has(id)),
   };
 }
 
-async function requireSubmissions(folder: string, argument: string, tasks: readonly Task[]): Promise<Download> {
+/** Keeps the results of everybody else. Throws a UsageError if the options would change them. */
+function limitTo(
+  only: readonly string[],
+  settings: ClassSettings,
+  earlier: ClassSettings,
+  download: Download,
+): ClassSettings {
+  const affected = findOthersAffected(only, settings, earlier, download);
+  if (affected.length === 0) return withEarlierPrints(only, settings, earlier);
+  throw new UsageError(
+    `With --only, nothing may change for others, but these options would affect ${plural(affected.length, 'other submission')}, such as ${affected[0]}. Leave out --only, or the option that differs from the last run.`,
+  );
+}
+
+async function requireSubmissions(
+  folder: string,
+  argument: string,
+  tasks: readonly Task[],
+  roster: Roster | undefined,
+): Promise<Download> {
   const download = await readDownload(
     folder,
     tasks.map(({ manifest }) => manifest.file),
+    rosterFitOf(roster),
   );
   if (download.entrants.length > 0) return download;
   const [refused] = download.refused;

@@ -1,9 +1,10 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { NOTHING_SUBMITTED } from '../../../class/assign.ts';
 import { groupByMistake } from '../../../class/class-results.ts';
-import { classRows } from '../../../class/class-rows.ts';
-import { FEEDBACK_ZIP } from '../../../class/feedback.ts';
+import type { ClassRow } from '../../../class/class-rows.ts';
+import { FEEDBACK_ZIP, feedbackUploads } from '../../../class/feedback.ts';
+import { describeHold } from '../../../class/holds.ts';
+import { groupHolds, groupWarnings } from '../../../class/notices.ts';
 import { readSettings, type ClassSettings } from '../../../class/settings.ts';
 import { writeResults, type WriteRequest } from '../../../class/write-results.ts';
 import { loadMistakes, type LoadedMistake } from '../../../diagnosis/load-mistakes.ts';
@@ -18,7 +19,9 @@ import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
 const MISTAKES_SHOWN_MAX = 3;
-const WARNINGS_MAX = 10;
+/** Limits for held marks and for warnings. The page has the rest. */
+const NOTICES_MAX = 10;
+const NAMES_MAX = 8;
 
 /** Reads the settings stored in a results folder. Throws a UsageError if it has none. */
 export async function requireSettings({ cwd }: Session, argument: string): Promise<ClassSettings> {
@@ -79,38 +82,50 @@ export async function reportClassResults(
   request: Omit<WriteRequest, 'root'>,
 ): Promise<void> {
   const { results, gradebook } = await writeResults({ ...request, root });
-  const {
-    submissions,
-    pendingIds,
-    sameCode,
-    settings: { warnings = [] },
-  } = results;
-  const ungraded = classRows(results).filter(({ status }) => status === 'not-graded');
-  const absent = ungraded.filter(({ why }) => why === NOTHING_SUBMITTED).length;
-  const counts = [
-    `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded`,
-    ...(pendingIds.length > 0 ? [`${pendingIds.length} not graded yet`] : []),
-    ...(ungraded.length > absent ? [`${ungraded.length - absent} can't be graded`] : []),
-    ...(absent > 0 ? [`${plural(absent, 'student')} without a submission`] : []),
-  ];
+  const { rows, sameCode, settings } = results;
   const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
   const out = shownPath({ cwd }, request.out);
-  const uploads = submissions.filter(({ feedbackFile }) => feedbackFile !== undefined).length;
-  const notices = [
-    ...warnings
-      .slice(0, WARNINGS_MAX)
-      .map(({ submission, text }) => `Check${submission === undefined ? '' : ` ${submission}`}: ${text}`),
-    ...(warnings.length > WARNINGS_MAX ? [`The page lists ${warnings.length - WARNINGS_MAX} more to check.`] : []),
-    ...(sameCode.length > 0 ? [`The page lists ${plural(sameCode.length, 'set')} of files with the same code.`] : []),
-    ...(gradebook ? [gradebook.summary] : []),
-    ...(uploads > 0 ? [`${FEEDBACK_ZIP}: ${plural(uploads, 'report')}, named for a bulk upload.`] : []),
-  ];
+  const uploads = feedbackUploads(results).size;
+  const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
+  const warnings = groupWarnings(settings.warnings ?? []).map(
+    ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
+  );
+  const wrapAll = (notices: readonly string[]): readonly string[] =>
+    notices.flatMap((notice) => wrap(escapeText(notice), terminal.width));
   terminal.print([
-    `${counts.join(', ')}.`,
+    describeDecisions(rows, settings.roster !== undefined),
+    ...wrapAll([...limit(held, 'reasons for holding marks'), ...limit(warnings, 'to check')]),
+    ...(topMistakes.length > 0 ? ['The commonest mistakes:'] : []),
     ...topMistakes.flatMap(({ mistake, task, submissions: affected }) =>
       wrap(`  ${affected.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
     ),
-    ...notices.flatMap((notice) => wrap(escapeText(notice), terminal.width)),
+    ...wrapAll([
+      ...(sameCode.length > 0 ? [`The page lists ${plural(sameCode.length, 'set')} of files with the same code.`] : []),
+      ...(gradebook ? [gradebook.summary] : []),
+      ...(uploads > 0 ? [`${FEEDBACK_ZIP}: ${plural(uploads, 'report')}, named for a bulk upload.`] : []),
+    ]),
     `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
   ]);
+}
+
+/** Such as `27 marked, 2 held, 1 with nothing to grade.` */
+function describeDecisions(rows: readonly ClassRow[], hasRoster: boolean): string {
+  const labels = rows.map(({ decision: { kind }, member, isPending }) => {
+    if (isPending) return 'not graded yet';
+    if (hasRoster && !member) return 'matched to nobody';
+    return kind === 'nothing submitted' ? 'with nothing to grade' : kind;
+  });
+  const order = ['marked', 'held', 'with nothing to grade', 'matched to nobody', 'not graded yet'];
+  const counts = order.map((label) => ({ label, count: labels.filter((one) => one === label).length }));
+  return `${counts.flatMap(({ label, count }, i) => (count > 0 || i === 0 ? `${count} ${label}` : [])).join(', ')}.`;
+}
+
+function listNames(names: readonly string[]): string {
+  if (names.length <= NAMES_MAX) return names.join(', ');
+  return `${names.slice(0, NAMES_MAX - 1).join(', ')} and ${names.length - NAMES_MAX + 1} others`;
+}
+
+function limit(notices: readonly string[], what: string): readonly string[] {
+  if (notices.length <= NOTICES_MAX) return notices;
+  return [...notices.slice(0, NOTICES_MAX), `The page lists ${notices.length - NOTICES_MAX} more ${what}.`];
 }

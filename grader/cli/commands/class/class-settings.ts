@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { DateTime, FixedOffsetZone, IANAZone } from 'luxon';
 import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/dates.ts';
 import type { Deadline } from '../../../class/deadline.ts';
-import { findMarkColumn } from '../../../class/gradebook.ts';
+import { findMarkColumn } from '../../../class/gradebook-column.ts';
 import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/settings.ts';
 import { parseShard, type Shard } from '../../../class/shard.ts';
@@ -34,11 +34,39 @@ export function resolveDeadline(
     isZoneExplicit: zone !== undefined,
     latePenalty: latePenalty === undefined ? (stored?.latePenalty ?? null) : parsePenalty(latePenalty),
     extensions: stored?.extensions ?? [],
+    ...(stored?.penalties && { penalties: stored.penalties }),
   };
 }
 
-/** With `--only`, a later `--due` is an extension for those submissions, and the class keeps its deadline. */
-export function grantExtension(deadline: Deadline, argument: string, submissions: readonly string[]): Deadline {
+/** With `--only`, `--due` and `--late-penalty` apply to those submissions, and the class keeps its own. */
+export function resolveOwnDeadline(
+  { due, latePenalty, ...args }: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,
+  stored: Deadline,
+  submissions: readonly string[],
+): Deadline {
+  let deadline = resolveDeadline(args, stored) ?? stored;
+  if (due !== undefined) deadline = grantExtension(deadline, due, submissions);
+  return latePenalty === undefined ? deadline : setOwnPenalty(deadline, parsePenalty(latePenalty), submissions);
+}
+
+/** Repeating the class's penalty changes nothing, so that an appeal can repeat the class's options. */
+function setOwnPenalty(deadline: Deadline, latePenalty: number | null, submissions: readonly string[]): Deadline {
+  if (latePenalty !== null && latePenalty === deadline.latePenalty) return deadline;
+  const { penalties: earlier = [], ...rest } = deadline;
+  const penalties = earlier.filter(({ submission }) => !submissions.includes(submission));
+  if (latePenalty !== null) penalties.push({ submission: requireOne(submissions, 'penalty'), latePenalty });
+  return { ...rest, ...(penalties.length > 0 && { penalties }) };
+}
+
+function requireOne(submissions: readonly string[], what: string): string {
+  const [only, another] = submissions;
+  if (only !== undefined && another === undefined) return only;
+  throw new UsageError(
+    `--only matches several submissions: ${submissions.join(', ')}. Name the one that gets the ${what}.`,
+  );
+}
+
+function grantExtension(deadline: Deadline, argument: string, submissions: readonly string[]): Deadline {
   const others = deadline.extensions.filter(({ submission }) => !submissions.includes(submission));
   const due = parseDue(argument, deadline.zone)?.due;
   if (due === undefined) return { ...deadline, extensions: others };
@@ -47,11 +75,7 @@ export function grantExtension(deadline: Deadline, argument: string, submissions
     throw new UsageError(
       `With --only, --due grants an extension, but ${due} is before the class’s deadline, ${deadline.due}. Leave out --only to change that.`,
     );
-  if (submissions.length > 1)
-    throw new UsageError(
-      `--only matches several submissions: ${submissions.join(', ')}. Name the one that gets the extension.`,
-    );
-  return { ...deadline, extensions: [...others, ...submissions.map((submission) => ({ submission, due }))] };
+  return { ...deadline, extensions: [...others, { submission: requireOne(submissions, 'extension'), due }] };
 }
 
 function parseDue(argument: string, defaultZone = machineZone()): Pick<Deadline, 'due' | 'zone'> | undefined {

@@ -43,7 +43,7 @@ test.runIf(sandbox)(
     const { code, out: stdout, err } = await grade('class', classFolder, '--out', out, ...seeds);
     expect({ code, said: stdout, err }).toMatchObject({
       code: 0,
-      said: expect.stringContaining("3 submissions graded, 1 can't be graded") as string,
+      said: expect.stringContaining('3 marked, 1 held.') as string,
     });
 
     // Without a TTY, the output must have no terminal control codes.
@@ -52,9 +52,11 @@ test.runIf(sandbox)(
     const scores = readFileSync(join(out, 'scores.csv'), 'utf8').split('\r\n');
     expect(scores.slice(1, 5)).toEqual([
       expect.stringMatching(/^"'@bob",0,0,"task-\d+: The file can't be loaded/),
-      '"ada",20,20,"","","","","","","","","",20,"task-21: as the workbook’s solution “reference”"',
+      expect.stringContaining(
+        '"ada",20,20,"","","","","","","","","",20,"task-21: as the workbook’s solution “reference”","marked",',
+      ),
       expect.stringMatching(/^"eve",0,0,/),
-      expect.stringMatching(/^"'=HYPERLINK\(""x""\)\.zip","","","Not graded: /),
+      expect.stringMatching(/^"'=HYPERLINK\(""x""\)\.zip","","","Held: /),
     ]);
     const page = readFileSync(join(out, 'index.html'), 'utf8');
     expect(page).toContain('href="students/%40bob/report.html"');
@@ -159,9 +161,19 @@ test.runIf(sandbox)(
     await marksAfter(appeal, '--only', 'Ben Okri', ...printed.split(' '), out);
     expect(readOutputFiles(appeal)['results/W3_ben.json']).toBe(readOutputFiles(out)['results/W3_ben.json']);
     expect(await marksAfter(out, '--only', 'ben', '--due', 'none')).toEqual(['18', '16', '16']);
-    // The other marks are dropped, because they were computed with the previous penalty.
-    expect(await marksAfter(out, '--only', 'ada', '--late-penalty', '50')).toEqual(['10', '', '']);
-    expect(readdirSync(join(out, 'students'))).toEqual(['W3_ada']);
+    expect(await marksAfter(out, '--only', 'ada', '--late-penalty', '50')).toEqual(['10', '16', '16']);
+    expect(await marksAfter(out)).toEqual(['10', '16', '16']);
+    expect(await marksAfter(out, '--only', 'ada', '--late-penalty', 'none')).toEqual(['18', '16', '16']);
+    const before = readOutputFiles(out);
+    expect(await grade('class', folder, '--out', out, '--only', 'ada', '--zone', 'Asia/Tokyo')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('would affect 2 other submissions') as string,
+    });
+    expect(readOutputFiles(out)).toEqual(before);
+    // A later attempt of somebody else waits for the next run of the whole class.
+    writeFileSync(join(folder, 'W3_ben_attempt_2026-12-24-17-30-00_one.ts'), `${solution}\nconst added = 1;`);
+    expect(await marksAfter(out, '--only', 'ada')).toEqual(['18', '16', '16']);
+    expect(await marksAfter(out)).toEqual(['18', '12', '16']);
 
     const appealOfAda = async () =>
       (await grade('class', folder, '--out', appeal, '--only', 'ada', '--settings', out)).out;

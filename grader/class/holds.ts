@@ -1,0 +1,104 @@
+import { shortId } from '../workbook/task-id.ts';
+import { sortAndTruncate } from './find-files.ts';
+
+/** Something that was not understood and could change a mark, which is therefore not uploaded. */
+export interface Hold {
+  readonly why: string;
+  /** What the instructor should do. */
+  readonly remedy: string;
+}
+
+/** A roster cell that may hold a date, but was not read. */
+export interface UnreadCell {
+  readonly heading: string;
+  readonly text: string;
+}
+
+const list = (names: readonly string[]): string => sortAndTruncate(names).join(', ');
+
+const ENTER_TIME =
+  'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
+const KEEP_ONE = 'Keep only the one to grade.';
+
+/** Every reason to hold a mark. CLASSES.md lists them. */
+export const holds = {
+  unclearAuthor: (submissions: readonly string[]): Hold => ({
+    why: `It is unclear who handed in ${list(submissions)}.`,
+    remedy: 'Correct the roster, or rename the submission to a login, id or exact group name.',
+  }),
+  severalSubmissions: (submissions: readonly string[]): Hold => ({
+    why: `Several submissions fit: ${list(submissions)}.`,
+    remedy: 'Keep the one that counts, or add the other author to the roster.',
+  }),
+  unidentifiedSubmissions: (submissions: readonly string[]): Hold => ({
+    why: `No submission has this name, but ${list(submissions)} could not be identified.`,
+    remedy: 'Rename each to its author’s login or id, or remove it.',
+  }),
+  similarName: (names: readonly string[]): Hold => ({
+    why: `${list(names)} may be another submission of the same student.`,
+    remedy: 'Keep the one that counts, in a folder or zip with their name, or add its author to the roster.',
+  }),
+  anonymous: (): Hold => ({
+    why: 'Canvas hides who handed in what, and imports no marks while an assignment is anonymous.',
+    remedy: 'Turn off anonymous grading, and download the submissions and the gradebook again.',
+  }),
+  listedAsAbsent: (): Hold => ({
+    why: 'There is a submission, but the roster lists none.',
+    remedy: 'Export the roster again or, if the work is theirs, clear their status in it.',
+  }),
+  missingFromDownload: (): Hold => ({
+    why: 'The roster lists a submission, but the download has none with this name.',
+    remedy: 'Download the submissions again.',
+  }),
+  refusedEntry: (name: string, why: string): Hold => ({ why: `${name} ${why}.`, remedy: 'Correct or remove it.' }),
+  unopenedArchives: (paths: readonly string[]): Hold => ({
+    why: `${list(paths)} may contain the work, but was not opened.`,
+    remedy: 'Unpack or remove it.',
+  }),
+  unreadableUpload: (problem: string): Hold => ({
+    why: problem,
+    remedy: 'Replace the upload with a folder that holds the files to grade, or remove it.',
+  }),
+  severalVersions: (task: string, places: readonly string[]): Hold => ({
+    why: `${shortId(task)} has different versions in ${list(places)}.`,
+    remedy: KEEP_ONE,
+  }),
+  otherFileName: (paths: readonly string[]): Hold => ({
+    why: `${list(paths)} may be the work, but was not graded because of its name or folder.`,
+    remedy: 'Put it in the place of the task’s file, or remove it.',
+  }),
+  unreadableTime: (text: string): Hold => ({
+    why: `The submission time \`${text}\` can’t be read.`,
+    remedy: ENTER_TIME,
+  }),
+  dayWithoutTime: (text: string): Hold => ({
+    why: `The submission date \`${text}\` has no time of day, on which the mark depends.`,
+    remedy: ENTER_TIME,
+  }),
+  missingTime: (): Hold => ({ why: 'The submission time is missing.', remedy: ENTER_TIME }),
+  possibleTime: ({ heading }: UnreadCell): Hold => ({
+    why: `The submission time is unknown, but may be in the column "${heading}".`,
+    remedy: 'If it is, call that column "Submission Time". Otherwise delete the column.',
+  }),
+  possibleExtension: ({ heading, text }: UnreadCell): Hold => ({
+    why: `The work is late, but \`${text}\` in the column "${heading}" may be an extension.`,
+    remedy:
+      'Clear that cell. If it is an extension, enter it in a column "Extension", like 2026-12-22 18:00 or 2 days.',
+  }),
+  unreadableMaximum: (): Hold => ({
+    why: 'The assignment’s maximum is missing from the roster, so marks can’t be scaled to it.',
+    remedy: 'Export the roster again, or restore "Points Possible" or "Maximum grade" in it.',
+  }),
+  pending: (): Hold => ({
+    why: 'Not graded yet.',
+    remedy: 'Run the command for the whole class to grade the remaining submissions.',
+  }),
+} as const;
+
+export function describeHold({ why, remedy }: Hold): string {
+  return `${why} ${remedy}`;
+}
+
+export function withoutDuplicates(all: readonly Hold[]): readonly Hold[] {
+  return [...new Map(all.map((hold) => [hold.why, hold])).values()];
+}

@@ -1,0 +1,61 @@
+import { followRenames } from './deadline.ts';
+import type { Download } from './download.ts';
+import { findMarkColumn } from './gradebook-column.ts';
+import { groupBy } from './group-by.ts';
+import { planClass } from './plan-class.ts';
+import type { ClassSettings } from './settings.ts';
+import { readStored } from './stored.ts';
+
+/* Confines a run with `--only` to the selected submissions. */
+
+/** Whether the folder holds results of others. Those of a version that didn't store its settings can't be protected. */
+export async function hasOtherResults(out: string, only: readonly string[], earlier: ClassSettings): Promise<boolean> {
+  if (!earlier.entrantPrints) return false;
+  for (const id of earlier.submissions) if (!only.includes(id) && (await readStored(out, id))) return true;
+  return false;
+}
+
+/** Returns the other submissions whose marks would depend on different settings than in the earlier run. */
+export function findOthersAffected(
+  only: readonly string[],
+  settings: ClassSettings,
+  earlier: ClassSettings,
+  download: Download,
+): readonly string[] {
+  // Both use today's download, so that only the settings differ.
+  const deadline = earlier.deadline && followRenames(earlier.deadline, download.entrants);
+  const before = markInputsOf({ ...earlier, ...planClass(download, { ...earlier, deadline }) });
+  const after = markInputsOf(settings);
+  return settings.submissions.filter((id) => !only.includes(id) && before.get(id) !== after.get(id));
+}
+
+/** Returns, by submission, a text that changes whenever a setting behind its mark does. */
+function markInputsOf({
+  submissions,
+  entrantPrints = [],
+  members = [],
+  roster,
+}: ClassSettings): ReadonlyMap<string, string> {
+  const column = roster && findMarkColumn(roster);
+  const scale = column && 'column' in column ? [column.table.header[column.column], column.maximum] : null;
+  const authors = groupBy(members, ({ submission }) => [submission ?? '']);
+  return new Map(
+    submissions.map((id, i) => {
+      const people = authors.get(id)?.map((member) => [member.id, member.login, member.holds]);
+      return [id, JSON.stringify([entrantPrints[i], people, scale])];
+    }),
+  );
+}
+
+/** Keeps the others' stored results current, even if their files have changed, until the whole class is graded again. */
+export function withEarlierPrints(
+  only: readonly string[],
+  settings: ClassSettings,
+  earlier: ClassSettings,
+): ClassSettings {
+  const prints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints?.[i]]));
+  const entrantPrints = settings.submissions.map(
+    (id, i) => (only.includes(id) ? undefined : prints.get(id)) ?? settings.entrantPrints?.[i] ?? '',
+  );
+  return { ...settings, entrantPrints };
+}
