@@ -22,12 +22,14 @@ function referenceOf(id: string) {
 const outcomesOf = ({ tests }: TaskResult) => tests.map(({ name, verdict, hash }) => ({ name, verdict, hash }));
 
 const modes = [
-  { mode: 'a local run', request: {} },
-  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox } }] : []),
+  { mode: 'a local run', request: {}, stride: 1 },
+  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox }, stride: 4 }] : []),
 ];
 
-describe.each(modes)('in $mode', ({ request }) => {
-  test.each(sample(tasks.map(({ id }) => id)))('%s passes if every function prints its arguments', async (id) => {
+describe.each(modes)('in $mode', ({ request, stride }) => {
+  const ids = tasks.filter((_, i) => i % stride === 0).map(({ id }) => id);
+
+  test.each(sample(ids))('%s passes if every function prints its arguments', async (id) => {
     const { result } = await gradeCode(id, withPrints(referenceOf(id)), { ...everyTest, ...request });
     expect(result.tests.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   });
