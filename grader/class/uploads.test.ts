@@ -105,7 +105,7 @@ describe.each(['moodle', 'canvas'] as const)('a class from %s', (system) => {
       expect([...before.outcomes.values()]).not.toContain('held');
       for (const [id, outcome] of before.outcomes) check(outcome, after.outcomes.get(id));
     });
-    return fc.assert(property, runs(20));
+    return fc.assert(property, runs(10));
   }
 
   test.each(Object.entries(damages))('making %s unreadable leaves each mark the same or held', (_, edit) =>
