@@ -41,9 +41,10 @@ export function chooseVersion(task: Task, uploads: readonly Upload[]): Choice {
 
   const written = last && isAttempted(last.file) ? last : undefined;
   const isCurrent = ({ attempt }: Upload): boolean => !written || !isResubmitted(attempt, written.attempt);
-  const unread = uploads.filter(isCurrent).flatMap((upload) => unreadVersionsIn(upload, task, written));
+  const current = uploads.filter(isCurrent);
+  const unread = current.flatMap((upload) => unreadVersionsIn(upload, task, written));
   const doubts = [
-    ...uploads.filter(isCurrent).flatMap(({ contents }) => contents.tasks.get(id)?.ambiguity ?? []),
+    ...current.flatMap(({ contents }) => contents.tasks.get(id)?.ambiguity ?? []),
     ...versions.filter(isCurrent).flatMap(unreadableFileHolds),
     ...(written ? rivalHolds(id, counted, written) : []),
     ...(unread.length > 0 ? [holds.otherFileName(unread)] : []),

@@ -106,8 +106,8 @@ function untimedHold(
   if (time !== null) return holds.unreadableTime(time);
   // Canvas gives no times, but marks late work.
   if (!isLate && senders.some(({ system }) => system === 'canvas')) return undefined;
-  const date = unreadCells.find(({ text }) => looksLikeDate(text));
   if (expectsTime) return holds.missingTime();
+  const date = unreadCells.find(({ text }) => looksLikeDate(text));
   return date && holds.possibleTime(date);
 }
 

@@ -129,13 +129,14 @@ function withAuthors(entrant: Entrant, authors: readonly Person[], zone: string 
     authors.flatMap(({ submitted }) => submitted),
     zone,
   );
+  const attempts = entrant.attempts.map((attempt) => ({ ...attempt, time: chooseTime(attempt.time, time, zone) }));
+  const isTimeFromRoster = attempts.some((attempt, i) => attempt.time !== entrant.attempts[i]?.time);
   return {
     ...entrant,
     name: authors.map((person) => person.name || describePerson(person)).join(' & '),
     ...(groupOf(first) !== '' && { group: groupOf(first) }),
-    attempts: entrant.attempts.map((attempt) => ({ ...attempt, time: chooseTime(attempt.time, time, zone) })),
-    ...(time !== null &&
-      entrant.attempts.some((one) => chooseTime(one.time, time, zone) !== one.time) && { isTimeFromRoster: true }),
+    attempts,
+    ...(isTimeFromRoster && { isTimeFromRoster }),
     notes: authors.some(({ isDraft }) => isDraft) ? ['The course system lists it as a draft.'] : [],
   };
 }

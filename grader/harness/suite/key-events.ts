@@ -41,10 +41,12 @@ export function selectKeyEvents(
   const selected = [...byPriority].slice(0, Math.max(KEY_EVENTS_MAX, required.length));
   // Context events keep only their state changes, unless a crash makes the order of writes and sends matter.
   const needsEffects = (scene: Scene): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
-  const printing = tryBuildScenes(
-    events.map((event) => withOutputOnOneLine(event, PRINTED_LENGTH_MAX)),
-    error,
-  );
+  const printing = events.some((event) => event.kind === 'step' && event.output.length > 0)
+    ? tryBuildScenes(
+        events.map((event) => withOutputOnOneLine(event, PRINTED_LENGTH_MAX)),
+        error,
+      )
+    : [];
   const withPrints = (scene: Scene): Scene =>
     printing.find(({ number }) => number !== undefined && number === scene.number) ?? scene;
   return scenes
