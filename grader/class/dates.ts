@@ -1,5 +1,5 @@
 import { DateTime, Info, type TokenParser, type Zone } from 'luxon';
-import { UsageError } from '../support/usage-error.ts';
+import { nullIfInvalid, UsageError } from '../support/usage-error.ts';
 
 /** A time as it was written. */
 export interface WrittenTime {
@@ -131,12 +131,7 @@ function restoreColons(text: string): string {
 
 /** Like `parseTime`, but returns null for text that can't be read. */
 export function tryParseTime(text: string, localZone?: string): WrittenTime | null {
-  try {
-    return parseTime(text, localZone);
-  } catch (error) {
-    if (error instanceof UsageError) return null;
-    throw error;
-  }
+  return nullIfInvalid(() => parseTime(text, localZone));
 }
 
 /** Returns every reading of a date. Throws a UsageError if only its weekday is wrong. */

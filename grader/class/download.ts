@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { compareTexts } from './compare-texts.ts';
 import { copyNumber } from './copy-number.ts';
 import { tryParseTime } from './dates.ts';
+import { fileNameKey } from './file-name-key.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
 import type { Sender } from './identify.ts';
@@ -258,9 +259,4 @@ function toEntrant(entries: readonly Entry[]): Entrant {
     ...(name !== id && { name }),
     attempts: entries.flatMap(attemptsOf),
   };
-}
-
-/** Normalizes case and Unicode form, which some file systems ignore. */
-export function fileNameKey(name: string): string {
-  return name.normalize('NFC').toLowerCase();
 }

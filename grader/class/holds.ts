@@ -18,7 +18,6 @@ const list = (names: readonly string[]): string => sortAndTruncate(names).join('
 
 const ENTER_TIME =
   'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
-const KEEP_ONE = 'Keep only the one to grade.';
 
 /** Every reason to hold a mark. CLASSES.md lists them. */
 export const holds = {
@@ -61,7 +60,7 @@ export const holds = {
   }),
   severalVersions: (task: string, places: readonly string[]): Hold => ({
     why: `${shortId(task)} has different versions in ${list(places)}.`,
-    remedy: KEEP_ONE,
+    remedy: 'Keep only the one to grade.',
   }),
   otherFileName: (paths: readonly string[]): Hold => ({
     why: `${list(paths)} may be the work, but was not graded because of its name or folder.`,

@@ -78,10 +78,9 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
   const byId = findByIds(index, sender);
   const groups =
     index.byName(sender.name).length > 0 || system === 'gradescope' ? [] : index.groupsNamed(sender.name, system);
-  // After a group's name, Canvas puts one member's id, and Moodle the group's own id.
-  if (groups.length > 0 && (system !== 'canvas' || !areIdsTrusted || byId.length === 0))
-    return matchGroup(sender.name, groups);
   if (groups.length > 0) {
+    // After a group's name, Canvas puts one member's id, and Moodle the group's own id.
+    if (system !== 'canvas' || !areIdsTrusted || byId.length === 0) return matchGroup(sender.name, groups);
     const confirmed = groups.filter((members) => intersect(byId, members).length === byId.length);
     return confirmed.length > 0 ? matchGroup(sender.name, confirmed) : contradiction(sender, byId, groups.flat());
   }

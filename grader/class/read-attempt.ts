@@ -19,6 +19,7 @@ import {
 import { folderTree } from './folder-tree.ts';
 import { holds, type Hold } from './holds.ts';
 import type { SubmissionTree } from './tree.ts';
+import { isScriptNamedLike } from './unread-files.ts';
 import { zipTree } from './zip-tree.ts';
 
 /** The contents of a folder, a zip or a single file. Only the tasks' files are read. */
@@ -117,7 +118,7 @@ function chooseTaskFile({ id, manifest }: Task, read: readonly ReadFile[], other
   const { file, note } = chooseFile(candidates);
   const passedOver = [
     ...attempted.filter((one) => one.isMisplaced && inPlace.length > 0 && one.source !== file?.source).map(pathOf),
-    ...others.filter((path) => resembles(path, manifest.file)),
+    ...others.filter((path) => isScriptNamedLike(path, manifest.file)),
   ];
   if (!file) {
     const ambiguity = candidates.length > 0 && holds.severalVersions(id, candidates.map(pathOf));
@@ -179,11 +180,6 @@ function chooseFile(files: readonly ReadFile[]): { readonly file?: ReadFile; rea
     file: last,
     note: `${basename(pathOf(last))} counts, as the latest copy by its name; there is also ${sortAndTruncate(earlier).join(', ')}.`,
   };
-}
-
-/** Whether a path ends like `commitment_fixed.ts` or `commitment.js`, given `commitment.ts`. */
-function resembles(path: string, file: string): boolean {
-  return /(?<!\.test)\.[jt]s$/i.test(path) && basename(path).toLowerCase().includes(basename(file, '.ts'));
 }
 
 /** Leaves out starters and unreadable files, unless nothing would remain. */

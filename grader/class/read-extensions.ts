@@ -1,4 +1,4 @@
-import { UsageError } from '../support/usage-error.ts';
+import { nullIfInvalid } from '../support/usage-error.ts';
 import { parseExtension, type Deadline, type TimeContext } from './deadline.ts';
 import { sortAndTruncate } from './find-files.ts';
 import type { UnreadCell } from './holds.ts';
@@ -27,8 +27,8 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   }
   // Moodle repeats the class's due date in every row.
   const texts = new Set(people.flatMap(({ extensions }) => extensions.map(({ text }) => text)));
-  const dues = new Map([...texts].map((text) => [text, tryParseExtension(text, deadline)]));
-  const isUnreadable = ({ text }: UnreadCell): boolean => dues.get(text) === undefined;
+  const dues = new Map([...texts].map((text) => [text, nullIfInvalid(() => parseExtension(text, deadline))]));
+  const isUnreadable = ({ text }: UnreadCell): boolean => dues.get(text) === null;
   const datesOf = ({ extensions, unreadCells }: Person): PersonalDates => ({
     extensions: extensions.flatMap(({ text }) => dues.get(text) ?? []),
     unreadCells: [...extensions.filter(isUnreadable), ...unreadCells],
@@ -54,15 +54,6 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
         : []),
     ],
   };
-}
-
-function tryParseExtension(text: string, deadline: Deadline): string | undefined {
-  try {
-    return parseExtension(text, deadline);
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
 }
 
 function describeAll(people: readonly Person[]): string {

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { fileNameKey } from './file-name-key.ts';
 
 /* Judges by its name whether a file or folder that was not read may hold a student's work. */
 
@@ -26,6 +27,11 @@ export function isOtherVersion(path: string, file: string): boolean {
   return /\.ts(?:\.txt)?$/i.test(name) && !NOT_WORK.test(name) && isNamedLike(name, file);
 }
 
+/** Whether a path ends like `commitment_fixed.ts` or `commitment.js`, given `commitment.ts`. */
+export function isScriptNamedLike(path: string, file: string): boolean {
+  return /(?<!\.test)\.[jt]s$/i.test(path) && isNamedLike(basename(path), file);
+}
+
 function isNamedLike(name: string, file: string): boolean {
   return name.toLowerCase().includes(basename(file, '.ts'));
 }
@@ -37,6 +43,6 @@ export function mayContainWork(name: string): boolean {
 
 /** Whether an entry's name is a submission's id, perhaps with an addition, as in `ada.rar` and `ada (1)`. */
 export function extendsName(name: string, id: string): boolean {
-  const [whole, start] = [name, id].map((text) => text.normalize('NFC').toLowerCase()) as [string, string];
+  const [whole, start] = [fileNameKey(name), fileNameKey(id)];
   return whole.startsWith(start) && !/^[\p{L}\p{N}]/u.test(whole.slice(start.length));
 }

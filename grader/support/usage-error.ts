@@ -9,3 +9,13 @@ export function withContext<T>(context: string, read: () => T): T {
     throw error instanceof UsageError ? new UsageError(`${context} ${error.message}`) : error;
   }
 }
+
+/** Runs `read`, and returns null if it throws a UsageError. */
+export function nullIfInvalid<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
