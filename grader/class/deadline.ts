@@ -2,7 +2,7 @@ import { DateTime, Duration } from 'luxon';
 import { plural } from '../support/plural.ts';
 import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
 import type { Attempt, Entrant } from './download.ts';
-import { holds, type Hold, type UnreadCell } from './holds.ts';
+import { holds, type Hold, type RosterCell } from './holds.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
 export interface Deadline {
@@ -25,7 +25,7 @@ export interface TimeContext {
   /** The authors' own due times. */
   readonly extensions: readonly string[];
   /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
-  readonly unreadCells: readonly UnreadCell[];
+  readonly unreadCells: readonly RosterCell[];
   /** The class has submission times, so a missing one is a gap. */
   readonly expectsTime: boolean;
 }
@@ -83,7 +83,7 @@ function ownDeadline(id: string, deadline: Deadline, extensions: readonly string
   return { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due), latePenalty };
 }
 
-function isDateUpTo({ text }: UnreadCell, { due, zone }: Deadline): boolean {
+function isDateUpTo({ text }: RosterCell, { due, zone }: Deadline): boolean {
   const time = tryParseTime(text, zone);
   return time !== null && toInstant(time, zone).toMillis() <= Date.parse(due);
 }

@@ -26,8 +26,7 @@ export interface GradebookCell {
   readonly total: number;
   /** The mark in the export, as written. */
   readonly previous: string;
-  /** The student is excused, or the mark is locked. */
-  readonly isFixed: boolean;
+  readonly isExcusedOrLocked: boolean;
 }
 
 export interface GradebookEntry extends GradebookCell {
@@ -84,5 +83,5 @@ function describeDeadlineBasis({ due }: StoredSubmission, deadline: Deadline | u
 
 /** The entry to write into the gradebook, if any. */
 export function uploadedEntry(decision: Decision): GradebookEntry | undefined {
-  return decision.kind === 'marked' && decision.entry?.isFixed === false ? decision.entry : undefined;
+  return decision.kind === 'marked' && decision.entry?.isExcusedOrLocked === false ? decision.entry : undefined;
 }

@@ -29,7 +29,7 @@ export interface Attempt {
   readonly isLate: boolean;
   /** Set by `applyDeadline` if the time is known. */
   readonly timing?: SubmissionTiming;
-  /** Set by `applyDeadline` if it isn't, and that matters. */
+  /** Set by `applyDeadline` if the time is missing or imprecise, and could change the mark. */
   readonly hold?: Hold;
 }
 

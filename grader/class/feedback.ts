@@ -97,7 +97,7 @@ function describeDecisions({ tooLate }: StoredSubmission, rows: readonly ClassRo
   // The reason for a hold may name other students.
   if (decisions.some(({ kind }) => kind === 'held'))
     return ['There is no mark yet: your instructor has to check something about this submission first.'];
-  const decision = decisions.find((one) => one.kind === 'marked' && !one.entry?.isFixed) ?? decisions[0];
+  const decision = decisions.find((one) => one.kind === 'marked' && !one.entry?.isExcusedOrLocked) ?? decisions[0];
   if (decision?.kind === 'marked') return describeMark(decision);
   if (tooLate) return [`Not graded: it was submitted at ${tooLate.submitted}, after the due date.`];
   return decision?.kind === 'nothing submitted' ? [`Not graded: ${decision.why}`] : [];
@@ -106,7 +106,7 @@ function describeDecisions({ tooLate }: StoredSubmission, rows: readonly ClassRo
 function describeMark({ points, rawPoints, entry }: MarkedDecision): readonly string[] {
   if (!entry)
     return points === rawPoints ? [] : [`Your mark is ${points} points: ${rawPoints} before the late penalty.`];
-  if (entry.isFixed)
+  if (entry.isExcusedOrLocked)
     return ['This result was not entered in the gradebook, where you are excused or your mark is locked.'];
   const steps = [
     `The tests gave ${rawPoints} of ${entry.total} points`,

@@ -77,7 +77,7 @@ function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workb
     .flatMap(({ path, names }) => names.map((name) => [...path, name].join('/')))
     .filter((path) => !used.has(path));
   const isFolder = (path: string): boolean => folders.some((one) => one.path.join('/') === path);
-  // What lies beside a task's file in its own folder is reported with that file.
+  // Other files in a task's folder are reported with that task's file.
   const expectedFolders = [ELECTIVES, ...files.map(({ task }) => task.id)];
   const topLevelNames = folders[0]?.names ?? [];
   return {
@@ -132,7 +132,7 @@ function findInWorkbook(
       .filter((name) => name !== ELECTIVES && !workbookNames.tasks.includes(name))
       .map((name) => `${TASKS}/${name}`),
   ].filter((name) => !misplaced.some(({ path }) => path.slice(top.path.length).join('/') === name));
-  // What lies beside the folders around the workbook.
+  // The other entries in each of the workbook's parent folders.
   const outside = folders
     .filter(({ path }) => path.length < top.path.length && path.every((name, i) => name === top.path[i]))
     .flatMap(({ path, names }) =>

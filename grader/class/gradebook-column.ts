@@ -99,6 +99,7 @@ export function readCell({ table, column, maximum }: MarkColumn, total: number, 
     maximum,
     total,
     previous: cellsIn(column).find((cell) => cell !== '') ?? '',
-    isFixed: cellsIn(column).some((cell) => EXEMPT.test(cell)) || cellsIn(editable).some((cell) => NO.test(cell)),
+    isExcusedOrLocked:
+      cellsIn(column).some((cell) => EXEMPT.test(cell)) || cellsIn(editable).some((cell) => NO.test(cell)),
   };
 }

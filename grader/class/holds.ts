@@ -8,8 +8,8 @@ export interface Hold {
   readonly remedy: string;
 }
 
-/** A roster cell that may hold a date, but was not read. */
-export interface UnreadCell {
+/** The text of a roster cell, with the heading of its column. */
+export interface RosterCell {
   readonly heading: string;
   readonly text: string;
 }
@@ -75,11 +75,11 @@ export const holds = {
     remedy: ENTER_TIME,
   }),
   missingTime: (): Hold => ({ why: 'The submission time is missing.', remedy: ENTER_TIME }),
-  possibleTime: ({ heading }: UnreadCell): Hold => ({
+  possibleTime: ({ heading }: RosterCell): Hold => ({
     why: `The submission time is unknown, but may be in the column "${heading}".`,
     remedy: 'If it is, call that column "Submission Time". Otherwise delete the column.',
   }),
-  possibleExtension: ({ heading, text }: UnreadCell): Hold => ({
+  possibleExtension: ({ heading, text }: RosterCell): Hold => ({
     why: `The work is late, but \`${text}\` in the column "${heading}" may be an extension.`,
     remedy:
       'Clear that cell. If it is an extension, enter it in a column "Extension", like 2026-12-22 18:00 or 2 days.',

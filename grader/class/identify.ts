@@ -21,7 +21,7 @@ export interface Identification {
   readonly people: readonly Person[];
   /** The group for which Moodle says the work was submitted. */
   readonly team?: string;
-  /** What the identification rests on, if not on an id, a name or a login. */
+  /** How the sender was identified. Defaults to the name or login. */
   readonly evidence?: string;
   readonly warning?: string;
 }
@@ -96,8 +96,8 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
   const [owner] = byId;
   if (owner) {
     // Moodle's group ids overlap with its participant numbers, so there the name must not be a group's.
-    const isNameless = !owner.name && !(system === 'moodle' && index.hasGroups);
-    if (byName.length > 0 || isNameless || !name || PARTICIPANT.test(name + ids.join())) return matchWithTeam(byId);
+    const isIdEnough = !owner.name && !(system === 'moodle' && index.hasGroups);
+    if (byName.length > 0 || isIdEnough || !name || PARTICIPANT.test(name + ids.join())) return matchWithTeam(byId);
     const isRenamed =
       system === 'moodle'
         ? areIdsTrusted && name.split(' ').some((word) => index.byNamePart(word).includes(owner))

@@ -60,7 +60,7 @@ function indexGroups(
   const loose = groupBy(exact.keys(), (key) => [nameKey(key)]);
   return (text) => {
     const key = groupKey(text);
-    const fitting = exact.has(key) ? [key] : (loose.get(nameKey(key)) ?? []).filter((one) => canBecome(one, key));
+    const fitting = exact.has(key) ? [key] : (loose.get(nameKey(key)) ?? []).filter((one) => isSubsequence(key, one));
     return fitting.map((one) => exact.get(one) ?? []);
   };
 }
@@ -76,13 +76,12 @@ function groupKey(name: string): string {
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '');
 }
 
-/** Whether dropping characters turns a group's key into the other, as `team1-11` into `team111` but not `team11-1`. */
-function canBecome(key: string, shortened: string): boolean {
-  const rest = key[Symbol.iterator]();
-  return Array.from(shortened).every((character) => {
-    for (let next = rest.next(); !next.done; next = rest.next()) if (next.value === character) return true;
-    return false;
-  });
+/** Whether dropping characters from `whole` can give `part`. `team1-11` gives `team111`, but not `team11-1`. */
+function isSubsequence(part: string, whole: string): boolean {
+  const wanted = Array.from(part);
+  let found = 0;
+  for (const character of whole) if (character === wanted[found]) found++;
+  return found === wanted.length;
 }
 
 function rotations(name: string): readonly string[] {

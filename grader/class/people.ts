@@ -1,6 +1,6 @@
 import { UsageError } from '../support/usage-error.ts';
 import { groupBy } from './group-by.ts';
-import type { UnreadCell } from './holds.ts';
+import type { RosterCell } from './holds.ts';
 import {
   findColumns,
   findUnknownColumns,
@@ -27,9 +27,9 @@ export interface Person {
   /** The group cells, including words such as `solo`, which can be the name of a group in Moodle. */
   readonly groupCells: readonly string[];
   readonly section: string;
-  readonly extensions: readonly UnreadCell[];
+  readonly extensions: readonly RosterCell[];
   /** Cells of unknown meaning that may be an extension or a submission time. */
-  readonly unreadCells: readonly UnreadCell[];
+  readonly unreadCells: readonly RosterCell[];
   /** The course system's submission times, unparsed; at most one for each row. */
   readonly submitted: readonly string[];
   readonly isDraft: boolean;
@@ -135,7 +135,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
   };
   const unknownColumns = findUnknownColumns(header);
   return (row, index) => {
-    const filled = (indexes: readonly number[]): readonly UnreadCell[] =>
+    const filled = (indexes: readonly number[]): readonly RosterCell[] =>
       indexes
         .map((i) => ({ heading: header[i]?.trim() ?? '', text: (row[i] ?? '').replaceAll(/\s+/g, ' ').trim() }))
         .filter(({ text }) => !EMPTY_CELL.test(text));
@@ -159,7 +159,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
       ],
       // A column that the instructor has added overrides the course system's.
       submitted: filled(columnsOf('submitted'))
-        .toSorted((a, b) => Number(isAdded(b)) - Number(isAdded(a)))
+        .toSorted((a, b) => Number(isInstructorTimeColumn(b)) - Number(isInstructorTimeColumn(a)))
         .slice(0, 1)
         .map(({ text }) => text),
       isDraft: DRAFT.test(cell('status')),
@@ -168,17 +168,17 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
   };
 }
 
-function isAdded({ heading }: UnreadCell): boolean {
+function isInstructorTimeColumn({ heading }: RosterCell): boolean {
   return nameKey(heading) === 'submissiontime';
 }
 
-function readGrantedUntil({ heading, text: status }: UnreadCell): readonly UnreadCell[] {
+function readGrantedUntil({ heading, text: status }: RosterCell): readonly RosterCell[] {
   const text = GRANTED_UNTIL.exec(status)?.[1];
   return text === undefined ? [] : [{ heading, text }];
 }
 
 /** A bare number takes its unit from a heading such as "Extension (days)". */
-function readExtensionCell({ heading, text }: UnreadCell): readonly UnreadCell[] {
+function readExtensionCell({ heading, text }: RosterCell): readonly RosterCell[] {
   if (/^(?:0|no|none)$/i.test(text)) return [];
   return [{ heading, text: /^[\d.]+$/.test(text) ? `${text}${/days|hours/i.exec(heading)?.[0] ?? ''}` : text }];
 }

@@ -1,7 +1,7 @@
 import { nullIfInvalid } from '../support/usage-error.ts';
 import { parseExtension, type Deadline, type TimeContext } from './deadline.ts';
 import { sortAndTruncate } from './find-files.ts';
-import type { UnreadCell } from './holds.ts';
+import type { RosterCell } from './holds.ts';
 import { describePerson, type Person } from './people.ts';
 import { looksLikeExtension } from './unread-dates.ts';
 
@@ -28,7 +28,7 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   // Moodle repeats the class's due date in every row.
   const texts = new Set(people.flatMap(({ extensions }) => extensions.map(({ text }) => text)));
   const dues = new Map([...texts].map((text) => [text, nullIfInvalid(() => parseExtension(text, deadline))]));
-  const isUnreadable = ({ text }: UnreadCell): boolean => dues.get(text) === null;
+  const isUnreadable = ({ text }: RosterCell): boolean => dues.get(text) === null;
   const datesOf = ({ extensions, unreadCells }: Person): PersonalDates => ({
     extensions: extensions.flatMap(({ text }) => dues.get(text) ?? []),
     unreadCells: [...extensions.filter(isUnreadable), ...unreadCells],

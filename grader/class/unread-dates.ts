@@ -1,4 +1,4 @@
-import type { UnreadCell } from './holds.ts';
+import type { RosterCell } from './holds.ts';
 
 /* Recognizes text that may be a date or an extension, in any language. It errs on the side of finding one. */
 
@@ -21,7 +21,7 @@ export function looksLikeDate(text: string): boolean {
 }
 
 /** Whether a cell of an unknown column may give a student more time without naming a date. */
-export function looksLikeExtension({ heading, text }: UnreadCell): boolean {
+export function looksLikeExtension({ heading, text }: RosterCell): boolean {
   if (/^(?:[0.,:]+|no|none|false)$/i.test(text)) return false;
   return LIKE_EXTENSION.test(heading) || LIKE_EXTENSION.test(text) || LIKE_DURATION.test(text);
 }

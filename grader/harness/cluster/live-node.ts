@@ -54,7 +54,7 @@ export function openLive(program: NodeProgram<object>, init: NodeInit, files: re
   try {
     return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
-    // The fault says it all.
+    // Discard the pending caveat, so that it isn't attributed to the next step.
     takeCaveat();
     const fault = takeGuardViolation() ?? thrown;
     return createFailedNode(faultOf(fault, files));

@@ -49,7 +49,7 @@ export function digestOf(text: string): string {
 function contentOf(event: TraceEvent): object {
   if (event.kind !== 'step') return event;
   const { before, after, changed, output: _output, ...rest } = event;
-  // Stored hashes include the `output` field.
+  // An empty `output` keeps the hashes in saved schedules valid.
   return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), output: [], ...rest };
 }
 

@@ -12,7 +12,7 @@ import { enterView, proceed, receiveBallot, receiveRequest, sendToPeers } from '
 import type { ViewChangeContext, ViewChangePart, ViewChangeParts } from './parts.ts';
 import { freshReplica, type Replica } from './state.ts';
 
-export const TIMER = 'view';
+export const VIEW_TIMER = 'view';
 
 /** Builds replicas with checkpoints and view changes. Task 17's clients send each request to all of them. */
 export function assembleViewChange(parts: ViewChangeParts): NodeProgram<object> {
@@ -55,11 +55,11 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
     startTimer: () => {
       if (state.timerMs !== null) return;
       state.timerMs = state.timeoutMs;
-      ctx.setTimer(TIMER, state.timerMs);
+      ctx.setTimer(VIEW_TIMER, state.timerMs);
     },
     stopTimer: () => {
       state.timerMs = null;
-      ctx.cancelTimer(TIMER);
+      ctx.cancelTimer(VIEW_TIMER);
     },
   } satisfies Omit<ViewChangeContext, keyof SigningContext | 'primaryOf'>);
   return ctx;
@@ -67,7 +67,7 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
 
 function stepReplica(state: Replica, event: NodeEvent, ctx: ViewChangeContext, part: ViewChangePart): unknown {
   if (event.kind === 'message') return receive(state, event.message, ctx, part);
-  if (event.kind !== 'timer' || event.name !== TIMER || state.timerMs === null) return undefined;
+  if (event.kind !== 'timer' || event.name !== VIEW_TIMER || state.timerMs === null) return undefined;
   ctx.stopTimer();
   return part.onTimeout(state, ctx);
 }

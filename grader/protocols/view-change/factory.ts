@@ -5,7 +5,7 @@ import { isClientTimer } from '../pbft/assemble.ts';
 import { pbftPlayConfig } from '../pbft/factory.ts';
 import { pbftForgeries } from '../pbft/forgeries.ts';
 import { pbftView } from '../pbft/view.ts';
-import { assembleViewChange, TIMER, viewChangeContext } from './assemble.ts';
+import { assembleViewChange, VIEW_TIMER, viewChangeContext } from './assemble.ts';
 import { isNewView, isViewChange, isViewChangeOrNewView } from './messages.ts';
 import type { ViewChangeParts } from './parts.ts';
 import { describeView } from './presentation.ts';
@@ -28,7 +28,7 @@ const lies: Lies = {
 /** Counts the timer's starts in the state, because a table's judge can't see timer effects. */
 function fixtureContext(state: Replica & { timerStarts?: number }, context: Context): Context {
   const setTimer: Context['setTimer'] = (name, afterMs) => {
-    if (name !== TIMER) return context.setTimer(name, afterMs);
+    if (name !== VIEW_TIMER) return context.setTimer(name, afterMs);
     state.timerStarts = (state.timerStarts ?? 0) + 1;
   };
   return viewChangeContext(state, withOverrides(context, { setTimer }));
@@ -45,7 +45,7 @@ export const viewChangeFactory: NodeFactory = {
       resultIgnored: ['onTimeout', 'onViewChange', 'onNewView'],
     },
   },
-  isNodeTimer: (name, node) => name === TIMER || isClientTimer(name, node),
+  isNodeTimer: (name, node) => name === VIEW_TIMER || isClientTimer(name, node),
   programOf: (parts) => assembleViewChange(parts as unknown as ViewChangeParts),
   benchOf: (module, parts) =>
     fixtureProgram<Replica>(module, parts, {

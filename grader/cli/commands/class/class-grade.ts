@@ -6,7 +6,7 @@ import { readDownload, type Download, type Entrant } from '../../../class/downlo
 import { fileNameKey } from '../../../class/file-name-key.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
-import { findOthersAffected, hasOtherResults, withEarlierPrints } from '../../../class/only-some.ts';
+import { findOthersAffected, hasOtherResults, withEarlierPrints } from '../../../class/partial-regrade.ts';
 import { planClass, rosterFitOf, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
 import {
@@ -170,14 +170,14 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
     out,
     settings:
       only && earlier && !isAppeal && (await hasOtherResults(out, only, earlier))
-        ? limitTo(only, settings, earlier, download)
+        ? confineToSelected(only, settings, earlier, download)
         : settings,
     entrants: entrants.filter(({ id }) => selected.has(id)),
   };
 }
 
 /** Keeps the results of everybody else. Throws a UsageError if the options would change them. */
-function limitTo(
+function confineToSelected(
   only: readonly string[],
   settings: ClassSettings,
   earlier: ClassSettings,
