@@ -9,6 +9,8 @@ import {
 import { isElective, shortId, taskNumber } from '../workbook/task-id.ts';
 
 const LINE_WIDTH = 120;
+/** The comment that introduces a reference solution. It explains the solution, so the starter omits it. */
+const SOLUTION_HEADER = /^\/\/ Reference solution\b.*\n(?:\/\/.*\n)*/;
 
 /**
  * The tasks whose starter files keep each signature on one line, even beyond `LINE_WIDTH`. Learners have edited these
@@ -35,7 +37,7 @@ export function makeStarter(reference: string, task: { readonly id: string; read
     compilerOptions: { target: ts.ScriptTarget.ESNext },
     manipulationSettings: { indentationText: IndentationText.TwoSpaces },
   });
-  const file = project.createSourceFile('part.ts', reference);
+  const file = project.createSourceFile('part.ts', reference.replace(SOLUTION_HEADER, ''));
   for (const statement of file.getStatements()) {
     const isKept = ts.isImportDeclaration(statement.compilerNode) || isExported(statement.compilerNode);
     if (!isKept) statement.remove();

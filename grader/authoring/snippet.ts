@@ -5,18 +5,36 @@ const WORD = /^[\w$]/;
 const CLOSING = /^[)\]}>]$/;
 /** Punctuation that a formatter adds when it wraps a list: a trailing separator, or the leading `|` of a union. */
 const LIST_PUNCTUATION = /[,;](?=\s*[)\]}>])|(?<=[=:]\s+)\|(?=\s)/g;
+/** A string literal (captured) or a comment. */
+const STRING_OR_COMMENT = /('(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`)|\/\/.*|\/\*[^]*?\*\//g;
+
+type Replaced = { readonly code: string } | { readonly occurrences: number };
 
 /**
- * Replaces the only occurrence of `snippet` in `code`, even if one of them has been reformatted since the snippet was
- * copied. Returns the number of occurrences if there is not exactly one.
+ * Replaces the only occurrence of `snippet` in `code`, even if the layout or the comments have changed since the snippet
+ * was copied. Returns the number of occurrences if there is not exactly one.
  */
-export async function replaceSnippet(
+export async function replaceSnippet(code: string, snippet: string, replacement: string): Promise<Replaced> {
+  const outsideComments = await replaceIn(code, snippet, replacement, maskComments);
+  if ('code' in outsideComments) return outsideComments;
+  // The snippet may quote a comment.
+  const anywhere = await replaceIn(code, snippet, replacement, (text) => text);
+  return 'code' in anywhere || outsideComments.occurrences === 0 ? anywhere : outsideComments;
+}
+
+/** Overwrites comments with a whitespace character that no snippet contains, so that positions stay the same. */
+export function maskComments(code: string): string {
+  return code.replace(STRING_OR_COMMENT, (match, literal?: string) => literal ?? '\v'.repeat(match.length));
+}
+
+async function replaceIn(
   code: string,
   snippet: string,
   replacement: string,
-): Promise<{ readonly code: string } | { readonly occurrences: number }> {
-  for await (const candidate of candidatesFor(code, snippet)) {
-    const [span, ...others] = findSnippet(candidate, snippet);
+  mask: (code: string) => string,
+): Promise<Replaced> {
+  for await (const candidate of candidatesFor(code, mask(code), snippet)) {
+    const [span, ...others] = findSnippet(mask(candidate), snippet);
     if (others.length > 0) return { occurrences: others.length + 1 };
     if (span) return { code: candidate.slice(0, span.start) + replacement + candidate.slice(span.end) };
   }
@@ -24,12 +42,12 @@ export async function replaceSnippet(
 }
 
 /** Yields the code, then equivalent programs that differ in optional parentheses where the snippet might be. */
-async function* candidatesFor(code: string, snippet: string): AsyncGenerator<string> {
+async function* candidatesFor(code: string, masked: string, snippet: string): AsyncGenerator<string> {
   yield code;
   const tokens = snippet.replace(/[(),;|]/g, ' ').match(TOKEN);
   if (!tokens) return;
   const gap = String.raw`[\s(),;|]*`;
-  for (const span of findAll(code, gap + tokens.map(escapeRegExp).join(gap) + gap)) {
+  for (const span of findAll(masked, gap + tokens.map(escapeRegExp).join(gap) + gap)) {
     // The parser takes half a second to load, and few snippets need it.
     const { varyParentheses } = await import('./optional-parentheses.ts');
     yield* varyParentheses(code, span);
