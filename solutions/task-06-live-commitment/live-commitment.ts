@@ -1,3 +1,10 @@
+// Reference solution for task 6: Live commitment.
+//
+// The leader sends to all followers at once and never waits for a particular one. It tries to commit after each event
+// that can complete a majority: a follower's reply, or the end of its own disk write.
+//
+// Lesson steps: 1 onApplied; 2 replicate, propose; 3 onReplicated, onDurable; 4 onSteppedDown.
+
 import {
   commitView,
   nextMessageFor,
@@ -23,12 +30,14 @@ export async function propose(
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  const isAppended = parts.leader.onClientCommand(state, message, ctx);
+  // Don't await yet. Another command could be appended meanwhile, and the waiter would get that command's index.
+  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   if (ctx.request !== undefined) {
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
+  // Send the entry now, so that it doesn't wait for the next heartbeat.
   replicate(state, ctx, parts);
-  await isAppended;
+  await entryPersisted;
   advanceCommit(state, ctx, parts);
 }
 
@@ -38,6 +47,7 @@ export async function propose(
  * makes the message. Raft §5.2, §5.3.
  */
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+  // Don't wait for replies: one slow follower would delay the others' heartbeats and cause an election (Raft §5.2).
   for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);
 }
 
@@ -57,11 +67,12 @@ export async function onReplicated(
   parts: WholeParts,
 ): Promise<void> {
   const { from } = answer;
-  const nextIndex = state.nextIndex[from] ?? 0;
+  const previousNextIndex = state.nextIndex[from] ?? 0;
   await takeReply(state, answer, ctx, parts);
+  // A reply with a higher term makes this server step down, and only a leader may send entries (Raft §5.1).
   if (state.role !== 'leader') return;
-  // A refusal that moved nextIndex back is answered at once; everything else can wait for the heartbeat.
-  if ((state.nextIndex[from] ?? 0) < nextIndex) sendNext(state, from, ctx, parts);
+  // A rejection lowers nextIndex. Retry at once, so that repairing a log doesn't take one heartbeat per attempt.
+  if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);
   advanceCommit(state, ctx, parts);
 }
 
@@ -70,8 +81,9 @@ export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts)
   advanceCommit(state, ctx, parts);
 }
 
-/** Task 3's rule, asked whenever something may have changed its answer. */
+/** Raises commitIndex as far as task 3's commit rule allows, and starts applying the newly committed entries. */
 function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+  // After stepping down, matchIndex is stale. Counting it could commit an entry that no majority stores (Raft §5.3).
   if (state.role !== 'leader') return;
   state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   void parts.channel.onCommitAdvanced(state, ctx, parts);
@@ -82,12 +94,14 @@ function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): v
  * it the result, unchanged, by `ctx.reply(response, request)`. Raft §5.3, §8.
  */
 export function onApplied(state: RaftState, { index, entry, result }: Applied, ctx: RaftContext): void {
-  // Where another leader's entry has come to lie, this client's is lost, and the result is not its own.
-  const due = state.waiting.filter((waiter) => waiter.index === index);
-  if (due.length === 0) return;
+  const waiters = state.waiting.filter((waiter) => waiter.index === index);
+  if (waiters.length === 0) return;
   state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
-  for (const { term, request } of due)
+  for (const { term, request } of waiters) {
+    // A different term means that another leader replaced the client's entry. The result then belongs to a different
+    // command, so this client must not get it (Raft §5.3: index and term together identify an entry).
     ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
+  }
 }
 
 /**
@@ -95,6 +109,7 @@ export function onApplied(state: RaftState, { index, entry, result }: Applied, c
  * wait with `{ ok: false, error: 'unknown' }`. Raft §8.
  */
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
+  // The next leader may commit these entries or replace them, so neither success nor failure is a safe reply.
   for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);
   state.waiting = [];
 }

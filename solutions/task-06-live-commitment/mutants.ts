@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in accepted designs, in several ways. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L6-SEQ-AWAIT',
@@ -21,8 +21,8 @@ export const mutants = [
       },
       {
         find: `  replicate(state, ctx, parts);
-  await isAppended;`,
-        replace: `  await isAppended;
+  await entryPersisted;`,
+        replace: `  await entryPersisted;
   await replicate(state, ctx, parts);`,
       },
     ],
@@ -179,9 +179,9 @@ export const mutants = [
       },
       {
         find: `  replicate(state, ctx, parts);
-  await isAppended;`,
+  await entryPersisted;`,
         replace: `  await replicate(state, ctx, parts);
-  await isAppended;`,
+  await entryPersisted;`,
       },
     ],
   },
@@ -375,8 +375,8 @@ export const mutants = [
     edits: [
       {
         find: `  replicate(state, ctx, parts);
-  await isAppended;`,
-        replace: `  await isAppended;
+  await entryPersisted;`,
+        replace: `  await entryPersisted;
   await ctx.persist();
   replicate(state, ctx, parts);`,
       },
@@ -429,11 +429,11 @@ export const mutants = [
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
   replicate(state, ctx, parts);
-  await isAppended;
+  await entryPersisted;
 `,
         replace: `  ctx.reply({ ok: true, value: null });
   replicate(state, ctx, parts);
-  await isAppended;
+  await entryPersisted;
 `,
       },
     ],
@@ -443,34 +443,28 @@ export const mutants = [
     edits: [
       {
         find: `parts: WholeParts): Promise<void> {
-  const isAppended`,
+  const entryPersisted`,
         replace: `parts: WholeParts): Promise<unknown> {
-  const isAppended`,
+  const entryPersisted`,
       },
       {
         find: `  if (ctx.request !== undefined) {
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
   replicate(state, ctx, parts);
-  await isAppended;
+  await entryPersisted;
 `,
         replace: `  replicate(state, ctx, parts);
-  await isAppended;
+  await entryPersisted;
   await ctx.persist();
 `,
       },
       {
-        find: `  advanceCommit(state, ctx, parts);
-}
-
-/**
- * Sends every`,
-        replace: `  advanceCommit(state, ctx, parts);
-  return { ok: true, value: null };
-}
-
-/**
- * Sends every`,
+        find: `  await ctx.persist();
+  advanceCommit(state, ctx, parts);`,
+        replace: `  await ctx.persist();
+  advanceCommit(state, ctx, parts);
+  return { ok: true, value: null };`,
       },
     ],
   },
@@ -478,17 +472,13 @@ export const mutants = [
     mistake: 'L6-ACK-EARLY',
     edits: [
       {
-        find: `  advanceCommit(state, ctx, parts);
-}
-
-/** This server has finished`,
-        replace: `  advanceCommit(state, ctx, parts);
+        find: `sendNext(state, from, ctx, parts);
+  advanceCommit(state, ctx, parts);`,
+        replace: `sendNext(state, from, ctx, parts);
+  advanceCommit(state, ctx, parts);
   const match = state.matchIndex[from] ?? 0;
   for (const { index, request } of state.waiting) if (index <= match) ctx.reply({ ok: true, value: null }, request);
-  state.waiting = state.waiting.filter(({ index }) => index > match);
-}
-
-/** This server has finished`,
+  state.waiting = state.waiting.filter(({ index }) => index > match);`,
       },
     ],
   },
@@ -561,10 +551,8 @@ export function onDurable`,
     },
     edits: [
       {
-        find: `  for (const { term, request } of due) ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
-`,
-        replace: `  for (const { request } of due) ctx.reply(result, request);
-`,
+        find: `ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);`,
+        replace: 'ctx.reply(result, request);',
       },
       {
         find: '{ index, entry, result }: Applied',
@@ -604,7 +592,7 @@ export function onDurable`,
       {
         find: `  for (const waiter of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
   state.waiting.length = 0;`,
-        replace: `  // Whoever waits hears when its entry is applied.
+        replace: `  // Waiting clients get their replies when their entries are applied.
   void [state, ctx];`,
       },
     ],
@@ -662,9 +650,9 @@ export function onDurable`,
     mistake: 'L6-LATE-WAITER',
     edits: [
       {
-        find: `  const isAppended = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
 `,
-        replace: `  const isAppended = parts.leader.onClientCommand(state, message, ctx);
+        replace: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   await ctx.persist();
 `,
       },
@@ -674,8 +662,8 @@ export function onDurable`,
     mistake: 'L6-LATE-WAITER',
     edits: [
       {
-        find: 'const isAppended = parts.leader.onClientCommand(',
-        replace: 'const isAppended = await parts.leader.onClientCommand(',
+        find: 'const entryPersisted = parts.leader.onClientCommand(',
+        replace: 'const entryPersisted = await parts.leader.onClientCommand(',
       },
     ],
   },
@@ -718,7 +706,6 @@ export function onDurable`,
     if (state.currentTerm !== term || state.role !== 'leader') return;
     await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
   } catch (error) {
-    // The next heartbeat tries again.
     if (error instanceof RpcTimeout) return;
     throw error;
   }
@@ -790,16 +777,16 @@ export function onDurable`,
     edits: [
       {
         find: "/** Task 3's rule, asked",
-        replace: `const told = new Set<number>();
+        replace: `const repliedIndexes = new Set<number>();
 
-/** Task 3's rule, asked`,
+function advanceCommit(`,
       },
       {
-        find: `  const due = state.waiting.filter((waiter) => waiter.index === index);
+        find: `  const waiters = state.waiting.filter((waiter) => waiter.index === index);
 `,
-        replace: `  if (told.has(index)) return;
-  told.add(index);
-  const due = state.waiting.filter((waiter) => waiter.index === index);
+        replace: `  if (repliedIndexes.has(index)) return;
+  repliedIndexes.add(index);
+  const waiters = state.waiting.filter((waiter) => waiter.index === index);
 `,
       },
     ],
@@ -832,15 +819,11 @@ export function onReplicated(): void {`,
 `,
       },
       {
-        find: `  advanceCommit(state, ctx, parts);
-}
-
-/** This server has finished`,
-        replace: `  state.commitIndex = Math.max(state.commitIndex, parts.commitment.nextCommitIndex(view));
-  void parts.channel.onCommitAdvanced(state, ctx, parts);
-}
-
-/** This server has finished`,
+        find: `sendNext(state, from, ctx, parts);
+  advanceCommit(state, ctx, parts);`,
+        replace: `sendNext(state, from, ctx, parts);
+  state.commitIndex = Math.max(state.commitIndex, parts.commitment.nextCommitIndex(view));
+  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
       },
     ],
   },
@@ -865,10 +848,10 @@ export function onReplicated(): void {`,
     about: 'the new commitIndex is worked out before the write and set after it',
     edits: [
       {
-        find: `  await isAppended;
+        find: `  await entryPersisted;
   advanceCommit(state, ctx, parts);`,
         replace: `  const next = parts.commitment.nextCommitIndex(commitView(state, ctx));
-  await isAppended;
+  await entryPersisted;
   if (state.role === 'leader') state.commitIndex = next;`,
       },
     ],
@@ -897,8 +880,8 @@ export function onReplicated(): void {`,
     mistake: 'L6-STALE-AWAIT',
     edits: [
       {
-        find: '  replicate(state, ctx, parts);\n  await isAppended;',
-        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await isAppended;',
+        find: '  replicate(state, ctx, parts);\n  await entryPersisted;',
+        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await entryPersisted;',
       },
     ],
   },
@@ -923,7 +906,7 @@ export function onReplicated(): void {`,
       {
         find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
         replace:
-          '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(isAppended).then(() => state.waiting.push(waiter));',
+          '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(entryPersisted).then(() => state.waiting.push(waiter));',
       },
     ],
   },
@@ -982,9 +965,9 @@ export function onReplicated(): void {`,
     about: 'lets a retry take the place of the request that waits',
     edits: [
       {
-        find: '  const isAppended =',
+        find: '  const entryPersisted =',
         replace:
-          '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const isAppended =',
+          '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const entryPersisted =',
       },
     ],
   },
@@ -992,9 +975,9 @@ export function onReplicated(): void {`,
     about: 'doesn’t try to commit after an answer that leaves its peer behind',
     edits: [
       {
-        find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
         replace:
-          '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) < ctx.log.lastIndex(state)) return;\n  advanceCommit(state, ctx, parts);',
+          '< previousNextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) < ctx.log.lastIndex(state)) return;\n  advanceCommit(state, ctx, parts);',
       },
     ],
   },
@@ -1002,9 +985,9 @@ export function onReplicated(): void {`,
     about: 'tries to commit only where a peer passes a mark that outlives the leadership',
     edits: [
       {
-        find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
         replace:
-          '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);',
+          '< previousNextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);',
       },
     ],
   },
@@ -1017,8 +1000,9 @@ export function onReplicated(): void {`,
           "  if (ctx.now() - Number(state.own['resentAt'] ?? -100) < 25) return;\n  for (const peer of ctx.peers) sendNext(",
       },
       {
-        find: '< nextIndex) sendNext(state, from, ctx, parts);',
-        replace: "< nextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }",
+        find: '< previousNextIndex) sendNext(state, from, ctx, parts);',
+        replace:
+          "< previousNextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }",
       },
     ],
   },
