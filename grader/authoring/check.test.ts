@@ -118,7 +118,7 @@ test('requires the starter to fail every test as not written', () => {
 
 test('requires a mutant to be killed, and diagnosed with and without the syntax tree', () => {
   expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([
-    expect.stringContaining('X in other (held-out mutant) survives'),
+    expect.stringContaining('X in other (second mutant) survives'),
   ]);
   expect(problems(reference, mutant(['fail', 'pass'], 'Y', 'X'))).toEqual([
     expect.stringContaining('is diagnosed without the syntax tree as Y'),

@@ -60,7 +60,7 @@ export interface DesignCheck {
 export interface MutantCheck {
   readonly mistake: string;
   readonly design: string;
-  /** Marks a held-out mutant, which was not consulted when the diagnosis rules were written. */
+  /** Marks a second mutant: the same mistake, written in another way. */
   readonly second: boolean;
   /** The suites with at least one failing test. */
   readonly killedBy: readonly string[];
@@ -218,7 +218,7 @@ function describeVariant({ kind, design, planted, about, task }: Variant): strin
   if (about !== undefined) return `${task.id}: “${about}” in ${designName}`;
   const code =
     kind === 'mutant'
-      ? `${planted?.mistake ?? ''} in ${designName}${planted?.second ? ' (held-out mutant)' : ''}`
+      ? `${planted?.mistake ?? ''} in ${designName}${planted?.second ? ' (second mutant)' : ''}`
       : designName;
   return `${task.id}: ${kind === 'starter' ? 'the starter' : code}`;
 }
@@ -284,7 +284,7 @@ export interface CheckTotals {
   readonly killed: number;
   /** Mutants whose top diagnosis, using the syntax tree, is correct. */
   readonly named: number;
-  /** The `mutants` and `named` counts for held-out mutants only. */
+  /** The `mutants` and `named` counts for second mutants only. */
   readonly second: { readonly mutants: number; readonly named: number };
   readonly designs: number;
   /** Correct designs that did not get full points. */

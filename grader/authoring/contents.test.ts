@@ -21,7 +21,7 @@ test('finds links to local files, ignoring URLs, anchors and code', () => {
   expect(findFileLinks(text)).toEqual(['../other/README.md', 'fig 8.png', 'contract.ts', 'interview.md']);
 });
 
-test('requires a regular and a held-out mutant for every mistake, and a mistake for every mutant', () => {
+test('requires a first and a second mutant for every mistake, and a mistake for every mutant', () => {
   const files = [
     { id: 'A', file: 'tasks/t/mistakes/a.ts' },
     { id: 'B', file: 'tasks/t/mistakes/b.ts' },

@@ -16,10 +16,7 @@ export interface MistakeFile {
   readonly affects?: readonly string[];
 }
 
-/**
- * The mistake that a mutant contains. `second` marks a held-out mutant, which was not consulted when the diagnosis
- * rules were written.
- */
+/** The mistake that a mutant contains. `second` marks another way to write that mistake. */
 export interface MutantLabel {
   readonly mistake: string;
   readonly second: boolean;
@@ -140,7 +137,7 @@ export function findFileLinks(markdown: string): readonly string[] {
     .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target));
 }
 
-/** Reports mistakes that lack a regular or a held-out mutant. */
+/** Reports mistakes that lack a first or a second mutant. */
 export function missingMutantProblems(
   mistakes: readonly MistakeFile[],
   mutants: readonly MutantLabel[],

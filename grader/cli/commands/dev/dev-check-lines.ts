@@ -29,7 +29,7 @@ export interface CheckReport {
   readonly diagnosed?: readonly DiagnosedMutant[];
 }
 
-/** A mutant's ranked diagnoses. `second` marks a mutant that was held out when the diagnosis rules were written. */
+/** A mutant's ranked diagnoses. */
 export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' | 'second'> {
   readonly task: string;
   readonly diagnoses: readonly Diagnosis[];
