@@ -63,3 +63,11 @@ export function restore(a: [${names(count).join()}]): void {}
   expect(makeStarter(reference(9), task)).toContain('import {\n  notWritten,\n  type TypeNumber0,\n');
   expect(makeStarter(reference(9), task)).toContain("  type TypeNumber8,\n} from '#harness';\n\nexport function");
 });
+
+test('omits the header that explains the solution, but keeps any other leading comment', () => {
+  const code = "import type { Term } from '#harness';\nexport function next(term: Term): Term { return term + 1; }\n";
+  expect(makeStarter(`// Reference solution for task 9.\n//\n// Adds one.\n\n${code}`, task)).toBe(
+    makeStarter(code, task),
+  );
+  expect(makeStarter(`// Copyright of the course.\n${code}`, task)).toContain('// Copyright of the course.');
+});

@@ -29,8 +29,8 @@ export interface Mutant extends MutantBase {
   /** The mistake's id, such as `L3-OLD-TERM`. */
   readonly mistake: string;
   /**
-   * Marks a held-out mutant: the same mistake as another person might write it, not consulted when the diagnosis rules
-   * were written. These measure how well the diagnosis generalizes to unseen code.
+   * Marks a second mutant: the same mistake, written in another way, so that signals can't depend on one spelling.
+   * Signals are tuned until these pass too, so they say nothing about unseen code.
    */
   readonly second?: true;
   /** Offers the mutant as a puzzle, in which a player chooses steps until a rule is violated. */
@@ -43,11 +43,14 @@ export interface UnnamedMutant extends MutantBase {
   readonly about: string;
 }
 
-/** Replaces a snippet that must occur in the code exactly once, in any layout. */
+/** Replaces a snippet that must occur in the code exactly once. Layout and comments may differ. */
 export interface Edit {
   readonly find: string;
   readonly replace: string;
 }
+
+/** The mutated source, or a message that says why the edits don't apply. */
+export type Mutated = { readonly code: string } | { readonly problem: string };
 
 export function mutantName(mutant: Mutant | UnnamedMutant): string {
   return 'mistake' in mutant ? mutant.mistake : mutant.about;
@@ -57,10 +60,7 @@ export function mutantName(mutant: Mutant | UnnamedMutant): string {
  * Applies a mutant's edits to the source of a correct solution. Returns a problem if a snippet doesn't match exactly
  * once or nothing changes.
  */
-export async function applyMutant(
-  design: string,
-  mutant: Mutant | UnnamedMutant,
-): Promise<{ readonly code: string } | { readonly problem: string }> {
+export async function applyMutant(design: string, mutant: Mutant | UnnamedMutant): Promise<Mutated> {
   const { edits } = mutant;
   const name = mutantName(mutant);
   let code = design;

@@ -4,7 +4,8 @@ import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
-import { applyMutant, type PuzzlePlan } from './mutant.ts';
+import type { PuzzlePlan } from './mutant.ts';
+import { mutateDesign } from './mutate-design.ts';
 import { readMutants } from './variants.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
@@ -58,7 +59,7 @@ export async function readPlannedPuzzles(root: string, task: string): Promise<re
       const { puzzle, mistake, design = REFERENCE } = mutant;
       if (!puzzle) return [];
       const buildPuzzle = async (): Promise<PlannedPuzzle> => {
-        const mutated = await applyMutant(await readFile(designs?.get(design) ?? '', 'utf8'), mutant);
+        const mutated = await mutateDesign(root, designs?.get(design) ?? '', mutant);
         if ('problem' in mutated) throw new Error(`${solutionFolder(task)}/mutants.ts: ${mutated.problem}.`);
         return { plan: puzzle, mistake, code: mutated.code };
       };

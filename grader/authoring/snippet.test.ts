@@ -54,3 +54,23 @@ test.each([
 ])('%s does not contain %s', async (code, snippet) => {
   expect(await replaceSnippet(code, snippet, '')).toEqual({ occurrences: 0 });
 });
+
+describe('comments', () => {
+  test('may be added inside a snippet', async () => {
+    const code = '// Before.\nf(); // Why.\n/* More. */ g();\n// After.\n';
+    expect(await replaceSnippet(code, 'f();\ng();', 'h();')).toEqual({ code: '// Before.\nh();\n// After.\n' });
+  });
+
+  test('do not make a snippet ambiguous', async () => {
+    expect(await replaceSnippet('// Use a + 1.\nf(a + 1);', 'a + 1', 'a')).toEqual({ code: '// Use a + 1.\nf(a);' });
+  });
+
+  test('can be quoted to choose between two places', async () => {
+    const code = 'f(); // one\nf(); // two';
+    expect(await replaceSnippet(code, 'f(); // two', 'g();')).toEqual({ code: 'f(); // one\ng();' });
+  });
+
+  test('do not start inside a string', async () => {
+    expect(await replaceSnippet("f('//', a); g(a);", 'a)', 'b)')).toEqual({ occurrences: 2 });
+  });
+});

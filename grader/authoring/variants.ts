@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { globWorkbook } from '../workbook/archive.ts';
-import { mutantName, applyMutant, type Mutant, type UnnamedMutant } from './mutant.ts';
+import { mutantName, type Mutant, type UnnamedMutant } from './mutant.ts';
+import { mutateDesign } from './mutate-design.ts';
 import { loadStarter } from './starter-of.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
@@ -21,7 +22,7 @@ export interface Variant {
    * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
    */
   readonly design: string;
-  /** For a mutant: the injected mistake's id, and whether it was held out when writing the diagnosis (`second`). */
+  /** For a mutant: the injected mistake's id, and whether it is a second mutant (see `Mutant.second`). */
   readonly planted?: { readonly mistake: string; readonly second: boolean };
   /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
@@ -80,7 +81,7 @@ async function buildMutantVariants(
       const mutated =
         file === undefined
           ? { problem: `${mutantName(mutant)}: there is no design ${design}` }
-          : await applyMutant(await readFile(file, 'utf8'), mutant);
+          : await mutateDesign(root, file, mutant);
       if ('problem' in mutated) {
         problems.push(`${solutionFolder(task.id)}/mutants.ts: ${mutated.problem}.`);
         return [];
@@ -102,7 +103,7 @@ export async function readMutants(root: string, task: string): Promise<readonly 
 }
 
 /** Reads `mutants.ts` and every `<name>.mutants.ts` of a task. Returns null if none exists. */
-async function readAllMutants(root: string, task: string): Promise<readonly (Mutant | UnnamedMutant)[] | null> {
+export async function readAllMutants(root: string, task: string): Promise<readonly (Mutant | UnnamedMutant)[] | null> {
   const files = globWorkbook(root, `${solutionFolder(task)}/*mutants.ts`);
   const lists = await Promise.all(files.map((file) => importMutantFile(join(root, file))));
   return files.length === 0 ? null : lists.flat();

@@ -1,0 +1,36 @@
+import { readFile } from 'node:fs/promises';
+import { parse } from 'acorn';
+import { full } from 'acorn-walk';
+import { applyMutant, type Mutant, type Mutated, type UnnamedMutant } from './mutant.ts';
+import { releasedVersionsOf } from './released-designs.ts';
+
+const UNDECLARED_MARKER = '__undeclared__';
+
+/**
+ * Applies a mutant to the solution in `file`. A course's mutant may have been written for an earlier text of that
+ * solution. If it doesn't fit today's text, it is applied to the newest released text that it fits.
+ */
+export async function mutateDesign(root: string, file: string, mutant: Mutant | UnnamedMutant): Promise<Mutated> {
+  const current = await applyMutant(await readFile(file, 'utf8'), mutant);
+  const versions = await releasedVersionsOf(root, file);
+  if (versions.length === 0 || (await fits(current))) return current;
+  for (const version of versions) {
+    const released = await applyMutant(version, mutant);
+    if (await fits(released)) return released;
+  }
+  return current;
+}
+
+/** Matching snippets are not enough: a replacement may use a variable that has been renamed, or redeclare a new one. */
+async function fits(mutated: Mutated): Promise<boolean> {
+  if ('problem' in mutated) return false;
+  const { transform } = await import('esbuild');
+  const compiled = await transform(mutated.code, { loader: 'ts' }).catch(() => undefined);
+  if (!compiled) return false;
+  // esbuild substitutes a defined name only where no declaration binds it.
+  const define: Record<string, string> = {};
+  full(parse(compiled.code, { ecmaVersion: 'latest', sourceType: 'module' }), (node) => {
+    if (node.type === 'Identifier' && !(node.name in globalThis)) define[node.name] = UNDECLARED_MARKER;
+  });
+  return !(await transform(compiled.code, { define })).code.includes(UNDECLARED_MARKER);
+}

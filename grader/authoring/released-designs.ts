@@ -1,0 +1,27 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { archiveKey } from '../workbook/archive.ts';
+
+/** The text of every released solution: a JSON object from a file's path to its distinct versions, newest first. */
+export const RELEASED_DESIGNS_PATH = 'solutions/released.json.gz';
+
+type ReleasedDesigns = Readonly<Record<string, readonly string[]>>;
+
+const cache = new Map<string, Promise<ReleasedDesigns>>();
+
+/** Returns the released versions of a solution file, newest first. A course's own solution has none. */
+export async function releasedVersionsOf(root: string, file: string): Promise<readonly string[]> {
+  const designs = cache.get(root) ?? readReleasedDesigns(root);
+  cache.set(root, designs);
+  return (await designs)[archiveKey(root, file)] ?? [];
+}
+
+async function readReleasedDesigns(root: string): Promise<ReleasedDesigns> {
+  try {
+    return JSON.parse(gunzipSync(await readFile(join(root, RELEASED_DESIGNS_PATH))).toString()) as ReleasedDesigns;
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return {};
+    throw new Error(`${RELEASED_DESIGNS_PATH} is damaged. Restore it from this version of the workbook.`, { cause });
+  }
+}
