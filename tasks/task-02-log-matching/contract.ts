@@ -1,19 +1,38 @@
 /**
- * The contract of task 2. Read-only: what log-matching.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 2: what log-matching.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { FollowerPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 to 5. Called for each AppendEntries that arrives, in any role. Checks the message, and updates the term,
+   * the log and `commitIndex`. Persists changes to the term, the vote and the log before it replies.
+   * Returns the reply, or `undefined` if you send the reply with `ctx.reply`.
+   */
+  onAppendEntries(
+    state: RaftState,
+    message: AppendEntries,
+    ctx: RaftContext,
+  ): AppendEntriesReply | undefined | Promise<AppendEntriesReply | undefined>;
+}
 
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
 export type {
-  AppendEntries,
-  AppendEntriesReply,
-  FollowerPart,
-  Index,
+  Index, // a position in the log, from 1
   LogEntry,
-  RaftContext,
   RaftState,
-  Term,
+  Term, // an election term; a number
 } from '#harness';
 
-/** `log-matching.ts` exports this one function, `onAppendEntries`. It may be async. */
-export type Exports = FollowerPart;
+// Declared in grader/protocols/raft/messages.ts
+export type { AppendEntries, AppendEntriesReply } from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  FollowerPart, // equivalent to Exports
+  RaftContext, // the type of `ctx`
+} from '#harness';
+
+// The signatures above use these types.
+import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';

@@ -1,21 +1,55 @@
 /**
- * The contract of task 4. Read-only: what state-machine.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 4: what state-machine.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { MachinePart } from '#harness';
+export interface Exports {
+  /** Steps 1 and 3. Called each time the server starts. Returns an empty store, which becomes `state.machine`. */
+  newMachine(): Machine;
 
+  /**
+   * Steps 1 to 3. You call it in step 4. Runs one command on `machine` and returns the result, also for a command that
+   * fails. Must be deterministic. Throws only if `entry.index` is not the next index to apply.
+   */
+  applyCommand(machine: Machine, entry: { readonly index: Index; readonly command: Command }): ApplyResult;
+
+  /**
+   * Step 2. The grader calls it to compare servers. Returns a string that describes the store. Two stores must have the
+   * same digest if and only if they have the same keys and values.
+   */
+  digest(machine: Machine): string;
+
+  /**
+   * Step 4. Called on every server whenever `commitIndex` may have risen. Applies the newly committed entries in order,
+   * raises `lastApplied`, and reports each result with `ctx.apply`.
+   */
+  applyCommitted(state: RaftState, ctx: RaftContext): void | Promise<void>;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
 export type {
-  AppendEntries,
-  ApplyResult,
-  Command,
-  Index,
+  Command, // an operation for the state machine, such as a put
+  Index, // a position in the log, from 1
   LogEntry,
-  Machine,
-  MachinePart,
-  Plain,
-  RaftContext,
+  Machine, // the state machine's data
   RaftState,
 } from '#harness';
 
-/** `state-machine.ts` exports these four functions. `applyCommitted` may be async. */
-export type Exports = MachinePart;
+// Declared in grader/protocols/raft/messages.ts
+export type { AppendEntries } from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  ApplyResult, // the state machine's result for one command
+  MachinePart, // equivalent to Exports
+  RaftContext, // the type of `ctx`
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// The signatures above use these types.
+import type { ApplyResult, Command, Index, Machine, RaftContext, RaftState } from '#harness';

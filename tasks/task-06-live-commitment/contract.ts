@@ -1,22 +1,67 @@
 /**
- * The contract of task 6. Read-only: what live-commitment.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 6: what live-commitment.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { LivePart } from '#harness';
+export interface Exports {
+  /** Step 1. Called each time this server applies an entry, in any role. Replies to the clients that wait for it. */
+  onApplied(state: RaftState, applied: Applied, ctx: RaftContext): void;
 
+  /** Step 2. Called when this server becomes the leader, and then every 50 ms. Sends each peer its next message. */
+  replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
+
+  /**
+   * Step 2. Called when a client's command reaches the leader. Gets the command appended, adds a waiter to
+   * `state.waiting`, and starts replication. Returns nothing, because `onApplied` replies to the client later.
+   */
+  propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
+
+  /**
+   * Step 3. Called when a follower replies to a message that you sent with `ctx.send`. Records the follower's progress,
+   * and commits the entries that the commit rule now allows.
+   */
+  onReplicated(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
+
+  /**
+   * Step 3. Called when this server finishes a disk write, in any role. On the leader, commits the entries that the
+   * commit rule now allows.
+   */
+  onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
+
+  /**
+   * Step 4. Called right after this server stops being the leader. Tells each waiting client that the outcome of its
+   * command is unknown.
+   */
+  onSteppedDown(state: RaftState, ctx: RaftContext): void;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
 export type {
-  Applied,
-  AppendEntries,
-  ApplyResult,
-  ClientCommand,
-  LivePart,
-  NodeId,
-  RaftContext,
   RaftState,
-  ReplicationAnswer,
-  Waiter,
-  WholeParts,
+  Waiter, // a client's request that waits for its entry to be applied
 } from '#harness';
 
-/** `live-commitment.ts` exports these six functions. The first four may be async. */
-export type Exports = LivePart;
+// Declared in grader/protocols/raft/messages.ts
+export type {
+  AppendEntries,
+  ClientCommand, // a client's request to the leader
+} from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  Applied, // an applied entry, with its index and result
+  ApplyResult, // the state machine's result for one command
+  LivePart, // equivalent to Exports
+  RaftContext, // the type of `ctx`
+  ReplicationAnswer, // the Answer to an AppendEntries or InstallSnapshot
+  WholeParts, // the code of the other tasks, such as `parts.leader`
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// The signatures above use these types.
+import type { Applied, ClientCommand, RaftContext, RaftState, ReplicationAnswer, WholeParts } from '#harness';

@@ -1,29 +1,63 @@
 /**
- * The contract of task 7. Read-only: what apply-channel.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 7: what apply-channel.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { ApplyChannelPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1, 2 and 4. Called on every server whenever `commitIndex` may have changed. Starts background work that
+   * applies the committed entries in order, skips duplicate requests and replies to waiting clients.
+   * Don't wait for that work here: if you return a promise, a follower's reply to the leader waits for it.
+   */
+  onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
 
+  /**
+   * Step 3. Called right after this server stops being the leader. Tells each waiting client that the outcome of its
+   * command is unknown.
+   */
+  onSteppedDown(state: RaftState, ctx: RaftContext, parts: WholeParts): void;
+
+  /**
+   * Optional. Called on the leader before it appends a client's command. For a retry, you may return the saved result.
+   * The leader then sends that result and appends nothing. Otherwise return `undefined`.
+   */
+  onRequest?(state: RaftState, message: ClientCommand, ctx: RaftContext): ApplyResult | undefined;
+
+  /** Optional. Called when a timer that you set with `ctx.setTimer` fires. */
+  onTimer?(state: RaftState, name: string, ctx: RaftContext, parts: WholeParts): void | Promise<void>;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
 export type {
-  AppendEntries,
-  ApplyChannelPart,
-  ApplyResult,
-  ClientCommand,
-  Command,
-  Index,
+  Command, // an operation for the state machine, such as a put
+  Index, // a position in the log, from 1
   LogEntry,
-  Machine,
-  Plain,
-  RaftContext,
+  Machine, // the state machine's data
   RaftState,
-  RequestVote,
-  Term,
-  Waiter,
-  WholeParts,
+  Term, // an election term; a number
+  Waiter, // a client's request that waits for its entry to be applied
 } from '#harness';
 
-/**
- * `apply-channel.ts` exports `onCommitAdvanced` and `onSteppedDown`. Two more are optional, and called if you
- * export them: `onRequest`, and `onTimer` for timers of your own.
- */
-export type Exports = ApplyChannelPart;
+// Declared in grader/protocols/raft/messages.ts
+export type {
+  AppendEntries,
+  ClientCommand, // a client's request to the leader
+  RequestVote,
+} from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  ApplyChannelPart, // equivalent to Exports
+  ApplyResult, // the state machine's result for one command
+  RaftContext, // the type of `ctx`
+  WholeParts, // the code of the other tasks, such as `parts.leader`
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// The signatures above use these types.
+import type { ApplyResult, ClientCommand, RaftContext, RaftState, WholeParts } from '#harness';

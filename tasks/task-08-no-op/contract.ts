@@ -1,10 +1,37 @@
 /**
- * The contract of task 8. Read-only: what no-op.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 8: what no-op.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { NoOpPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 and 2. Called when this server wins an election, and again for each vote that arrives while it leads that
+   * term. Appends and persists a no-op, only once per term.
+   */
+  onElected(state: RaftState, ctx: RaftContext): void | Promise<void>;
 
-export type { Command, Index, LogEntry, NoOpPart, RaftContext, RaftState, Term } from '#harness';
+  /**
+   * Step 3. Called when a client asks for a read. Returns `true` only if this server is the leader, and has committed
+   * an entry of its current term.
+   */
+  canServeRead(state: RaftState, ctx: RaftContext): boolean;
+}
 
-/** `no-op.ts` exports these two functions. `onElected` may be async, `canServeRead` may not. */
-export type Exports = NoOpPart;
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
+export type {
+  Command, // an operation for the state machine, such as a put
+  Index, // a position in the log, from 1
+  LogEntry,
+  RaftState,
+  Term, // an election term; a number
+} from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  NoOpPart, // equivalent to Exports
+  RaftContext, // the type of `ctx`
+} from '#harness';
+
+// The signatures above use these types.
+import type { RaftContext, RaftState } from '#harness';

@@ -1,22 +1,108 @@
 /**
- * The contract of task 10. Read-only: what linearizable-kv.ts must export, and the types it works with.
- * The types themselves, with their units, are documented in #harness.
+ * The contract of task 10: what linearizable-kv.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { KvPart } from '#harness';
+export interface Exports {
+  /**
+   * Step 1. A pure model of one key, which only a unit test calls. `value` is the key's current value, or `undefined`
+   * if the key is missing. Returns the key's value after the operation, and the client's reply.
+   */
+  specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply };
 
+  /**
+   * Step 2. Called when a request arrives at a server, in any role. Passes the request and its command to
+   * `ctx.propose`, and returns nothing; the node replies later. To reply directly instead, return the reply.
+   */
+  onRequest(
+    state: RaftState,
+    request: KvRequest,
+    ctx: StoreContext,
+    parts: WholeParts,
+    // oxlint-disable-next-line typescript/no-invalid-void-type
+  ): KvReply | undefined | void | Promise<KvReply | undefined> | Promise<void>;
+
+  /**
+   * Step 3. Called on a server when a proposed command has an outcome. Returns the client's reply. Return a definite
+   * error only if this attempt can never take effect.
+   */
+  toReply(request: KvRequest, outcome: ProposalOutcome): KvReply;
+
+  /**
+   * Step 4. Called on a client for each operation, one at a time. Sends the request to the servers, `ctx.peers`, and
+   * retries it. Returns the outcome, or `undefined` if you report it later with `ctx.reply(outcome, request)`.
+   */
+  perform(
+    state: ClientState,
+    operation: KvOperation,
+    ctx: Context,
+  ): KvOutcome | undefined | Promise<KvOutcome | undefined>;
+
+  /** Optional. Called on a client with the reply to a request that you sent with `ctx.send`. */
+  onReply?(state: ClientState, answer: Answer<KvRequest, KvReply>, ctx: Context): void | Promise<void>;
+
+  /** Optional. Called on a client when a timer that you set with `ctx.setTimer` fires. */
+  onTimer?(state: ClientState, name: string, ctx: Context): void | Promise<void>;
+
+  /**
+   * Optional, for leases. Called on a server before it handles a RequestVote. If you return `false`, the server denies
+   * the vote and doesn't adopt the candidate's term.
+   */
+  admitsVote?(state: RaftState, message: RequestVote, ctx: StoreContext): boolean;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/raft/state.ts
 export type {
-  ApplyResult,
+  Command, // an operation for the state machine, such as a put
+  RaftState,
+} from '#harness';
+
+// Declared in grader/protocols/raft/messages.ts
+export type {
+  Answer, // a reply, with its sender and your request
+  RequestVote,
+} from '#harness';
+
+// Declared in grader/protocols/raft/parts.ts
+export type {
+  ApplyResult, // the state machine's result for one command
+  ClientState,
+  KvPart, // equivalent to Exports
+  ProposalOutcome, // a command's result, or the reason why the server has none
+  StoreContext, // the type of `ctx` on a server
+  WholeParts, // the code of the other tasks, such as `parts.leader`
+} from '#harness';
+
+// Declared in grader/harness/node/kv.ts
+export type {
+  KvError,
+  KvOperation, // a read, write or compare-and-set
+  KvOutcome, // how an operation ended for the client: ok, fail or info
+  KvReply,
+  KvRequest, // an operation, with the client's name and sequence number
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  Context, // the type of `ctx` on a client
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// The signatures above use these types.
+import type {
   Answer,
   ClientState,
-  Command,
   Context,
-  KvError,
   KvOperation,
   KvOutcome,
-  KvPart,
   KvReply,
   KvRequest,
-  NodeId,
   Plain,
   ProposalOutcome,
   RaftState,
@@ -24,10 +110,3 @@ export type {
   StoreContext,
   WholeParts,
 } from '#harness';
-
-/**
- * `linearizable-kv.ts` exports `onRequest`, `toReply`, `perform` and `specify`. Three more are optional, and called
- * if you export them: `onReply` and `onTimer` at clients that send by `ctx.send` or set timers of their own, and
- * `admitsVote` at servers, for leases.
- */
-export type Exports = KvPart;

@@ -1,30 +1,55 @@
 /**
- * The contract of task 13. Read-only: what paxos-safety.ts must export, and the types it works with.
- * The types themselves are documented in #harness.
+ * The contract of task 13: what paxos-safety.ts must export. Don't edit this file.
+ * The steps are those of README.md. None of the functions may be async.
  */
-import type { SafetyPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 to 3. The grader calls it with the history of one run, and you call it in step 5. Returns `{ ok: true }`,
+   * or the first violation of a rule together with its witness. A pure function.
+   */
+  checkTrace(trace: PaxosTrace): TraceVerdict;
 
+  /**
+   * Step 4. The grader calls it with the history of one run. Returns an explanation for the first proposal of each
+   * ballot, in the order of the history. A pure function.
+   */
+  explain(trace: PaxosTrace): readonly Explanation[];
+
+  /**
+   * Step 5. The grader calls it with correct and broken models of Paxos. Searches every run of the model within
+   * `scope`. Returns the counts of visited states, and a counterexample if a run breaks a rule. A pure function.
+   */
+  explore(model: PaxosModel, scope: Scope): SearchResult;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/paxos/safety.ts
 export type {
-  BallotNumber,
-  Explanation,
-  ModelEvent,
+  BallotNumber, // a ballot; an integer from 1
+  Explanation, // a proposal, and the acceptors whose promises forced its value
+  ModelEvent, // an event that can happen next in a model
   ModelState,
-  ModelStep,
-  NodeId,
-  PaxosEvent,
-  PaxosModel,
-  PaxosRule,
-  PaxosTrace,
+  ModelStep, // the next state, and the events to append to the history
+  PaxosEvent, // an event of a history: a promise, proposal or vote
+  PaxosModel, // a protocol, as states and the events between them
+  PaxosRule, // the name of one of the four rules
+  PaxosTrace, // the history of one run
   PromiseGiven,
-  SafetyPart,
-  Scope,
+  SafetyPart, // equivalent to Exports
+  Scope, // the limits of a search
   SearchResult,
-  TraceVerdict,
-  Value,
+  TraceVerdict, // `{ ok: true }` or a Violated
+  Value, // a proposed value; compare with ===
   ValueProposed,
-  Violated,
+  Violated, // a broken rule, the event that breaks it, and the witness
   VoteCast,
 } from '#harness';
 
-/** `paxos-safety.ts` exports these three functions. */
-export type Exports = SafetyPart;
+// Declared in grader/harness/node/node.ts
+export type {
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// The signatures above use these types.
+import type { Explanation, PaxosModel, PaxosTrace, Scope, SearchResult, TraceVerdict } from '#harness';

@@ -1,87 +1,149 @@
 /**
- * The contract of task 15. Read-only: what comparison.ts must export, the types it works with, and
- * what each number means. The types themselves, with their units, are documented in #harness.
- *
- * **Messages.** Each request or reply that one server sends to another is a message, and it counts each time that it is
- * sent (`sent` in the trace), whether it arrives or not. Its kind says what it is for:
- *
- * | kind | what it does | Raft | Multi-Paxos |
- * |---|---|---|---|
- * | `election` | asks for votes or promises | RequestVote | prepare |
- * | `replication` | brings an entry or a snapshot, or asks for entries | AppendEntries with entries, InstallSnapshot | accept, decide with a slot, catchUp |
- * | `heartbeat` | does none of these | AppendEntries without entries | heartbeat, decide without a slot (a watermark) |
- *
- * A reply has the kind of its request. These messages carry entries: an AppendEntries those in `entries`, an accept or a
- * decide its own, a promise those in `accepted` (each `{slot, n, v}`), a known those in `values` (each `{slot, v}`). A
- * snapshot doesn't count as an entry.
- *
- * **The steady stretch** of a trace lasts from the first `asked` to `deafened`. Its numbers:
- *
- * - A *committed* entry is one whose client was answered `ok` in this stretch; `commands` counts the commands of those
- *   entries. Every trace has at least one.
- * - `messagesPerCommand`: messages of replication, divided by `commands`.
- * - `bytesPerCommand`: their `bytes`, divided by `commands`.
- * - `heartbeatsPerCommand`: heartbeats, divided by `commands`.
- * - `roundTripsToCommit`: the mean, over the committed entries, of the time from `asked` to `answered`, in `roundTripMs`.
- *
- * **The change** begins with `crashed` and ends with the first new commit: the first `answered` with `ok` of an entry
- * that was asked for after `crashed`. Both events belong to the change, and so does everything between them in the trace.
- * Messages that come earlier or later in the trace don't. Its numbers:
- *
- * - `uncommitted`: entries that were asked for before the change began, and not yet answered with `ok` by then.
- * - `messages`: messages of the kinds `election` and `replication`.
- * - `entriesCarried`: the entries in these messages, each counted as often as it is carried.
- * - `entriesInElections`: those of them that are in messages of the kind `election`.
- * - `entriesRestamped`: indices or slots at which one of these messages carries a command under a new stamp (term or
- *   ballot). The stamp is new if messages before the change carried the same command at the same index or slot, but
- *   only under other stamps. If none of them carried it there with a stamp, the index or slot doesn't count; nor do
- *   entries without a stamp (those in `known`).
- * - `electionsTried`: different pairs of a server and the term or ballot for which it asks for votes or promises.
- *   A pre-vote is a message of the kind `election`, but doesn't count here.
- * - `msToNewCommit`: virtual milliseconds from its first event to its last.
- *
- * **Proxies**, over all runs of a stack together:
- *
- * - `messageTypes`: different `type`s of requests that were sent.
- * - `durableFields`: fields on disk.
- * - `handlers`: different pairs of `what` and `name` among the `handled` events.
- *
- * No number is rounded.
+ * The contract of task 15: what comparison.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
  */
-import type { ComparisonPart } from '#harness';
+export interface Exports {
+  /** Translates Raft's messages into a form that both stacks share. Your `measure` calls these functions. */
+  readonly raft: {
+    /** Step 1. Returns the message's kind, as in the table below. A reply has the kind of its request. */
+    kindOf(sent: Sent): MessageKind;
 
+    /** Step 2. Returns the log entries in the message itself. A reply doesn't carry the entries of its request. */
+    entriesIn(sent: Sent): readonly Carried[];
+
+    /** Step 2. Returns the term of a RequestVote. Returns `undefined` for a pre-vote and for all other messages. */
+    attemptIn(sent: Sent): Plain | undefined;
+  };
+
+  /** Translates the messages of Multi-Paxos into the same form. Your `measure` calls these functions. */
+  readonly multiPaxos: {
+    /** Step 1. Returns the message's kind, as in the table below. A reply has the kind of its request. */
+    kindOf(sent: Sent): MessageKind;
+
+    /** Step 2. Returns the log entries in the message itself. A reply doesn't carry the entries of its request. */
+    entriesIn(sent: Sent): readonly Carried[];
+
+    /** Step 2. Returns the ballot of a `prepare`. Returns `undefined` for all other messages. */
+    attemptIn(sent: Sent): Plain | undefined;
+  };
+
+  /**
+   * Steps 3 and 4. The grader calls it with the trace of one run, and you call it in step 5. Returns the run's metrics,
+   * which are defined below. A pure function.
+   */
+  measure(trace: RunTrace): Measures;
+
+  /**
+   * Steps 5 and 6. The grader calls it with the conditions and the seeds. Runs both stacks with every seed, using
+   * `lab.run`. Returns a report with their metrics, their proxies and your claims.
+   */
+  runComparison(options: ComparisonOptions, lab: Lab): Report | Promise<Report>;
+}
+
+/*
+ * Definitions of the metrics. Don't round any number.
+ *
+ * **Messages.** A message is a request or reply that one server sends to another. Every `sent` event counts as one
+ * message, including repeats and lost messages. A message's kind is its purpose:
+ *
+ * | kind          | Raft                                        | Multi-Paxos                         |
+ * |---------------|---------------------------------------------|-------------------------------------|
+ * | `election`    | RequestVote                                 | prepare                             |
+ * | `replication` | AppendEntries with entries; InstallSnapshot | accept; decide with a slot; catchUp |
+ * | `heartbeat`   | AppendEntries without entries               | heartbeat; decide without a slot    |
+ *
+ * A reply has the kind of its request.
+ *
+ * **Entries.** An entry's stamp is its term or ballot. A snapshot is not an entry. Only these messages carry entries:
+ *
+ * - AppendEntries: each item of `entries`.
+ * - accept, and decide with a slot: one entry, the message's own `{ slot, n, v }`.
+ * - promise: each `{ slot, n, v }` in `accepted`.
+ * - known, the reply to catchUp: each `{ slot, v }` in `values`. These entries have no stamp.
+ *
+ * **The steady phase** runs from the first `asked` event to the `deafened` event. An entry counts as committed if it
+ * has an `answered` event with `ok` in this phase. Every trace has at least one such entry. The committed commands are
+ * the sum of `commands` over these entries. Count only the messages of this phase.
+ *
+ * - `messagesPerCommand`: the number of replication messages, divided by the committed commands.
+ * - `bytesPerCommand`: the `bytes` of the replication messages, divided by the committed commands.
+ * - `heartbeatsPerCommand`: the number of heartbeat messages, divided by the committed commands.
+ * - `roundTripsToCommit`: the mean time from `asked` to `answered` per committed entry, divided by `roundTripMs`.
+ *
+ * **The leader change** starts with the `crashed` event. It ends with the first `answered` event with `ok` for an entry
+ * whose `asked` event comes after the crash. The phase includes these two events, and the events between them in the
+ * trace. Select the events by their position, not by their time.
+ *
+ * - `messages`: the number of election and replication messages in this phase.
+ * - `entriesCarried`: the number of entries in these messages. An entry counts each time it is sent.
+ * - `entriesInElections`: like `entriesCarried`, but only for the election messages.
+ * - `electionsTried`: the number of different pairs of a sender and the term or ballot for which it requests votes or
+ *   promises in this phase. A pre-vote is an election message, but doesn't count here.
+ * - `entriesRestamped`: the number of different positions (indices or slots) at which the messages of this phase carry
+ *   a re-stamped entry. An entry is re-stamped if messages before the crash carried the same command at the same
+ *   position at least once, but never with this entry's stamp. Ignore entries without a stamp, before the crash too.
+ * - `uncommitted`: the number of entries that, at the crash, have an `asked` event but no `answered` event with `ok`.
+ * - `msToNewCommit`: the virtual milliseconds from the first event of this phase to the last.
+ *
+ * **Proxies.** Compute each proxy once per stack, from all the traces of that stack.
+ *
+ * - `messageTypes`: the number of different `type`s among the sent requests. Replies don't count.
+ * - `durableFields`: the number of fields that a server keeps on disk, which a trace lists in `durableFields`.
+ * - `handlers`: the number of different pairs of `what` and `name` among the `handled` events.
+ */
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/comparison/lab.ts
 export type {
-  Carried,
-  ChangeMetric,
-  Claim,
-  ComparisonOptions,
-  ComparisonPart,
-  Faults,
-  Figure,
-  Lab,
-  LabEvent,
-  Measures,
-  Message,
-  MessageKind,
-  MetricName,
-  Plain,
-  ProxyMetric,
-  Relation,
-  ReplicatedLog,
-  Report,
-  RunRequest,
-  RunSpec,
+  Faults, // the faults that are injected into a run
+  Lab, // the simulator
+  LabEvent, // an event of a trace
+  RunRequest, // the argument of `lab.run`
+  RunSpec, // the settings of one run
   RunTrace,
-  Sent,
-  Stack,
-  StackReport,
-  SteadyMetric,
-  Tuning,
-  Workload,
+  Sent, // the event for a sent request or reply
+  Stack, // the protocol that a run uses
+  Tuning, // the batch size, timeouts and delays
+  Workload, // how many entries clients submit, and how often
 } from '#harness';
 
-/**
- * `comparison.ts` exports `raft` and `multiPaxos`, which say what the messages of each stack are for; `measure`, a pure
- * function; and `runComparison`, which may be async.
- */
-export type Exports = ComparisonPart;
+// Declared in grader/protocols/comparison/parts.ts
+export type {
+  ComparisonPart, // equivalent to Exports
+} from '#harness';
+
+// Declared in grader/protocols/comparison/replicated-log.ts
+export type {
+  Carried, // a log entry in a message
+  MessageKind,
+  ReplicatedLog, // the type of `raft` and `multiPaxos`
+} from '#harness';
+
+// Declared in grader/protocols/comparison/report.ts
+export type {
+  ChangeMetric, // the name of a metric of the leader change
+  Claim, // a statement that compares the stacks on one metric
+  ComparisonOptions,
+  Figure, // one metric of one stack, over all its runs
+  Measures, // the metrics of one run
+  MetricName, // a metric's key in a report, such as 'change.messages'
+  ProxyMetric, // the name of a proxy
+  Relation, // how Raft compares: less, more, same or mixed
+  Report,
+  StackReport,
+  SteadyMetric, // the name of a metric of the steady phase
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  Message, // plain data with a `type`
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// The signatures above use these types.
+import type { Carried, ComparisonOptions, Lab, Measures, MessageKind, Plain, Report, RunTrace, Sent } from '#harness';

@@ -1,41 +1,107 @@
 /**
- * The contract of task 16. Read-only: what byzantine-faults.ts must export, and the types it works with.
- * The types themselves are documented in #harness; in your editor, hold the mouse over a name.
- *
- * **Observations** are about one node, in the order in which they happened. `sent`, `signed` and `late` are acts of this
- * node, so it was up at that moment. `missed` means that it should have sent something here. `lost`, `arrived`, `garbled`,
- * `unheard` and `accused` tell about links and other nodes; they aren't acts of this node.
- *
- * **A witness** names observations that prove the class by themselves: given only these, in the same order, the class is
- * the same. It names none that is irrelevant to the class.
- *
- * **Made for.** Raft and Paxos are made for n ≥ 2f + 1 servers of which f crash or omit; PBFT and Tendermint for n ≥ 3f + 1
- * of which f do anything. `silent` and `selective` servers omit messages. A `bit-flip` server sends wrong data; but if
- * receivers check checksums they drop these messages, so then it only omits them. A `delay` server is merely slow, and
- * doesn't count towards f. All other behaviours are lies.
+ * The contract of task 16: what byzantine-faults.ts must export. Don't edit this file.
+ * The steps are those of README.md. None of the functions may be async.
  */
-import type { FaultsPart } from '#harness';
+export interface Exports {
+  /**
+   * Step 1. The grader calls it with observations about one node, oldest first. Returns the weakest fault class that
+   * explains them, and a witness: the positions of the observations that prove this class.
+   * The witness alone must give the same class, and must contain no irrelevant observation.
+   */
+  classifyFault(observations: readonly Observation[]): Classified;
 
+  /** Step 2. A wrapper that changes the messages of a correct program. `behaviour` selects the fault. */
+  readonly byzantine: {
+    /** Called for each message that the program sends. Returns the messages to send instead. */
+    sends(behaviour: Behaviour, out: Addressed, view: View): readonly Message[];
+
+    /** Called for each reply that the program sends. Returns the replies to send instead. */
+    replies(
+      behaviour: Behaviour,
+      out: { readonly to: NodeId; readonly reply: unknown },
+      view: View,
+    ): readonly unknown[];
+
+    /** Called when a message arrives. Returns the extra messages to send, and optionally a forged reply. */
+    hears(behaviour: Behaviour, heard: { readonly from: NodeId; readonly message: Message }, view: View): Heard;
+  };
+
+  /**
+   * Step 3. The grader calls it for each goal, and plays the result on three servers. Returns a script in which at most
+   * one faulty server makes the correct nodes violate the property `goal`.
+   */
+  attack(goal: Goal): LoneAttack;
+
+  /**
+   * Step 4. The grader calls it to protect a link that corrupts messages. Returns a transport that adds a checksum to
+   * each message, and delivers only intact messages. `digest` computes the hash of a value.
+   */
+  withChecksum(transport: Transport, digest: (value: unknown) => string): Transport;
+
+  /**
+   * Step 5. The grader calls it with a cluster and its faulty servers. Returns whether the cluster's protocol tolerates
+   * these faults. The lesson gives each protocol's bound, and says which behaviours are only omissions.
+   */
+  withstands(system: System, faulty: Adversaries): boolean;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/faults/attack.ts
 export type {
+  Goal, // the safety property that an attack must violate
+  LoneAttack, // an attack with at most one faulty server
+  LoneAttackStep, // a step of the attack's script
+  System, // a cluster's protocol and size, and whether it uses checksums
+} from '#harness';
+
+// Declared in grader/protocols/faults/observations.ts
+export type {
+  Classified, // a fault class and its witness
+  FaultClass,
+  Observation, // an action of a node, an event on its links, or another node's claim about it
+} from '#harness';
+
+// Declared in grader/protocols/faults/parts.ts
+export type {
+  FaultsPart, // equivalent to Exports
+  Transport, // sends and receives messages
+} from '#harness';
+
+// Declared in grader/harness/adversary/shell-part.ts
+export type {
+  Addressed, // a message and its receiver
+  Heard, // extra messages to send, and optionally a forged reply
+  LiesAtHand, // the type of `view.lies`, which forges messages
+  ShellPart, // the type of `byzantine`
+  View, // the wrapper's context; unrelated to PBFT's views
+} from '#harness';
+
+// Declared in grader/harness/node/behaviour.ts
+export type {
+  Adversaries, // the Behaviour of each faulty server, by name
+  Behaviour, // how a faulty server misbehaves
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  Message, // plain data with a `type`
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// The signatures above use these types.
+import type {
   Addressed,
   Adversaries,
   Behaviour,
   Classified,
-  FaultClass,
-  FaultsPart,
   Goal,
   Heard,
-  LiesAtHand,
   LoneAttack,
-  LoneAttackStep,
   Message,
   NodeId,
   Observation,
-  ShellPart,
   System,
   Transport,
   View,
 } from '#harness';
-
-/** `byzantine-faults.ts` exports these four functions, and `byzantine` with its three. */
-export type Exports = FaultsPart;

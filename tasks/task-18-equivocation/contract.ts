@@ -1,27 +1,100 @@
 /**
- * The contract of task 18. Read-only: what equivocation.ts must export, and the types it works with.
- * The types themselves are documented in #harness.
+ * The contract of task 18: what equivocation.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
+ *
+ * In this task, a ballot is a signed pre-prepare, prepare or commit. Incoming messages have the right shape, but any
+ * field may be false.
  */
-import type { EvidencePart } from '#harness';
+export interface Exports {
+  /**
+   * Step 1. Returns whether the two ballots prove that their signer equivocated. It gets no state, because even an
+   * outsider must be able to call it.
+   */
+  verifyEvidence(evidence: Evidence, ctx: EvidenceContext): boolean;
 
+  /**
+   * Step 2. You call it in step 3, for each ballot that this replica receives. Remembers a valid ballot. Returns
+   * evidence if the ballot conflicts with an earlier ballot, and `null` otherwise.
+   */
+  observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: EvidenceContext): Evidence | null;
+
+  /**
+   * Step 3. Called for each incoming message, before PBFT handles it. Looks for conflicts among the ballots that this
+   * replica has received. Stores new evidence, and sends it to the other replicas.
+   */
+  onMessage(
+    state: EvidenceState,
+    message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+    ctx: EvidenceContext,
+  ): void | Promise<void>;
+
+  /** Step 3. Called after every event. Returns all evidence that this replica has, or `[]` if there is none. */
+  report(state: EvidenceState, ctx: EvidenceContext): readonly Evidence[];
+
+  /**
+   * Step 4. PBFT calls it to ask whether a digest is prepared or committed. Returns whether a quorum has voted for
+   * `candidate.digest`. The votes are already verified.
+   */
+  isCertified(state: EvidenceState, candidate: Candidate, ctx: EvidenceContext): boolean;
+
+  /**
+   * Step 5. Called just before this replica signs a prepare or a commit. Returns the ballots to put into that message's
+   * `embeds`, or `[]` for none.
+   */
+  toEmbed(state: EvidenceState, outgoing: Outgoing, ctx: EvidenceContext): readonly Signed<PbftBallot>[];
+
+  /** Optional. Called when a timer that you set with `ctx.setTimer` fires. */
+  onTimer?(state: EvidenceState, name: string, ctx: EvidenceContext): void | Promise<void>;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/pbft/messages.ts
 export type {
+  PbftBallot, // a pre-prepare, prepare or commit; named Ballot in that file
+  PbftCommit,
+  PbftMessage,
+  PbftPrepare,
+  PrePrepare,
+} from '#harness';
+
+// Declared in grader/protocols/pbft/evidence.ts
+export type {
+  Candidate, // a digest that may be prepared or committed, with the votes in its slot
+  Evidence, // two conflicting ballots from one signer
+  EvidenceContext, // the type of `ctx`
+  EvidenceNotice, // a message that forwards evidence
+  EvidencePart, // equivalent to Exports
+  EvidenceState,
+  Gossip, // a message that forwards ballots
+  Outgoing, // the prepare or commit to be signed, and the accepted pre-prepare
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// Declared in grader/harness/node/signing.ts
+export type {
+  Signed, // a message with `signer` and `signature`
+} from '#harness';
+
+// The signatures above use these types.
+import type {
   Candidate,
   Evidence,
   EvidenceContext,
   EvidenceNotice,
-  EvidencePart,
   EvidenceState,
   Gossip,
-  NodeId,
   Outgoing,
   PbftBallot,
-  PbftCommit,
   PbftMessage,
-  PbftPrepare,
-  Plain,
-  PrePrepare,
   Signed,
 } from '#harness';
-
-/** `equivocation.ts` exports these six functions, of which `onMessage` may be async; and `onTimer`, if it sets timers. */
-export type Exports = EvidencePart;

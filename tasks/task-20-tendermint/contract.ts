@@ -1,25 +1,72 @@
 /**
- * The contract of task 20. Read-only: what tendermint.ts must export, and the types it works with.
- * The types themselves are documented in #harness.
+ * The contract of task 20: what tendermint.ts must export. Don't edit this file.
+ * The steps are those of README.md. A function may be async only if its return type includes `Promise`.
+ *
+ * The node checks each message's signature, and passes you only messages of your current height. They arrive in any
+ * order, and their contents may be false. Every handler ends by trying the lesson's rules, which steps 1 to 5 build up.
  */
-import type { TendermintPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 and 6. Called when the validator starts, and when it restarts after a crash. Starts or resumes the current
+   * round. After a restart, it must not sign a message that conflicts with an earlier one.
+   */
+  onStart(state: ValidatorState, ctx: TendermintContext): void | Promise<void>;
 
+  /** Step 1. Called when a proposal arrives, for any round. Stores it if the round's proposer signed it. */
+  onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void | Promise<void>;
+
+  /** Step 2. Called when a prevote arrives, for any round. Stores the vote. */
+  onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void | Promise<void>;
+
+  /** Step 2. Called when a precommit arrives, for any round. Stores the vote. */
+  onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void | Promise<void>;
+
+  /**
+   * Step 3. Called when a timeout that you started with `ctx.schedule` fires. Votes nil or starts the next round,
+   * depending on `timeout.step`. The timeout may be stale, because you can't cancel it.
+   */
+  onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): void | Promise<void>;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/tendermint/state.ts
 export type {
-  NodeId,
-  Plain,
+  TendermintConfig, // the cluster's settings, such as the voting powers
+  ValidatorState,
+} from '#harness';
+
+// Declared in grader/protocols/tendermint/messages.ts
+export type {
   Precommit,
   Prevote,
   Proposal,
-  Signed,
-  Step,
-  TendermintConfig,
-  TendermintContext,
+  Step, // how far a validator is in a round
   TendermintMessage,
-  TendermintPart,
-  Timeout,
-  ValidatorState,
-  TendermintVote,
+  TendermintVote, // a prevote or a precommit
+  Timeout, // identifies a timeout by its step, height and round
 } from '#harness';
 
-/** `tendermint.ts` exports these five functions. All may be async. */
-export type Exports = TendermintPart;
+// Declared in grader/protocols/tendermint/parts.ts
+export type {
+  TendermintContext, // the type of `ctx`
+  TendermintPart, // equivalent to Exports
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// Declared in grader/harness/node/signing.ts
+export type {
+  Signed, // a message with `signer` and `signature`
+} from '#harness';
+
+// The signatures above use these types.
+import type { Precommit, Prevote, Proposal, Signed, TendermintContext, Timeout, ValidatorState } from '#harness';

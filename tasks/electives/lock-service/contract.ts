@@ -1,25 +1,75 @@
 /**
- * The contract of the lock-service elective. Read-only: what lock-service.ts must export, and the types it works with.
- * The types themselves are documented in #harness.
+ * The contract of the lock-service elective: what lock-service.ts must export. Don't edit this file.
+ * The steps are those of README.md. None of the functions may be async.
  */
-import type { LockServicePart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 and 2. Called on every replica for each committed command, in log order. Updates the locks in
+   * `state.machine`, and returns the command's result. A retried request gets its original result.
+   * A result may depend only on the entries, never on a clock or on `state.own`.
+   */
+  applyEntry(state: LockState, entry: LockEntry, ctx: Context): LockResult;
 
+  /**
+   * Step 3. Called on the leader every 50 ms. Returns an `expire` command for each lease that has run out, and the node
+   * appends these commands to the log. Must not change `state.machine`.
+   */
+  findExpired(state: LockState, ctx: Context): readonly Expire[];
+
+  /**
+   * Steps 4 and 5. Called on the storage server for each read. Rejects a stale token. Otherwise persists the token, and
+   * returns a reply with the stored value.
+   */
+  onRead(state: StorageState, request: StorageRead, ctx: Context): StorageReply;
+
+  /**
+   * Steps 4 and 5. Called on the storage server for each write. Rejects a stale token. Otherwise persists the token and
+   * the value, and returns `{ ok: true }`.
+   */
+  onWrite(state: StorageState, request: StorageWrite, ctx: Context): StorageReply;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/lock-service/messages.ts
 export type {
+  Expire, // the leader's command to end a lease
+  LockCommand, // a LockRequest or an Expire
+  LockEntry, // a committed log entry
+  LockRequest, // a client's acquire, renew or release
+  LockResult,
+  StorageRead,
+  StorageReply,
+  StorageWrite,
+} from '#harness';
+
+// Declared in grader/protocols/lock-service/parts.ts
+export type {
+  LockServicePart, // equivalent to Exports
+  LockState, // the state of a replica
+  StorageState, // the state of the storage server
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  Context, // the type of `ctx`
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// Declared in grader/harness/node/plain.ts
+export type {
+  Plain, // plain data: primitives, arrays, objects, Maps and Sets
+} from '#harness';
+
+// The signatures above use these types.
+import type {
   Context,
   Expire,
-  LockCommand,
   LockEntry,
-  LockRequest,
   LockResult,
-  LockServicePart,
   LockState,
-  NodeId,
-  Plain,
   StorageRead,
   StorageReply,
   StorageState,
   StorageWrite,
 } from '#harness';
-
-/** `lock-service.ts` exports these four functions. None may be async. */
-export type Exports = LockServicePart;

@@ -1,11 +1,93 @@
 /**
- * The contract of the viewstamped elective. Read-only: what viewstamped.ts must export, and the types it works with.
- * The types themselves are documented in #harness.
+ * The contract of the viewstamped elective: what viewstamped.ts must export. Don't edit this file.
+ * The steps are those of README.md. None of the functions may be async.
+ *
+ * Messages may be lost, late or duplicated. A recovering replica must take no part in a view change (step 4).
  */
-import type { VrPart } from '#harness';
+export interface Exports {
+  /**
+   * Steps 1 and 4. Called after every 200 ms without a message from the primary. Moves to the next view.
+   * During a recovery, it is called right after the restart and then every 200 ms, and broadcasts a Recovery instead.
+   */
+  onTimeout(state: VrState, ctx: VrContext): void;
 
+  /**
+   * Step 1. Called when a StartViewChange arrives. Joins a change to a higher view. Once a majority has joined, sends
+   * the new primary a DoViewChange.
+   */
+  onStartViewChange(state: VrState, message: Received<StartViewChange>, ctx: VrContext): void;
+
+  /**
+   * Step 2. Called when a DoViewChange arrives, only on the primary of the message's view. Once it has the logs of a
+   * majority, adopts the most recent log, enters the view and broadcasts a StartView.
+   */
+  onDoViewChange(state: VrState, message: Received<DoViewChange>, ctx: VrContext): void;
+
+  /**
+   * Step 3. Called when a StartView arrives. Enters the view with the primary's log, unless the message is stale or for
+   * a view that this replica has already entered.
+   */
+  onStartView(state: VrState, message: Received<StartView>, ctx: VrContext): void;
+
+  /**
+   * Step 3. Called when operations arrive from a view that this replica hasn't entered. Sends a GetState to the primary
+   * of `view`. Must not change the state.
+   */
+  onMissedView(state: VrState, view: number, ctx: VrContext): void;
+
+  /**
+   * Step 4. Called when a restarted replica's Recovery arrives. Sends that replica a RecoveryResponse, but only if this
+   * replica's status is `'normal'`.
+   */
+  onRecovery(state: VrState, message: Received<Recovery>, ctx: VrContext): void;
+
+  /**
+   * Step 5. Called when a RecoveryResponse arrives, which may belong to an earlier recovery. Once the responses reveal
+   * the latest view and its primary's log, enters that view.
+   */
+  onRecoveryResponse(state: VrState, message: Received<RecoveryResponse>, ctx: VrContext): void;
+
+  /**
+   * Step 6. Called in any status when a message reveals that `replica` has restarted, before you get that message.
+   * Discards the DoViewChange and RecoveryResponse that you have stored from `replica`.
+   */
+  onPeerRestarted(state: VrState, replica: NodeId, ctx: VrContext): void;
+}
+
+// The types of this task. You can import them from the module #harness. Open the named file to see their fields.
+
+// Declared in grader/protocols/viewstamped/state.ts
+export type { VrState } from '#harness';
+
+// Declared in grader/protocols/viewstamped/messages.ts
 export type {
-  Command,
+  DoViewChange, // carries a replica's log to the new primary
+  Received, // a message with its sender, `replica`
+  Recovery, // a restarted replica's request for the current state
+  RecoveryResponse,
+  StartView, // carries the primary's log to a backup
+  StartViewChange, // announces a view change
+  VrMessage,
+} from '#harness';
+
+// Declared in grader/protocols/viewstamped/parts.ts
+export type {
+  VrContext, // the type of `ctx`
+  VrPart, // equivalent to Exports
+} from '#harness';
+
+// Declared in grader/protocols/raft/state.ts
+export type {
+  Command, // an operation for the state machine, such as a put
+} from '#harness';
+
+// Declared in grader/harness/node/node.ts
+export type {
+  NodeId, // a node's name, such as 'S2'
+} from '#harness';
+
+// The signatures above use these types.
+import type {
   DoViewChange,
   NodeId,
   Received,
@@ -14,10 +96,5 @@ export type {
   StartView,
   StartViewChange,
   VrContext,
-  VrMessage,
-  VrPart,
   VrState,
 } from '#harness';
-
-/** `viewstamped.ts` exports these eight functions. None may be async. */
-export type Exports = VrPart;
