@@ -200,6 +200,8 @@ export default defineConfig({
         'no-unused-vars': ['error', { args: 'none' }],
       },
     },
+    // A handler that may return a value may also be declared `void`.
+    { files: ['tasks/**/contract.ts'], rules: { 'typescript/no-invalid-void-type': 'off' } },
     {
       files: ['tasks/**/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'],
       rules: {

@@ -18,7 +18,6 @@ export interface Exports {
     request: KvRequest,
     ctx: StoreContext,
     parts: WholeParts,
-    // oxlint-disable-next-line typescript/no-invalid-void-type
   ): KvReply | undefined | void | Promise<KvReply | undefined> | Promise<void>;
 
   /**

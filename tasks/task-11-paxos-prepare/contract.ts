@@ -23,7 +23,6 @@ export interface Exports {
   startPrepare(
     state: ProposerState,
     ctx: PaxosContext,
-    // oxlint-disable-next-line typescript/no-invalid-void-type
   ): void | readonly Promised[] | undefined | Promise<void> | Promise<readonly Promised[] | undefined>;
 
   /**

@@ -67,9 +67,9 @@ export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
 function createTrimmedHost(path: string): ts.CompilerHost {
   const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
   const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
-  const mentioned = new Set(
-    [path, join(dirname(path), 'contract.ts')].flatMap((file) => wordsIn(files.readFile(file))),
-  );
+  // A contract has no strings that look like comments, and its prose would match unrelated names.
+  const contract = files.readFile(join(dirname(path), 'contract.ts'))?.replace(/\/\/.*|\/\*[^]*?\*\//g, '');
+  const mentioned = new Set([...wordsIn(files.readFile(path)), ...wordsIn(contract)]);
   const keepIfMentioned = (declaration: string, names: string): string =>
     wordsIn(names).some((name) => mentioned.has(name)) ? declaration : '';
   const textOf = (file: string): string | undefined => {
