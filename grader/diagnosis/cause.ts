@@ -1,6 +1,6 @@
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause, TestResult } from '../results/model.ts';
-import { reliableCause } from '../results/reliable-cause.ts';
+import { withReliableCause } from '../results/reliable-cause.ts';
 import type { Code } from './code.ts';
 
 /**
@@ -41,8 +41,8 @@ export function withReliableCauses(
   return Promise.all(
     tests.map(async (test) => {
       if (!test.failure?.cause) return test;
-      const { cause: _, ...failure } = test.failure;
-      const cause = reliableCause(test.failure, known);
+      const failure = withReliableCause(test.failure, known);
+      const { cause } = failure;
       return { ...test, failure: { ...failure, ...(cause && { cause: await withDeclarationLine(source, cause) }) } };
     }),
   );

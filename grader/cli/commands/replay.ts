@@ -5,6 +5,7 @@ import { withReliableCauses } from '../../diagnosis/cause.ts';
 import { readLastRunOf } from '../../report/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { RunResult, Task, TaskResult } from '../../results/model.ts';
+import { withStoredFaultyEvents } from '../../results/stored-faulty-events.ts';
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
 import { saveSolved } from '../../progress/solved-puzzles.ts';
 import { withReplayTask } from '../../play/with-replay-task.ts';
@@ -198,7 +199,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
       })),
     };
   };
-  const result = await replayed(run);
+  const result = withStoredFaultyEvents(await replayed(run), last);
   const withCauses = await locateCauses(result, run, last);
   const reference = args.against ? await replayed(withReferenceSolution(session, task)) : null;
   const { terminal, root } = session;

@@ -84,7 +84,7 @@ export interface LineFindings {
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
   readonly frame?: CodeFrame;
-  /** The number of the event during which the code goes wrong. */
+  /** The number of the event during which the code goes wrong. Every report marks this event. */
   readonly faultyEvent?: number;
   /** The few events that explain a cluster run's failure. */
   readonly keyEvents?: readonly Scene[];
@@ -137,7 +137,7 @@ export interface Cause {
   /** The node and event at which the behaviour differed. Absent if only implementation-defined data differs. */
   readonly node?: string;
   readonly event?: string;
-  /** The event's number in the run, if the search for the faulty lines confirmed it. */
+  /** The event's number in the run. It differs from `faultyEvent` only if the code throws at a later event. */
   readonly eventNumber?: number;
   readonly did?: string;
   readonly should?: string;

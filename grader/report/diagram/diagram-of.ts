@@ -3,14 +3,17 @@ import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import { buildScenes } from '../../harness/transcript/scenes.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { reliableCause } from '../../results/reliable-cause.ts';
+import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
 import { causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
-import { findFaultyEvent } from '../views/faulty-event.ts';
+import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
 import type { Diagram, FaultyCall, DiagramRow } from '../../results/diagram.ts';
 import { drawRun } from './draw-run.ts';
+import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 import { ValueNames } from './value-names.ts';
+
+type Fault = Pick<Failure, 'faultyEvent' | 'cause'>;
 
 /**
  * Returns the sequence diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as
@@ -32,20 +35,20 @@ export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
       nodes: involved,
       isEvent: step !== undefined,
     },
-    reliableCause(failure, taskCause),
+    withReliableCause(failure, taskCause),
   );
 }
 
-/** Returns the diagram of a run's transcript, marking the faulty call (`cause`) if given. */
+/** Returns the diagram of a run's transcript, marking the faulty event if `fault` is given. */
 export function diagramOfTranscript(
   { trace, ending }: Pick<RunTranscript, 'trace' | 'ending'>,
-  cause?: Cause,
+  fault?: Fault,
 ): Diagram | null {
-  return tryDraw(trace, ending, cause);
+  return tryDraw(trace, ending, fault);
 }
 
-function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, cause: Cause | undefined): Diagram | null {
-  return trace === undefined ? null : diagramOfEvents(() => decodeEvents(trace), ending, cause);
+function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, fault: Fault | undefined): Diagram | null {
+  return trace === undefined ? null : diagramOfEvents(() => decodeEvents(trace), ending, fault);
 }
 
 /**
@@ -55,12 +58,12 @@ function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, cause: 
 export function diagramOfEvents(
   read: () => readonly TraceEvent[],
   ending?: RunEnding,
-  cause?: Cause,
+  fault?: Fault,
   names?: ValueNames,
 ): Diagram | null {
   try {
     const events = read();
-    return buildDiagram(events, ending, cause, names ?? new ValueNames(events));
+    return buildDiagram(events, ending, fault, names ?? new ValueNames(events));
   } catch {
     return null;
   }
@@ -69,7 +72,7 @@ export function diagramOfEvents(
 function buildDiagram(
   events: readonly TraceEvent[],
   ending: RunEnding | undefined,
-  cause: Cause | undefined,
+  fault: Fault | undefined,
   names: ValueNames,
 ): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
@@ -78,11 +81,11 @@ function buildDiagram(
   if (!ending) return escapeDeep({ ...run, ending: null });
   const { rule, nodes, ...details } = renameEnding(ending, names);
   const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => latest.get(node) ?? [])])];
-  const fault = cause && locateFault(events, run.moments, cause, names);
+  const faultyCall = fault && locateFault(events, run.moments, fault, names);
   return escapeDeep({
     ...run,
     ending: { ...details, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes },
-    ...(fault && { fault }),
+    ...(faultyCall && { fault: faultyCall }),
   });
 }
 
@@ -97,27 +100,28 @@ export function renameEnding(ending: RunEnding, { rename }: ValueNames): RunEndi
   };
 }
 
-/**
- * Finds the row (`moment`) of the faulty call, the same event that the terminal replay marks. `did` and `should`
- * describe the call's actual and correct behaviour.
- */
+/** Finds the row (`moment`) of the faulty event. The end of a long run may not include it. */
 function locateFault(
   events: readonly TraceEvent[],
   rows: readonly DiagramRow[],
-  cause: Cause,
+  fault: Fault,
   { rename }: ValueNames,
 ): FaultyCall | undefined {
-  const faultyEvent = findFaultyEvent(buildScenes(events), cause);
-  const moment = rows.findIndex(({ number }) => number !== undefined && number === faultyEvent?.number);
-  const { did, should } = cause;
-  return moment < 0
-    ? undefined
-    : {
-        moment,
-        place: causeView(cause).place,
-        ...(did !== undefined && { did: rename(did) }),
-        ...(should !== undefined && { should: rename(should) }),
-      };
+  const mark = faultMarkOf(fault) ?? legacyMarkOf(events, fault);
+  const moment = mark ? rows.findIndex(({ number }) => number === mark.event) : -1;
+  if (!mark || moment < 0) return undefined;
+  const { did, should } = mark.cause ?? {};
+  return {
+    moment,
+    place: mark.cause ? causeView(mark.cause).place : `event ${mark.event}`,
+    ...(did !== undefined && { did: rename(did) }),
+    ...(should !== undefined && { should: rename(should) }),
+  };
+}
+
+function legacyMarkOf(events: readonly TraceEvent[], { cause }: Fault): FaultMark | undefined {
+  const event = cause && matchLegacyFaultyEvent(buildScenes(events), cause)?.number;
+  return cause && event !== undefined ? { event, cause } : undefined;
 }
 
 /**

@@ -6,7 +6,7 @@ import { renderTemplate } from './page.ts';
 import { diagramDataElement, loadViewer } from './pictures.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReplayedRun } from '../views/replayed-runs.ts';
-import { countRunEvents, replayedRuns } from '../views/replayed-runs.ts';
+import { countRunEvents, isRunOfFailure, replayedRuns } from '../views/replayed-runs.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 /**
@@ -34,11 +34,9 @@ function headingOf({ firstSeed }: RunResult, task: TaskResult | undefined): stri
 /** Builds the template data for one run. `told` is the run's transcript, and `during` names its scenario. */
 function runView({ test, told, reference }: ReplayedRun): object {
   const sides = [{ name: 'Your code', run: told }, ...(reference ? [{ name: 'The reference', run: reference }] : [])];
-  // Mark the faulty call only in the minimized run in which it was found. In the full run, an identical earlier call
-  // may have been harmless.
-  const isDiagnosedRun = countRunEvents(told) === test.failure?.events;
+  const fault = isRunOfFailure(told, test.failure) ? test.failure : undefined;
   const diagrams = sides.flatMap(({ name, run }) => {
-    const diagram = diagramOfTranscript(run, run === told && isDiagnosedRun ? test.failure.cause : undefined);
+    const diagram = diagramOfTranscript(run, run === told ? fault : undefined);
     return diagram ? [{ name, diagram }] : [];
   });
   return {

@@ -11,11 +11,11 @@ import { failureLines } from './failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
-import { countRunEvents } from '../views/replayed-runs.ts';
-import { runTranscriptLines } from './transcript-lines.ts';
+import { countRunEvents, isRunOfFailure } from '../views/replayed-runs.ts';
+import { markerOf, runTranscriptLines } from './transcript-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { wrap } from './wrap.ts';
-import { findFaultyEvent } from '../views/faulty-event.ts';
+import { faultMarkOf } from '../views/fault-mark.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 const INDENT = '  ';
@@ -76,10 +76,8 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   const { width, paint, isFull, root } = options;
   if (told.length === 0) return testLines(test, options);
   const cause = failure?.cause;
-  const failed = told.find(({ ending }) => ending);
-  // The faulty call was found in the minimized run. In the full run, an identical earlier call may have been harmless.
-  const isDiagnosedRun = !options.isWhole || failure?.shrunkFrom === undefined;
-  const faultyEvent = cause && isDiagnosedRun ? findFaultyEvent(failed?.story ?? [], cause) : undefined;
+  const failed = told.find((run) => isRunOfFailure(run, failure));
+  const mark = failure && failed && faultMarkOf(failure);
   const runs = told.flatMap((run) => [
     '',
     ...indented(describeRun(run, isFull), options),
@@ -90,7 +88,7 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
       isFull,
       isCut: failure !== undefined,
       file,
-      ...(run === failed && { cause, wrong: faultyEvent }),
+      ...(run === failed && { mark }),
     }),
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
@@ -98,23 +96,25 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   const { schedule: _schedule, during: _during, ...rest } = failure;
   const ending = failureLines(failureView(rest, root), width - INDENT.length);
   const view = cause && causeView(cause, file);
-  const fault = view ? causeLines(faultyEvent ? withoutTriggerEvent(view) : view, { width, paint }) : [];
+  const fault = view ? causeLines(mark?.cause ? withoutTriggerEvent(view) : view, { width, paint }) : [];
   return [
     ...titleLines(test, options),
     ...runs,
     '',
     ...[...ending, ...fault].map((line) => INDENT + line),
-    ...(faultyEvent
-      ? indented(`It goes wrong at event ${faultyEvent.number}, marked ▶ above.`, options).map(paint.strong)
+    ...(mark && failed
+      ? indented(`It goes wrong at event ${mark.event}, marked ${markerOf(failed, mark, isFull)} above.`, options).map(
+          paint.strong,
+        )
       : stuckLines(told, options)),
   ];
 }
 
-/** Formats a run's heading. `during` is the name of its scenario. */
 function markedLines({ file }: TaskResult, { failure }: TestResult, options: ReportOptions): readonly string[] {
   return failure?.frame ? ['', ...frameLines(frameView(failure.frame, failure, file), options)] : [];
 }
 
+/** Formats a run's heading. `during` is the name of its scenario. */
 function describeRun(run: RunTranscript, isFull: boolean): string {
   const { during, seed, hash } = run;
   return [

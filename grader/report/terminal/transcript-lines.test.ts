@@ -27,8 +27,9 @@ const linesOf = (run: RunTranscript, wrong?: Scene): readonly string[] =>
     isFull: false,
     isCut: true,
     file: 'a.ts',
-    wrong,
-    cause: { function: 'onVote', did: 'leads', should: 'waits' },
+    ...(wrong?.number !== undefined && {
+      mark: { event: wrong.number, cause: { function: 'onVote', did: 'leads', should: 'waits' } },
+    }),
   });
 const numbersIn = (lines: readonly string[]): readonly number[] =>
   lines.flatMap((line) => /^. +#(\d+) /.exec(line)?.[1] ?? []).map(Number);

@@ -1,8 +1,8 @@
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import type { Scene } from '../../harness/transcript/scenes.ts';
-import type { Cause } from '../../results/model.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
+import type { FaultMark } from '../views/fault-mark.ts';
 import { escapeText } from '../../support/escape.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
@@ -22,29 +22,26 @@ export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'pa
   readonly isFull: boolean;
   /** Shorten a long run to the events relevant to its failure. */
   readonly isCut: boolean;
-  /** The call at fault, if known. `wrong` is the event during which it was made. */
-  readonly cause?: Cause | undefined;
-  readonly wrong?: Scene | undefined;
+  readonly mark?: FaultMark | undefined;
   readonly file: string;
 }
 
 /** Formats a run event by event, marking the faulty step with ▶ and the violation with ✗. */
 export function runTranscriptLines(
   run: RunTranscript,
-  { width, paint, isFull, isCut, cause, wrong, file }: TranscriptLineOptions,
+  { width, paint, isFull, isCut, mark, file }: TranscriptLineOptions,
 ): readonly string[] {
-  // `lines` is the full transcript, `story` its condensed list of events, and `ending` the run's failure, if any.
-  const { story, ending, lines } = run;
-  const rows: readonly Row[] = isFull || !story ? parseRows(lines) : story;
-  const visible = isFull || !story ? new Set(rows) : selectEvents(story, wrong, ending, isCut ? EVENTS_MAX : Infinity);
+  const { story, ending } = run;
+  const rows = rowsOf(run, isFull);
+  const visible = isFull || !story ? new Set(rows) : selectEvents(story, mark, ending, isCut ? EVENTS_MAX : Infinity);
   const numberWidth = widest(rows.map(({ number }) => numberText(number)));
   const timeWidth = widest(rows.map(timeText));
   const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
   const availableWidth = width - margin.length;
-  const fault = cause ? withoutTriggerEvent(causeView(cause, file)) : undefined;
+  const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause, file));
 
   const formatRow = (row: Row): readonly string[] => {
-    const isWrong = wrong?.number !== undefined && row.number === wrong.number;
+    const isWrong = mark !== undefined && row.number === mark.event;
     const isEnd = row === rows.at(-1) && ending !== undefined && breaksAtEnd(ending);
     const head = `${isEnd ? '✗' : isWrong ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
     const [first = '', ...rest] = [
@@ -65,6 +62,16 @@ export function runTranscriptLines(
       ? group.flatMap(formatRow)
       : [margin + paint.dim(`… ${describeOmitted(group)}`)],
   );
+}
+
+/** Returns the symbol that `runTranscriptLines` prints beside the faulty event: ✗ if it is also the violation. */
+export function markerOf(run: RunTranscript, { event }: FaultMark, isFull: boolean): string {
+  return run.ending && breaksAtEnd(run.ending) && rowsOf(run, isFull).at(-1)?.number === event ? '✗' : '▶';
+}
+
+/** `lines` is the full transcript, and `story` its condensed list of events. */
+function rowsOf({ story, lines }: RunTranscript, isFull: boolean): readonly Row[] {
+  return isFull || !story ? parseRows(lines) : story;
 }
 
 /** Whether the last event caused the failure. False for a liveness failure. */
@@ -117,14 +124,14 @@ function parseRows(lines: readonly string[]): readonly Row[] {
  */
 function selectEvents(
   events: readonly Scene[],
-  wrong: Scene | undefined,
+  mark: FaultMark | undefined,
   ending: RunEnding | undefined,
   maxEvents: number,
 ): ReadonlySet<Row> {
   const eventful = events.filter(({ isQuiet }) => !isQuiet);
-  const at = wrong ? events.indexOf(wrong) : -1;
+  const at = mark ? events.findIndex(({ number }) => number === mark.event) : -1;
   const always = [
-    ...(wrong ? events.slice(Math.max(0, at - CONTEXT_EVENTS), at + CONTEXT_EVENTS + 1) : []),
+    ...(at >= 0 ? events.slice(Math.max(0, at - CONTEXT_EVENTS), at + CONTEXT_EVENTS + 1) : []),
     ...events.slice(-1),
   ];
   if (eventful.length <= maxEvents) return new Set([...eventful, ...always]);

@@ -1,4 +1,4 @@
-import type { RunTranscript } from '../../harness/suite/outcome.ts';
+import type { Failure, RunTranscript } from '../../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 
 /**
@@ -19,6 +19,11 @@ export function replayedRuns({ tests }: TaskResult, reference: TaskResult | unde
       reference: referenceRuns.find(({ during, seed }) => during === told.during && seed === told.seed),
     }));
   });
+}
+
+/** Whether the failure's event numbers refer to this run. They don't if the failure describes a shrunk version of it. */
+export function isRunOfFailure(run: RunTranscript, failure: Failure | undefined): boolean {
+  return run.ending !== undefined && countRunEvents(run) === failure?.events;
 }
 
 /**

@@ -20,7 +20,9 @@ import type { Cause, Deviation } from '../outcome.ts';
  * replaces some of its calls with the reference solution's.
  */
 export interface StepDifference
-  extends Pick<StepRecord, 'node' | 'event' | 'function' | 'of'>, Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
+  extends
+    Pick<StepRecord, 'node' | 'event' | 'function' | 'of' | 'stepNumber'>,
+    Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
   /** The actual behaviour; `should` is the other run's. Both are absent if correct solutions may differ here. */
   readonly did?: string;
   readonly should?: string;
@@ -37,11 +39,15 @@ export interface StepDifference
  */
 export function toStepRecords(events: readonly TraceEvent[]): readonly StepRecord[] {
   const steps: (StepRecord & { readonly departures: EmittedEffect[] })[] = [];
+  const stepCounts = new Map<string, number>();
   for (const event of events) {
     if (event.kind === 'step') {
       const { node, before, after } = event;
+      const stepNumber = (stepCounts.get(node) ?? 0) + 1;
+      stepCounts.set(node, stepNumber);
       steps.push({
         node,
+        stepNumber,
         event: formatTrigger(node, event.event),
         eventKey: eventKeyOf(event.event),
         ...(event.event.kind === 'reply' && { reply: event.event.reply }),
@@ -97,12 +103,13 @@ export function firstDifference(
     // An extra write delays this run, so the later steps no longer line up.
     if (!difference && countWrites(step) > countWrites(other)) return undefined;
     if (!difference) continue;
-    const { node, event, eventKey, reply, function: called, of } = step;
+    const { node, event, eventKey, stepNumber, reply, function: called, of } = step;
     const isForeign = hasForeignMessage(step);
     const wording = (isForeign ? undefined : narrowToComparable(step, other, difference)) ?? { fields: [] };
     return {
       event,
       ...(eventKey !== undefined && { eventKey }),
+      ...(stepNumber !== undefined && { stepNumber }),
       ...toBoundedJson({ reply }),
       ...(of && { of }),
       ...(node !== undefined && { node }),

@@ -3,23 +3,35 @@ import { formatTrigger } from '../../transcript/transcript.ts';
 import type { Cause, Failure } from '../outcome.ts';
 import type { StepDifference } from './compare-steps.ts';
 import { describeSuspiciousOrder } from './action-order.ts';
+import { numberInFailedRun } from './faulty-event.ts';
 import type { RerunOutcome, TrialResult } from './trials.ts';
 import type { TrialCall } from './trial-code-host.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
 
-export interface CauseSearchResult extends Pick<Failure, 'stopBefore'> {
+export interface CauseSearchResult extends Pick<Failure, 'stopBefore' | 'faultyEvent'> {
   readonly cause: Cause;
 }
 
-/** Describes the call that caused a failure, given a rerun (`attempt`) that recorded the call's actions (`doings`). */
+/** Describes the call that caused `failed`, given a trial (`attempt`) that recorded the call's actions (`doings`). */
 export function describeFaultyCall(
+  failed: RerunOutcome,
   call: TrialCall,
   { attempt, doings }: TrialResult,
   difference: StepDifference | undefined,
 ): CauseSearchResult {
   const { after = {} } = attempt.steps.findLast(({ node }) => node === call.during?.node) ?? {};
   const order = describeSuspiciousOrder(doings, formatterOf(after));
-  const cause = { ...buildCause(call, attempt, difference), ...(order && { order }) };
+  // An async call can go wrong at a later step than its first.
+  const { node, stepNumber } = (difference?.stepNumber === undefined ? call.during : difference) ?? {};
+  const eventNumber =
+    failed.run && attempt.run && node !== undefined && stepNumber !== undefined
+      ? numberInFailedRun(failed.run, attempt.run, node, stepNumber)
+      : undefined;
+  const cause = {
+    ...buildCause(call, attempt, difference),
+    ...(eventNumber !== undefined && { eventNumber }),
+    ...(order && { order }),
+  };
   // Calls are numbered only for `grade debug`, which pauses at exactly this one.
   return { cause, ...(call.number !== undefined && { stopBefore: { call: call.number, isExact: true } }) };
 }
@@ -53,8 +65,9 @@ export function buildCause(
 /** Drops the fields that only the search for the faulty call needs. */
 export function toCauseFields({
   of: _of,
+  stepNumber: _stepNumber,
   otherDoesLess: _otherDoesLess,
   ...fields
-}: StepDifference): Omit<StepDifference, 'of' | 'otherDoesLess'> {
+}: StepDifference): Omit<StepDifference, 'of' | 'stepNumber' | 'otherDoesLess'> {
   return fields;
 }

@@ -1,6 +1,7 @@
 import { formatTrigger } from '../../transcript/transcript.ts';
 import type { CodeHost } from '../code-host.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
+import { findFaultyTurn } from './faulty-event.ts';
 import { findHarmfulWait } from './find-wait.ts';
 import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
 import {
@@ -37,13 +38,24 @@ interface CauseSearchOptions {
 export async function findCause(
   host: CodeHost,
   reproduce: Reproducer,
-  { together = [], elsewhere = [] }: CauseSearchOptions = {},
+  options: CauseSearchOptions = {},
 ): Promise<CauseSearchResult | undefined> {
   const trials = new Trials(host, reproduce);
   const failed = await trials.run({});
+  const found = await searchForCause(trials, new Trials(host, reproduce), failed, options);
+  const faultyEvent = found && findFaultyTurn(found.cause, failed.attempt)?.faultyEvent;
+  return found && { ...found, ...(faultyEvent !== undefined && { faultyEvent }) };
+}
+
+/** `waitTrials` gives the search for a harmful wait a budget of its own. */
+async function searchForCause(
+  trials: Trials,
+  waitTrials: Trials,
+  failed: TrialResult,
+  { together = [], elsewhere = [] }: CauseSearchOptions,
+): Promise<CauseSearchResult | undefined> {
   const { failure } = failed.attempt;
   if (failure === undefined) return undefined;
-  const waitTrials = new Trials(host, reproduce);
   const harmfulWait = await waitTrials.withinBudget(() => findHarmfulWait(waitTrials, failed, elsewhere));
   if (harmfulWait) return harmfulWait;
   const called = calledGroups(failed.calls, together);
@@ -107,9 +119,9 @@ async function findFaultyCall(
   const findFixIn = (among: readonly string[]): Promise<CauseSearchResult | undefined> => {
     const functions = among.filter((name) => !together.flat().includes(name));
     const searchInSubmission = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, failed, { functions, areSure, reference });
+      findLastFixingCall(trials, failed, { functions, areSure, reference, failed: failed.attempt });
     const searchInReference = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, alone, { functions, own: fromSubmission, areSure, reference });
+      findLastFixingCall(trials, alone, { functions, own: fromSubmission, areSure, reference, failed: failed.attempt });
     // A lone suspect is best tested among reference functions. Several suspects may share data that the reference can't
     // read.
     const [first, second] =
@@ -283,13 +295,15 @@ interface CallSearch {
   readonly areSure: boolean;
   /** The outcome when the reference handles every call. */
   readonly reference: RerunOutcome;
+  /** The outcome when the submission handles every call. */
+  readonly failed: RerunOutcome;
 }
 
 /** Finds the last call of `functions` whose replacement fixes the failure, and the difference that it makes. */
 async function findLastFixingCall(
   trials: Trials,
   { attempt, calls }: TrialResult,
-  { functions, own, areSure, reference }: CallSearch,
+  { functions, own, areSure, reference, failed }: CallSearch,
 ): Promise<CauseSearchResult | undefined> {
   if (attempt.failure === undefined) return undefined;
   if (attempt.run?.ceiling || isLongStall(attempt)) return undefined;
@@ -306,7 +320,7 @@ async function findLastFixingCall(
       exceptOmissions: attempt.breaksInvariant === true,
     });
     if (!areSure && (difference?.otherDoesLess ?? true)) continue;
-    return describeFaultyCall(call, await trials.run({ watched: call, ...(own && { own }) }), difference);
+    return describeFaultyCall(failed, call, await trials.run({ watched: call, ...(own && { own }) }), difference);
   }
   return undefined;
 }

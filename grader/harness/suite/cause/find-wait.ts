@@ -1,6 +1,6 @@
 import { firstDifference } from './compare-steps.ts';
 import { describeFaultyCall, type CauseSearchResult } from './describe-cause.ts';
-import { CALLS_MAX, type Reproducer, type TrialResult, type Trials } from './trials.ts';
+import { CALLS_MAX, type Reproducer, type RerunOutcome, type TrialResult, type Trials } from './trials.ts';
 import type { TrialCall } from './trial-code-host.ts';
 
 /**
@@ -21,7 +21,7 @@ export async function findHarmfulWait(
     if (await fixesAllRuns(trials, name, otherRuns)) fixing.push(name);
   const [only, ...rest] = fixing;
   if (only === undefined || rest.length > 0) return undefined;
-  return findLastFixingCall(trials, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
+  return findLastFixingCall(trials, attempt, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
 }
 
 /** Checks the other runs too, because skipping a wait can fix a fragile shrunk run by chance. */
@@ -33,6 +33,7 @@ async function fixesAllRuns(trials: Trials, hurried: string, otherRuns: readonly
 
 async function findLastFixingCall(
   trials: Trials,
+  failed: RerunOutcome,
   latestFirst: readonly TrialCall[],
 ): Promise<CauseSearchResult | undefined> {
   for (const call of latestFirst) {
@@ -40,7 +41,7 @@ async function findLastFixingCall(
     if (patched.failure !== undefined) continue;
     // Rerun the original failure to record this call's actions.
     const watched = await trials.run({ watched: call });
-    const found = describeFaultyCall(call, watched, firstDifference(watched.attempt.steps, patched.steps));
+    const found = describeFaultyCall(failed, call, watched, firstDifference(watched.attempt.steps, patched.steps));
     return {
       ...found,
       cause: {

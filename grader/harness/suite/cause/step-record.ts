@@ -9,6 +9,8 @@ export interface StepRecord {
   readonly event: string;
   /** Identifies the event without its payload. Absent in a table-driven test. */
   readonly eventKey?: string;
+  /** In a cluster run, the 1-based position among the node's steps. Absent for a write, which runs no code. */
+  readonly stepNumber?: number;
   /** The reply that was handled, if any. */
   readonly reply?: unknown;
   /**

@@ -11,8 +11,8 @@ import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../co
 export interface TrialCall extends RecordedCall {
   readonly life: string;
   readonly call: number;
-  /** The event that the node was handling. */
-  readonly during?: { readonly node: NodeId; readonly event: NodeEvent };
+  /** The event that the node was handling, and its 1-based position among the node's steps. */
+  readonly during?: { readonly node: NodeId; readonly event: NodeEvent; readonly stepNumber: number };
 }
 
 export type ExtraHandlerCall = Pick<TrialCall, 'function' | 'during'>;
@@ -46,6 +46,7 @@ export class TrialCodeHost implements CodeHost {
   /** Charges work to the budget, and may throw to abort the trial. */
   readonly #spend: (work: number) => void;
   readonly #callCounts = new Map<string, number>();
+  readonly #stepCounts = new Map<NodeId, number>();
   #pureCalls = 0;
 
   constructor(host: CodeHost, plan: TrialPlan, spend: (work: number) => void) {
@@ -88,11 +89,13 @@ export class TrialCodeHost implements CodeHost {
       durable: node.durable,
       ...(node.fault && { fault: node.fault }),
       step: async (input: StepInput): Promise<StepOutput> => {
+        const stepNumber = (this.#stepCounts.get(init.node) ?? 0) + 1;
+        this.#stepCounts.set(init.node, stepNumber);
         const output = await node.step(input);
         this.#spend(1 + output.effects.length + extraCostOf(output.fault));
         this.doings.push(...(output.doings ?? []));
         for (const reported of output.calls ?? [])
-          this.#recordCall(incarnation, reported, { node: init.node, event: input.event });
+          this.#recordCall(incarnation, reported, { node: init.node, event: input.event, stepNumber });
         return output;
       },
       close: () => node.close(),

@@ -1,14 +1,13 @@
 import { isEndlessLoop } from '../../cluster/fault.ts';
-import type { Run } from '../../cluster/simulation.ts';
 import { rankCounterexamples } from '../counterexamples.ts';
+import { findFaultyTurn, type FaultyTurn } from '../cause/faulty-event.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { selectKeyEvents } from '../key-events.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
-import type { CodeFrame, Failure, LineFindings } from '../outcome.ts';
+import type { LineFindings } from '../outcome.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
 import { Experiments, workOf } from './experiments.ts';
-import { findFaultyTurn, type FaultyTurn } from './faulty-turn.ts';
 import {
   findDecisiveHit,
   findRepairs,
@@ -89,7 +88,7 @@ async function prioritize(
   { failure, reproduce }: FailedTest,
   suspicion: ReadonlyMap<number, number>,
 ): Promise<(probe: number) => number> {
-  const faulty = findFaultyTurn(failure, (await experiments.baseline(reproduce)).outcome, undefined);
+  const faulty = findFaultyTurn(failure.cause, (await experiments.baseline(reproduce)).outcome);
   const log = await recordUpTo(experiments, reproduce, faulty, 0);
   const inFaultyTurn = new Set(log.map(({ probe }) => probe));
   return (id) =>
@@ -122,8 +121,9 @@ async function observe(
   const { outcome } = baseline;
   const { run } = outcome;
   const [best] = clues.repairs;
-  const faulty = findFaultyTurn(clues.failure, outcome, run && best && (await experiments.intervene(reproduce, best)));
-  const { turn = 0, eventNumbers } = faulty ?? {};
+  const repaired = run && best && (await experiments.intervene(reproduce, best));
+  const faulty = findFaultyTurn(clues.failure.cause, outcome, repaired);
+  const { turn = 0, eventNumbers, faultyEvent } = faulty ?? {};
   const evidence = { ...clues, faultyTurn: turn, log: await recordUpTo(experiments, reproduce, faulty, EARLIER_TURNS) };
   const isRepaired = (line: number): boolean => clues.repairs.some(({ probe }) => clues.probes[probe]?.line === line);
   const lines = rankLines(evidence).filter((line) => !run?.ceiling || isRepaired(line));
@@ -136,20 +136,17 @@ async function observe(
     const hit = repair && (await findDecisiveHit(experiments, reproduce, repair, evidence.log));
     if (hit) decisiveHits.push(hit);
   }
-  const timeOf = (at: number): number | undefined =>
-    eventNumbers ? eventNumbers[at - 1] : at === outcome.steps.at(-1)?.callNumber ? undefined : at;
-  const faultyEvent = eventNumbers?.[turn - 1];
+  const timeOf = (at: number): number | undefined => {
+    if (eventNumbers) return at === turn ? faultyEvent : eventNumbers[at - 1];
+    return at === outcome.steps.at(-1)?.callNumber ? undefined : at;
+  };
   const frame = lines.length > 0 ? buildFrame(lines, evidence, { source, decisiveHits, timeOf }) : undefined;
+  const markedEvents = frame?.marks.flatMap(({ at }) => at ?? []) ?? [];
   return {
     ...(frame && { frame }),
-    ...(run && faultyEvent !== undefined && eventFindings(clues.failure, run, faultyEvent, frame)),
+    ...(run &&
+      faultyEvent !== undefined && { faultyEvent, keyEvents: selectKeyEvents(run, [faultyEvent, ...markedEvents]) }),
   };
-}
-
-function eventFindings({ cause }: Failure, run: Run, faultyEvent: number, frame?: CodeFrame): LineFindings {
-  const keyEvents = selectKeyEvents(run, [faultyEvent, ...(frame?.marks.flatMap(({ at }) => at ?? []) ?? [])]);
-  const isCauseEvent = keyEvents.some(({ number, text }) => number === faultyEvent && text === cause?.event);
-  return { faultyEvent, keyEvents, ...(cause && isCauseEvent && { cause: { ...cause, eventNumber: faultyEvent } }) };
 }
 
 /** Picks table rows from all over the suites, preferring those that call the faulty function. */

@@ -1,8 +1,8 @@
+import { findFaultyTurn } from '../cause/faulty-event.ts';
 import type { LineFindings } from '../outcome.ts';
 import { buildFrame } from './build-frame.ts';
 import type { FailedTest } from './case-log.ts';
 import type { Experiments } from './experiments.ts';
-import { findFaultyTurn } from './faulty-turn.ts';
 import { hitsOf, type LineEvidence } from './rank-lines.ts';
 
 /** Enough to be well inside the loop, and few enough to record a state that grows in every iteration. */
@@ -22,9 +22,9 @@ export async function locateLoop(
   { failure, reproduce }: FailedTest,
   { line, source, exports }: LoopSite,
 ): Promise<LineFindings> {
-  const faulty = findFaultyTurn(failure, (await experiments.baseline(reproduce)).outcome, undefined);
+  const faulty = findFaultyTurn(failure.cause, (await experiments.baseline(reproduce)).outcome);
   if (!faulty) return {};
-  const { node, turn, eventNumbers } = faulty;
+  const { node, turn, faultyEvent } = faulty;
   const range = { ...(node !== undefined && { node }), from: turn, to: turn, hitsMax: RECORDED_HITS_MAX };
   const { probes } = experiments;
   const { log: recorded } = await experiments.record(reproduce, range);
@@ -51,7 +51,6 @@ export async function locateLoop(
     .filter((other) => other !== line)
     .slice(-OTHER_LINES_MAX);
   const name = hits.flatMap((hit) => exports.find((one) => one.split('.').at(-1) === hit.function) ?? []).at(-1);
-  const faultyEvent = eventNumbers?.[turn - 1];
   return {
     frame: buildFrame([line, ...others], evidence, { source, decisiveHits: [], timeOf: () => undefined }),
     ...(name !== undefined && { cause: { function: name } }),

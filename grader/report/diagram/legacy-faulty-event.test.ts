@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Scene } from '../../harness/transcript/scenes.ts';
-import { findFaultyEvent } from './faulty-event.ts';
+import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 
 const scene = (number: number, text: string, eventKey: string, ...changed: string[]): Scene => ({
   number,
@@ -18,21 +18,21 @@ const events = [vote, early, late];
 const cause = { function: 'f', node: 'S1' };
 
 test("finds the event of the faulty call even if the message's numbers differ", () => {
-  expect(findFaultyEvent(events, { ...cause, event: 'S2 ──vote(term 1)──▶ S1' })).toBe(vote);
-  expect(findFaultyEvent(events, { ...cause, event: 'S2 ──vote(term 7)──▶ S1', eventKey: 'message/S2/vote' })).toBe(
-    vote,
-  );
-  expect(findFaultyEvent(events, { ...cause, node: 'S2', event: 'S2 ──vote(term 1)──▶ S1' })).toBeUndefined();
+  expect(matchLegacyFaultyEvent(events, { ...cause, event: 'S2 ──vote(term 1)──▶ S1' })).toBe(vote);
+  expect(
+    matchLegacyFaultyEvent(events, { ...cause, event: 'S2 ──vote(term 7)──▶ S1', eventKey: 'message/S2/vote' }),
+  ).toBe(vote);
+  expect(matchLegacyFaultyEvent(events, { ...cause, node: 'S2', event: 'S2 ──vote(term 1)──▶ S1' })).toBeUndefined();
 });
 
 test('distinguishes similar events by their state changes and returns none if ambiguous', () => {
   const event = 'S1: its timer fires';
   expect(
-    findFaultyEvent(events, { ...cause, event, deviations: [{ kind: 'state', field: 'term', changed: true }] }),
+    matchLegacyFaultyEvent(events, { ...cause, event, deviations: [{ kind: 'state', field: 'term', changed: true }] }),
   ).toBe(early);
   expect(
-    findFaultyEvent(events, { ...cause, event, deviations: [{ kind: 'state', field: 'term', changed: false }] }),
+    matchLegacyFaultyEvent(events, { ...cause, event, deviations: [{ kind: 'state', field: 'term', changed: false }] }),
   ).toBe(late);
-  expect(findFaultyEvent(events, { ...cause, event })).toBeUndefined();
-  expect(findFaultyEvent(events, cause)).toBeUndefined();
+  expect(matchLegacyFaultyEvent(events, { ...cause, event })).toBeUndefined();
+  expect(matchLegacyFaultyEvent(events, cause)).toBeUndefined();
 });

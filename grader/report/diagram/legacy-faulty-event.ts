@@ -2,17 +2,17 @@ import type { Scene } from '../../harness/transcript/scenes.ts';
 import type { Cause } from '../../results/model.ts';
 
 /**
- * Finds the transcript event (`Scene`) during which the faulty call was made, or undefined if the match is ambiguous.
+ * Finds the faulty call's event by its display text, for stored results that have no `faultyEvent`. Returns undefined
+ * if the match is ambiguous.
  *
  * The cause comes from a rerun in which the reference solution handled some calls, so numbers in messages may differ.
  * If no text matches exactly, the coarser `eventKey` is used. Ties are broken by which state fields the call changed
  * (`deviations`).
  */
-export function findFaultyEvent(
+export function matchLegacyFaultyEvent(
   events: readonly Scene[],
-  { node, event, eventNumber, eventKey, deviations = [] }: Cause,
+  { node, event, eventKey, deviations = [] }: Cause,
 ): Scene | undefined {
-  if (eventNumber !== undefined) return events.find(({ number }) => number === eventNumber);
   if (event === undefined) return undefined;
   const nodeEvents = events.filter((entry) => entry.number !== undefined && entry.nodes[0] === node);
   const exactMatches = nodeEvents.filter(({ text }) => text === event);
