@@ -9,7 +9,7 @@ const taskWith = (failure: Failure): TaskResult => ({
   file: 'a.ts',
   points: 0,
   maxPoints: 1,
-  tests: [{ name: 'a', suite: 'cluster', source: '', points: 1, verdict: 'fail', failure }],
+  tests: [{ name: 'a', suite: 'cluster', source: '', points: 1, verdict: 'fail', runs: 1, events: 1, failure }],
 });
 const run = { summary: 'Stalled.', seed: 1, events: 20, schedule: ['S1 leads'] };
 const last = taskWith({ ...run, faultyEvent: 11 });
