@@ -79,6 +79,7 @@ const harnessModules = {
   protocol: ['kernel', 'node', 'signing', 'adversary', 'cluster', 'trace'],
   transcript: ['kernel', 'node', 'protocol', 'trace'],
   explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
+  localize: ['kernel', 'node', 'cluster', 'protocol', 'trace', 'transcript'],
 };
 
 /** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */

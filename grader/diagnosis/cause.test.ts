@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTaskCause } from '../harness/suite/counterexamples.ts';
+import { findTaskCause } from '../harness/localize/counterexamples.ts';
 import type { Cause, TestResult } from '../results/model.ts';
 import { withDeclarationLine } from './cause.ts';
 

@@ -1,4 +1,4 @@
-import { rankCounterexamples } from '../harness/suite/counterexamples.ts';
+import { rankCounterexamples } from '../harness/localize/counterexamples.ts';
 import { failedTestsOf, type FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
 import { relevantFailures } from '../results/step-progress.ts';

@@ -1,5 +1,5 @@
 import { decode } from '../harness/kernel/codec.ts';
-import { findTaskCause } from '../harness/suite/counterexamples.ts';
+import { findTaskCause } from '../harness/localize/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { isNotWritten } from '../results/is-not-written.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyMutant } from '../authoring/mutant.ts';
-import { findTaskCause } from '../harness/suite/counterexamples.ts';
+import { findTaskCause } from '../harness/localize/counterexamples.ts';
 import { runVariants } from '../testing/harness/variants.ts';
 
 // The function at fault is found by substituting reference functions one at a time. These tests check that a correct

@@ -9,7 +9,7 @@ import {
   type LoadFault,
   type PureCall,
   type PureOutcome,
-} from '../harness/suite/code-host.ts';
+} from '../harness/cluster/code-host.ts';
 import { HostTerminated } from '../harness/suite/session.ts';
 import { Connection, type DisconnectReason } from './connection.ts';
 import type { HostCommand } from './sandbox.ts';

@@ -7,7 +7,7 @@ import * as harness from '../api/harness.ts';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
-import type { PureCall } from '../harness/suite/code-host.ts';
+import type { PureCall } from '../harness/cluster/code-host.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { deltaOf } from './delta.ts';

@@ -1,5 +1,5 @@
 import type { Json } from '../harness/kernel/codec.ts';
-import type { Instance } from '../harness/suite/code-host.ts';
+import type { Instance } from '../harness/cluster/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import type { Delta } from './delta.ts';
 

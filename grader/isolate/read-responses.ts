@@ -4,7 +4,7 @@ import type { Effect, StepOutput } from '../harness/cluster/hosted-node.ts';
 import { decode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
-import type { LoadFault, PureOutcome } from '../harness/suite/code-host.ts';
+import type { LoadFault, PureOutcome } from '../harness/cluster/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { withDelta, type Delta } from './delta.ts';
 import type { StepResponse } from './protocol.ts';

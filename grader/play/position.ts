@@ -6,7 +6,7 @@ import { canonicalText } from '../harness/kernel/plain.ts';
 import type { StateCopy, TraceEvent } from '../harness/trace/events.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
 import type { RunEnding } from '../harness/suite/outcome.ts';
-import { traceTail } from '../harness/suite/trace-tail.ts';
+import { traceTail } from '../harness/transcript/trace-tail.ts';
 import { endingOf } from '../harness/suite/run-ending.ts';
 import { formatTrigger } from '../harness/transcript/transcript.ts';
 import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';

@@ -1,5 +1,5 @@
 import { randomFor, shuffled } from '../harness/kernel/random.ts';
-import { findTaskCause } from '../harness/suite/counterexamples.ts';
+import { findTaskCause } from '../harness/localize/counterexamples.ts';
 import { discover } from '../workbook/discover.ts';
 import { runVariants } from '../testing/harness/variants.ts';
 import { diagnosisInputs, type MeasurementCache } from './cache.ts';

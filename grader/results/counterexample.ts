@@ -1,4 +1,4 @@
-import { rankCounterexamples } from '../harness/suite/counterexamples.ts';
+import { rankCounterexamples } from '../harness/localize/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from './is-not-written.ts';
 import type { TaskResult, TestResult } from './model.ts';

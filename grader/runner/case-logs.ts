@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import type { CaseLog } from '../harness/suite/lines/case-log.ts';
+import type { CaseLog } from '../harness/localize/lines/case-log.ts';
 import { importCompiled } from './compile/import-compiled.ts';
 import type { Job, JobUnit } from './job.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setStepObserver } from '../harness/cluster/step-observer.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
-import type { CaseLog } from '../harness/suite/lines/case-log.ts';
-import { locateLines, type InstrumentedSubmission } from '../harness/suite/lines/locate-lines.ts';
+import type { CaseLog } from '../harness/localize/lines/case-log.ts';
+import { locateLines, type InstrumentedSubmission } from '../harness/localize/lines/locate-lines.ts';
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../harness/suite/outcome.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';

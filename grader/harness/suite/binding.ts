@@ -1,6 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
-import type { CodeHost, Instance } from './code-host.ts';
-import type { CaseLog } from './lines/case-log.ts';
+import type { CodeHost, Instance } from '../cluster/code-host.ts';
+import type { CaseLog } from '../localize/lines/case-log.ts';
 import type { TestLine } from './outcome.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */

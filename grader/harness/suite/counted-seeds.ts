@@ -1,5 +1,5 @@
 import { hasFailed, type Run } from '../cluster/simulation.ts';
-import type { CodeHost } from './code-host.ts';
+import type { CodeHost } from '../cluster/code-host.ts';
 import { describeLimit } from './exceeded-limit.ts';
 import { TestFailure, type Session } from './session.ts';
 

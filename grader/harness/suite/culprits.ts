@@ -1,4 +1,4 @@
-import type { CodeHost } from './code-host.ts';
+import type { CodeHost } from '../cluster/code-host.ts';
 
 /**
  * Locates a failure in a node that combines the learner's solutions to several tasks (`swappable`). Returns the tasks

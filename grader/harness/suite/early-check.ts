@@ -1,5 +1,5 @@
 import type { SuiteBinding } from './binding.ts';
-import type { CodeHost } from './code-host.ts';
+import type { CodeHost } from '../cluster/code-host.ts';
 import type { EarlyCheck, Failure } from './outcome.ts';
 import type { Row } from './row.ts';
 import { StandInCodeHost } from './stand-in-code-host.ts';

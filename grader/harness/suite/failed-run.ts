@@ -6,8 +6,8 @@ import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isCounted, isCountedNodeEvent } from '../transcript/transcript.ts';
 import type { Stage } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
-import { describeStalledState, selectKeyEvents } from './key-events.ts';
-import { traceTail } from './trace-tail.ts';
+import { describeStalledState, selectKeyEvents } from '../localize/key-events.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';
 

@@ -1,3 +1,3 @@
 // Deprecated import path, kept for third-party protocols.
-export * from './code-host.ts';
-export { type CodeHost as Holder } from './code-host.ts';
+export * from '../cluster/code-host.ts';
+export { type CodeHost as Holder } from '../cluster/code-host.ts';

@@ -3,7 +3,7 @@ import { frozenCopy } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
-import type { CodeHost, Instance } from './code-host.ts';
+import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';
 

@@ -1,7 +1,7 @@
 import type { Caveat, NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
 import { isRecord } from '../kernel/plain.ts';
 import type { NodeEvent } from '../node/node.ts';
-import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './code-host.ts';
+import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../cluster/code-host.ts';
 
 /** The maximum number of lines of a submission's output that are reported. */
 export const OUTPUT_LINES = 20;

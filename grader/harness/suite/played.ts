@@ -4,7 +4,7 @@ import type { OpenNode } from '../cluster/hosted-node.ts';
 import { playManualRun } from '../protocol/manual-run.ts';
 import type { Stage } from '../protocol/stage.ts';
 import { reachOf } from '../transcript/reach.ts';
-import { repeatRun } from './cause/repeat-run.ts';
+import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { failWithRun } from './failed-run.ts';
 import type { Session } from './session.ts';
 

@@ -24,10 +24,10 @@ import {
   type ArgumentSpec,
   type PureCall,
   type PureOutcome,
-} from './code-host.ts';
+} from '../cluster/code-host.ts';
 import { nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
-import { beginPureTurn, connectProbes } from './lines/probe-recorder.ts';
+import { beginPureTurn, connectProbes } from '../localize/lines/probe-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's

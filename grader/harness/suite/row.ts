@@ -4,7 +4,7 @@ import type { Message } from '../node/node.ts';
 import { describeMessage } from '../transcript/describe.ts';
 import type { EmittedEffect } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
-import type { ArgumentSpec } from './code-host.ts';
+import type { ArgumentSpec } from '../cluster/code-host.ts';
 import type { Facts } from './mismatch.ts';
 
 /**

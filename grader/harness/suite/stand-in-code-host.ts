@@ -1,6 +1,6 @@
 import type { HostedNode, NodeInit } from '../cluster/hosted-node.ts';
 import type { Trial } from '../cluster/trial-data.ts';
-import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './code-host.ts';
+import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../cluster/code-host.ts';
 
 /** Runs the functions in `own` from the submission and all others from the reference. `host` must support trials. */
 export class StandInCodeHost implements CodeHost {

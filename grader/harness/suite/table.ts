@@ -6,13 +6,13 @@ import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
 import { passedCallsOf } from './early-check.ts';
 import { mapInBatches } from './in-batches.ts';
-import type { CodeHost, Instance, PureCall } from './code-host.ts';
+import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
 import type { Pace } from './pace.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import { HostTerminated, TestFailure, type Session } from './session.ts';
-import { repeatRow } from './cause/repeat-row.ts';
-import type { Reproducer } from './cause/trials.ts';
+import { repeatRow } from './repeat-row.ts';
+import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
 

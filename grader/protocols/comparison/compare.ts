@@ -23,7 +23,7 @@ import { digestOf } from '../../harness/trace/trace.ts';
 import { LAB, stackFactories } from './factory.ts';
 import { culpritsIn } from '../../harness/suite/culprits.ts';
 import { failWithRun } from '../../harness/suite/failed-run.ts';
-import type { CodeHost, Instance } from '../../harness/suite/code-host.ts';
+import type { CodeHost, Instance } from '../../harness/cluster/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Failure, type Reach } from '../../harness/suite/outcome.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';

@@ -1,4 +1,4 @@
-import { selectEventfulSteps } from '../../harness/suite/key-events.ts';
+import { selectEventfulSteps } from '../../harness/localize/key-events.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -14,7 +14,7 @@ import { summarizeRun } from '../../harness/transcript/narrate.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
 import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
-import type { CodeHost } from '../../harness/suite/code-host.ts';
+import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 

@@ -8,7 +8,7 @@ import { runAttack, goals } from './lone-attack.ts';
 import { failWithRun } from '../../harness/suite/failed-run.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';
-import type { CodeHost } from '../../harness/suite/code-host.ts';
+import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 

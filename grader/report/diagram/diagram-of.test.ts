@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encode } from '../../harness/kernel/codec.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
-import { traceTail } from '../../harness/suite/trace-tail.ts';
+import { traceTail } from '../../harness/transcript/trace-tail.ts';
 import type { Cause } from '../../results/model.ts';
 import { exampleRun, exampleTrace } from '../../testing/example-run.ts';
 import { diagramOf } from './diagram-of.ts';

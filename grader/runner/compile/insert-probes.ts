@@ -2,7 +2,7 @@ import { SourceMap } from 'node:module';
 import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
-import { SET_HOOKS, type Probe } from '../../harness/suite/lines/probes.ts';
+import { SET_HOOKS, type Probe } from '../../harness/localize/lines/probes.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';

@@ -8,9 +8,9 @@ import { playRandomSteps, openManualRun, playManualRun } from '../../harness/pro
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
 import type { Stage } from '../../harness/protocol/stage.ts';
-import { compareWithReference } from '../../harness/suite/cause/compare-with-reference.ts';
-import { findCause } from '../../harness/suite/cause/find-cause.ts';
-import { repeatRun } from '../../harness/suite/cause/repeat-run.ts';
+import { compareWithReference } from '../../harness/localize/cause/compare-with-reference.ts';
+import { findCause } from '../../harness/localize/cause/find-cause.ts';
+import { repeatRun } from '../../harness/localize/cause/repeat-run.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import type { EngineSetup } from '../../play/compile-play.ts';

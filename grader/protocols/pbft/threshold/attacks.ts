@@ -5,7 +5,7 @@ import { reachOf } from '../../../harness/transcript/reach.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Rule } from '../../../harness/trace/checker.ts';
 import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
-import type { CodeHost, Instance } from '../../../harness/suite/code-host.ts';
+import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
 import type { FailedRow, Failure } from '../../../harness/suite/outcome.ts';
 import type { Sizes } from './quorum-properties.ts';

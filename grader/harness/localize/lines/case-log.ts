@@ -1,6 +1,5 @@
 import type { Reproducer } from '../cause/trials.ts';
-import type { Call } from '../fixture.ts';
-import type { Failure } from '../outcome.ts';
+import type { FailureFacts } from '../findings.ts';
 
 /** The test cases that ran on one submission, saved so that the search for the faulty lines can rerun them. */
 export interface CaseLog {
@@ -11,14 +10,14 @@ export interface CaseLog {
 export interface LoggedRow {
   /** The position of the row's test in its suite. Unselected tests add their rows last. */
   readonly testIndex: number;
-  readonly calls: readonly Call[];
+  readonly calls: readonly { readonly call: string }[];
   readonly hasPassed: boolean;
   readonly reproduce: Reproducer;
 }
 
 export interface FailedTest {
   readonly name: string;
-  readonly failure: Failure;
+  readonly failure: FailureFacts;
   readonly reproduce: Reproducer;
   /** For a shrunk run, the original. */
   readonly unshrunk?: Reproducer | undefined;

@@ -1,11 +1,11 @@
 import { isRecord } from '../../kernel/plain.ts';
-import type { Failure } from '../outcome.ts';
+import type { FailureFacts } from '../findings.ts';
 import type { Repair } from './find-repairs.ts';
 import type { Probe, ProbeHit } from './probes.ts';
 
 /** Everything that was observed about one failure. */
 export interface LineEvidence {
-  readonly failure: Failure;
+  readonly failure: FailureFacts;
   readonly probes: readonly Probe[];
   /** The hits up to the end of the faulty turn: a call of a table row, or an event of one node. */
   readonly log: readonly ProbeHit[];
@@ -123,7 +123,7 @@ function scoreClues(evidence: LineEvidence): Record<keyof typeof WEIGHTS, Scores
   };
 }
 
-function findChangesAfterWrite({ cause }: Failure, hits: readonly Hit[]): readonly Hit[] {
+function findChangesAfterWrite({ cause }: FailureFacts, hits: readonly Hit[]): readonly Hit[] {
   const lastWrite = hits.findLastIndex(({ effects }) => effects.some(({ kind }) => kind === 'persist'));
   if (lastWrite < 0 || !cause?.order) return [];
   return hits
@@ -144,7 +144,7 @@ function relativeToBest(scores: Scores): Scores {
  * Returns the hit that first produced wrong state or a wrong effect. For a wrong result, an error or an omission,
  * returns the point at which the call ended.
  */
-function findProducers({ cause, error }: Failure, hits: readonly Hit[]): readonly Hit[] {
+function findProducers({ cause, error }: FailureFacts, hits: readonly Hit[]): readonly Hit[] {
   if (error) return hits.slice(-1);
   const deviations = cause?.deviations ?? [];
   const fields = deviations.flatMap(({ field }) => field ?? []);

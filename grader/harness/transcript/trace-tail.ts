@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/node.ts';
-import { isCounted } from '../transcript/transcript.ts';
+import { isCounted } from './transcript.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 
 /**

@@ -1,7 +1,7 @@
-import type { Cause, Failure } from './outcome.ts';
+import type { Cause, FailureFacts } from './findings.ts';
 
 interface HasFailure {
-  readonly failure?: Failure;
+  readonly failure?: FailureFacts;
 }
 
 /**
@@ -37,7 +37,7 @@ export function rankCounterexamples<Test extends Required<HasFailure>>(
   tests: readonly Test[],
 ): readonly Test[] {
   const name = findTaskCause({ task, tests })?.function;
-  const sizeOf = ({ rows, events = Number.MAX_SAFE_INTEGER }: Failure): number => (rows ? -rows.length : events);
+  const sizeOf = ({ rows, events = Number.MAX_SAFE_INTEGER }: FailureFacts): number => (rows ? -rows.length : events);
   const relevant = preferring(tests, ({ failure }) => concerns(task, failure));
   return preferring(relevant, ({ failure }) => failure.cause?.function === name).toSorted(
     ({ failure: a }, { failure: b }) => Number('states' in a) - Number('states' in b) || sizeOf(a) - sizeOf(b),
@@ -45,7 +45,7 @@ export function rankCounterexamples<Test extends Required<HasFailure>>(
 }
 
 /** A test that also runs the learner's solutions to earlier tasks may fail because of one of those. */
-function concerns(task: string, { culprits }: Failure): boolean {
+function concerns(task: string, { culprits }: FailureFacts): boolean {
   return culprits?.includes(task) ?? true;
 }
 

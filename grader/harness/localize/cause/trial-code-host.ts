@@ -2,7 +2,7 @@ import { extraCostOf } from '../../cluster/fault.ts';
 import type { NodeInit, HostedNode, StepInput, StepOutput } from '../../cluster/hosted-node.ts';
 import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
-import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../code-host.ts';
+import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../../cluster/code-host.ts';
 
 /**
  * A call of a submitted function. `life` identifies the node incarnation, or the top-level pure call, in which it

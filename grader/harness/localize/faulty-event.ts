@@ -1,13 +1,13 @@
-import type { Run } from '../../cluster/simulation.ts';
-import { isEqual } from '../../kernel/plain.ts';
-import type { NodeId } from '../../node/node.ts';
-import type { StepEvent } from '../../protocol/trace-formatter.ts';
-import { eventKeyOf } from '../../trace/event-key.ts';
-import type { TraceEvent } from '../../trace/events.ts';
-import { formatterOf } from '../../transcript/describe.ts';
-import { isCounted } from '../../transcript/transcript.ts';
-import type { Cause } from '../outcome.ts';
-import type { RerunOutcome } from './trials.ts';
+import type { Run } from '../cluster/simulation.ts';
+import { isEqual } from '../kernel/plain.ts';
+import type { NodeId } from '../node/node.ts';
+import type { StepEvent } from '../protocol/trace-formatter.ts';
+import { eventKeyOf } from '../trace/event-key.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { formatterOf } from '../transcript/describe.ts';
+import { isCounted } from '../transcript/transcript.ts';
+import type { Cause } from './findings.ts';
+import type { RerunOutcome } from './cause/trials.ts';
 
 /** The call of a table row, or the event of one node in a cluster run, during which the submission goes wrong. */
 export interface FaultyTurn {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Run } from '../../cluster/simulation.ts';
-import type { NodeEvent } from '../../node/node.ts';
-import type { TraceEvent } from '../../trace/events.ts';
+import type { Run } from '../cluster/simulation.ts';
+import type { NodeEvent } from '../node/node.ts';
+import type { TraceEvent } from '../trace/events.ts';
 import { findFaultyTurn, numberInFailedRun } from './faulty-event.ts';
 
 const start = { kind: 'start' } as const;

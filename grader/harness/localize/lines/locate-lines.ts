@@ -1,10 +1,10 @@
+import type { CodeHost } from '../../cluster/code-host.ts';
 import { isEndlessLoop } from '../../cluster/fault.ts';
 import { rankCounterexamples } from '../counterexamples.ts';
-import { findFaultyTurn, type FaultyTurn } from '../cause/faulty-event.ts';
+import { findFaultyTurn, type FaultyTurn } from '../faulty-event.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { selectKeyEvents } from '../key-events.ts';
-import type { MonitoredCodeHost } from '../monitored-code-host.ts';
-import type { LineFindings } from '../outcome.ts';
+import type { LineFindings } from '../findings.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
 import { Experiments, workOf } from './experiments.ts';
@@ -22,7 +22,8 @@ import { rankLines, type LineEvidence } from './rank-lines.ts';
 
 /** A submission with probes, loaded in a code host of its own. */
 export interface InstrumentedSubmission {
-  readonly host: MonitoredCodeHost;
+  /** `withOutput` captures the submission's prints in full while `run` executes. */
+  readonly host: CodeHost & { withOutput<T>(run: () => Promise<T>): Promise<T> };
   readonly probes: readonly Probe[];
   /** The path and the lines of the original file. */
   readonly file: string;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CodeHost } from '../code-host.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
 import { Experiments } from './experiments.ts';
 
 const hit = { probe: 0, nth: 1, turn: 1, value: '1', changes: [], effects: [] };

@@ -1,5 +1,5 @@
-import type { CodeHost } from '../code-host.ts';
-import type { Cause } from '../outcome.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
+import type { Cause } from '../findings.ts';
 import { firstDifference } from './compare-steps.ts';
 import { buildCause } from './describe-cause.ts';
 import { runTrial, type Reproducer } from './trials.ts';

@@ -1,7 +1,7 @@
 import { formatTrigger } from '../../transcript/transcript.ts';
-import type { CodeHost } from '../code-host.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
-import { findFaultyTurn } from './faulty-event.ts';
+import { findFaultyTurn } from '../faulty-event.ts';
 import { findHarmfulWait } from './find-wait.ts';
 import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
 import {

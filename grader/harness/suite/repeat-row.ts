@@ -1,11 +1,11 @@
-import type { StateCopy } from '../../trace/events.ts';
-import type { Call } from '../fixture.ts';
-import type { CodeHost } from '../code-host.ts';
-import { TestFailure } from '../session.ts';
-import { describeCall, type CallOutcome, type Row } from '../row.ts';
-import type { StepRecord } from './step-record.ts';
-import type { Reproducer } from './trials.ts';
-import { isRecord } from '../../kernel/plain.ts';
+import type { StateCopy } from '../trace/events.ts';
+import type { Call } from './fixture.ts';
+import type { CodeHost } from '../cluster/code-host.ts';
+import { TestFailure } from './session.ts';
+import { describeCall, type CallOutcome, type Row } from './row.ts';
+import type { StepRecord } from '../localize/cause/step-record.ts';
+import type { Reproducer } from '../localize/cause/trials.ts';
+import { isRecord } from '../kernel/plain.ts';
 
 /**
  * Returns a function that reruns a failing table-test row, for the search for the faulty function. `run` must append

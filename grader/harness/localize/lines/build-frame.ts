@@ -1,4 +1,4 @@
-import type { CodeFrame, MarkedLine } from '../outcome.ts';
+import type { CodeFrame, MarkedLine } from '../findings.ts';
 import { changeDescriptions } from './interventions.ts';
 import type { ProbeHit } from './probes.ts';
 import { hitsOf, type Hit, type LineEvidence } from './rank-lines.ts';

@@ -1,15 +1,19 @@
+import type { StopBefore } from '../../cluster/calls.ts';
 import { formatterOf } from '../../transcript/describe.ts';
 import { formatTrigger } from '../../transcript/transcript.ts';
-import type { Cause, Failure } from '../outcome.ts';
+import type { Cause } from '../findings.ts';
 import type { StepDifference } from './compare-steps.ts';
 import { describeSuspiciousOrder } from './action-order.ts';
-import { numberInFailedRun } from './faulty-event.ts';
+import { numberInFailedRun } from '../faulty-event.ts';
 import type { RerunOutcome, TrialResult } from './trials.ts';
 import type { TrialCall } from './trial-code-host.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
 
-export interface CauseSearchResult extends Pick<Failure, 'stopBefore' | 'faultyEvent'> {
+export interface CauseSearchResult {
   readonly cause: Cause;
+  readonly faultyEvent?: number;
+  /** The call at which the debugger should break. */
+  readonly stopBefore?: StopBefore;
 }
 
 /** Describes the call that caused `failed`, given a trial (`attempt`) that recorded the call's actions (`doings`). */

@@ -9,10 +9,10 @@ import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/mess
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
-import type { SuiteBinding } from '../binding.ts';
-import type { CodeHost } from '../code-host.ts';
-import type { Cause } from '../outcome.ts';
-import { lookup, type Row } from '../row.ts';
+import type { SuiteBinding } from '../../suite/binding.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
+import type { Cause } from '../../suite/outcome.ts';
+import { lookup, type Row } from '../../suite/row.ts';
 import type { StepRecord } from './step-record.ts';
 import { findCause } from './find-cause.ts';
 import type { Reproducer } from './trials.ts';

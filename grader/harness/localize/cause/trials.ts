@@ -1,6 +1,6 @@
 import type { Run } from '../../cluster/simulation.ts';
 import type { CallAction } from '../../cluster/trial-data.ts';
-import type { CodeHost } from '../code-host.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
 import type { StepRecord } from './step-record.ts';
 import { TrialCodeHost, type TrialCall, type ExtraHandlerCall, type TrialPlan } from './trial-code-host.ts';
 

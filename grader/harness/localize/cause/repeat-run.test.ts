@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../cluster/simulation.ts';
-import type { CodeHost } from '../code-host.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
 import { repeatRun } from './repeat-run.ts';
 
 const attemptFor = (overrides: Partial<Run>) =>

@@ -1,6 +1,6 @@
 import { isRecord } from '../../kernel/plain.ts';
 import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
-import type { CodeHost } from '../code-host.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
 import {
   CONTROL_PROBES,
   type Intervention,

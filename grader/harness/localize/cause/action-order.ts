@@ -1,7 +1,7 @@
 import type { CallAction } from '../../cluster/trial-data.ts';
 import { short } from '../../kernel/short.ts';
 import { type TraceFormatter } from '../../protocol/trace-formatter.ts';
-import type { ReportedAction } from '../outcome.ts';
+import type { ReportedAction } from '../findings.ts';
 
 /** Longer sequences are too long to be a useful hint. */
 const LINES_MAX = 9;

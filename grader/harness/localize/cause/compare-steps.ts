@@ -12,8 +12,8 @@ import { formatTrigger } from '../../transcript/transcript.ts';
 import type { StepRecord } from './step-record.ts';
 import { delayMatchingSends, hoistDelayedSends, withoutOmissions } from './normalize-steps.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
-import { toBoundedJson } from '../mismatch.ts';
-import type { Cause, Deviation } from '../outcome.ts';
+import { toBoundedJson } from '../../kernel/bounded-json.ts';
+import type { Cause, Deviation } from '../findings.ts';
 
 /**
  * The step at which two runs diverge, and what each did there. Typically one run uses the submission, and the other

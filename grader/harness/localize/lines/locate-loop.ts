@@ -1,5 +1,5 @@
-import { findFaultyTurn } from '../cause/faulty-event.ts';
-import type { LineFindings } from '../outcome.ts';
+import { findFaultyTurn } from '../faulty-event.ts';
+import type { LineFindings } from '../findings.ts';
 import { buildFrame } from './build-frame.ts';
 import type { FailedTest } from './case-log.ts';
 import type { Experiments } from './experiments.ts';

@@ -1,0 +1,93 @@
+import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
+import type { CallAction } from '../cluster/trial-data.ts';
+import type { Json } from '../kernel/codec.ts';
+import type { Scene } from '../transcript/scenes.ts';
+
+/** The fields of a test's `Failure` that fault localization reads. */
+export interface FailureFacts extends LineFindings {
+  readonly finding?: string;
+  readonly error?: ThrownError;
+  readonly location?: SourceLocation;
+  readonly rows?: readonly { readonly mismatch?: { readonly kind: string; readonly field?: string } }[];
+  readonly events?: number;
+  readonly states?: number;
+  readonly culprits?: readonly string[];
+}
+
+/** The fields of a failure that the search for the faulty lines adds or refines. */
+export interface LineFindings {
+  /** The faulty function, if one was identified. */
+  readonly cause?: Cause;
+  readonly frame?: CodeFrame;
+  /** The number of the event during which the code goes wrong. Every report marks this event. */
+  readonly faultyEvent?: number;
+  /** The few events that explain a cluster run's failure. */
+  readonly keyEvents?: readonly Scene[];
+}
+
+/** The lines of the submission that most likely cause a failure. */
+export interface CodeFrame {
+  /** One to three lines, most likely first. */
+  readonly marks: readonly MarkedLine[];
+  /** The first of the submission's functions that ran during the faulty call or event. */
+  readonly entry?: string;
+  /** The marked lines and their context, in file order. */
+  readonly source: readonly { readonly line: number; readonly text: string }[];
+  /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
+  readonly passesIf?: string;
+}
+
+export interface MarkedLine {
+  /** 1-based. */
+  readonly line: number;
+  /** The function that contains the line, which may be a helper. */
+  readonly function: string;
+  /** The number of the run's event, or of a table row's call other than the last, in which `notes` were observed. */
+  readonly at?: number;
+  /** The line's values, state changes and effects. */
+  readonly notes: readonly string[];
+}
+
+/** An action of the faulty call, or a change made by other handlers while it waited. */
+export interface ReportedAction {
+  readonly kind?: CallAction['kind'];
+  /** The state field that changed. */
+  readonly field?: string;
+  readonly did: string;
+  /** The 1-based line in the learner's file. */
+  readonly line?: number;
+}
+
+/** A faulty function, with its behaviour (`did`) and the reference's (`should`). */
+export interface Cause {
+  readonly function: string;
+  /** The function, or its group that shares private data, fails even when all other functions are the reference's. */
+  readonly isAlone?: true;
+  /** The node and event at which the behaviour differed. Absent if only implementation-defined data differs. */
+  readonly node?: string;
+  readonly event?: string;
+  /** The event's number in the run. It differs from `faultyEvent` only if the code throws at a later event. */
+  readonly eventNumber?: number;
+  readonly did?: string;
+  readonly should?: string;
+  /** `event` as data: its key from `eventKeyOf`, and the reply if the function was handling one. */
+  readonly eventKey?: string;
+  readonly reply?: Json;
+  /** `did` and `should` as data, in the same order. Only the first few are stored. */
+  readonly deviations?: readonly Deviation[];
+  /** The differing fields of the state or result, plus `disk` for writes. */
+  readonly fields?: readonly string[];
+  /** The call's actions, if their order may be the bug. */
+  readonly order?: readonly ReportedAction[];
+}
+
+/** One way in which a call differs from the same call of the reference. Large values are omitted. */
+export interface Deviation {
+  readonly kind: 'result' | 'state' | 'extra-effect' | 'missing-effect' | 'effect-order';
+  /** For `state`: the field, and whether the submission and the reference changed it. */
+  readonly field?: string;
+  readonly changed?: boolean;
+  readonly shouldChange?: boolean;
+  /** The submission's value of the field, or the extra or missing effect. */
+  readonly value?: Json;
+}

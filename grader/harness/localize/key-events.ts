@@ -1,0 +1,96 @@
+import type { Run } from '../cluster/simulation.ts';
+import { isRecord } from '../kernel/plain.ts';
+import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
+import { buildScenes, type Scene } from '../transcript/scenes.ts';
+import { describeValue } from './lines/describe-values.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
+
+const KEY_EVENTS_MAX = 4;
+const PRINTED_LENGTH_MAX = 100;
+/** A run that exceeds a limit repeats itself, so only its end is read. */
+const STORM_EVENTS_MAX = 600;
+
+/**
+ * Selects the events that explain a failing run: the faulty steps, the violation, and then the latest changes and
+ * crashes at the nodes involved. Changes to the fields that the first two touch take priority.
+ */
+export function selectKeyEvents(
+  { trace, broken, error, ceiling }: Run,
+  faultyEvents: readonly number[] = [],
+): readonly Scene[] {
+  const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
+  // Prints don't affect the selection.
+  const scenes = tryBuildScenes(events.map(withoutOutput), error);
+  const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
+  // The last event of a stalled run is arbitrary.
+  const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];
+  const involved = new Set([...required.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(broken?.violation.nodes ?? [])]);
+  const fields = required.flatMap(({ changed = [] }) => changed);
+  const latestFirst = scenes
+    .filter(({ nodes: [node] }) => node !== undefined && (involved.size === 0 || involved.has(node)))
+    .filter((scene) => (!scene.isQuiet || isCrashOrRestart(scene)) && !required.includes(scene))
+    .reverse();
+  const related = latestFirst.filter((scene) => scene.changed?.some((field) => fields.includes(field)));
+  const candidates = [...related, ...latestFirst];
+  const byPriority = new Set([
+    ...required,
+    ...latestFirst.filter(isCrashOrRestart).slice(0, 1),
+    ...[...involved].flatMap((node) => candidates.find(({ nodes }) => nodes[0] === node) ?? []),
+    ...candidates,
+  ]);
+  const selected = [...byPriority].slice(0, Math.max(KEY_EVENTS_MAX, required.length));
+  // Context events keep only their state changes, unless a crash makes the order of writes and sends matter.
+  const needsEffects = (scene: Scene): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
+  const printing = events.some((event) => event.kind === 'step' && event.output.length > 0)
+    ? tryBuildScenes(
+        events.map((event) => withOutputOnOneLine(event, PRINTED_LENGTH_MAX)),
+        error,
+      )
+    : [];
+  const withPrints = (scene: Scene): Scene =>
+    printing.find(({ number }) => number !== undefined && number === scene.number) ?? scene;
+  return scenes
+    .filter((scene) => selected.includes(scene))
+    .map((scene) => (needsEffects(scene) ? withPrints(scene) : { ...scene, more: scene.more.slice(0, 1) }));
+}
+
+/** A malformed message or state may be impossible to format, and that must not change the verdict. */
+function tryBuildScenes(...args: Parameters<typeof buildScenes>): readonly Scene[] {
+  try {
+    return buildScenes(...args);
+  } catch {
+    return [];
+  }
+}
+
+function isCrashOrRestart({ number, eventKey }: Scene): boolean {
+  return number !== undefined && eventKey === undefined;
+}
+
+/** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
+export function selectEventfulSteps({ trace }: Run): readonly Scene[] {
+  return tryBuildScenes(trace.events.map(withoutOutput))
+    .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
+    .slice(0, 3 * KEY_EVENTS_MAX);
+}
+
+const PRIVATE_FIELDS_MAX = 6;
+
+/** For a stalled run, describes what the submission has stored in `state.own` at each node that is waiting. */
+export function describeStalledState({ trace, broken }: Run): readonly string[] {
+  if (!broken || broken.isInvariant) return [];
+  const nodesByText = new Map<string, readonly string[]>();
+  for (const node of broken.violation.nodes) {
+    const last = trace.events.findLast((event) => event.kind === 'step' && event.node === node);
+    const own = last?.kind === 'step' ? last.after['own'] : undefined;
+    const text = Object.entries(isRecord(own) ? own : {})
+      .flatMap(([field, value]) => {
+        const shown = describeValue(value, 160);
+        return shown === undefined ? [] : [`own.${field} = ${shown}`];
+      })
+      .slice(0, PRIVATE_FIELDS_MAX)
+      .join(', ');
+    if (text !== '') nodesByText.set(text, [...(nodesByText.get(text) ?? []), node]);
+  }
+  return [...nodesByText].map(([text, nodes]) => `${nodes.join(', ')}: ${text}`);
+}
