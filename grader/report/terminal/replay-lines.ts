@@ -102,7 +102,7 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
     ...runs,
     '',
     ...[...ending, ...fault].map((line) => INDENT + line),
-    ...(mark && failed
+    ...(mark
       ? indented(`It goes wrong at event ${mark.event}, marked ${markerOf(failed, mark, isFull)} above.`, options).map(
           paint.strong,
         )
