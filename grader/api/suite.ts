@@ -155,15 +155,14 @@ export type Table<State extends object = RaftState> = AnyTable<State>;
 
 /**
  * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
- * `simulate`, ...), bound to one submission. Three hosts execute code: `holder` runs the submission, `reference` runs
- * the reference solution, and `onTrial` runs a mix of both to locate a bug.
+ * `simulate`, ...), bound to one submission.
  */
 export function bindSuite(binding: SuiteBinding) {
   const session = new Session(binding, {
-    holder: binding.holder ?? new RealmCodeHost(binding),
+    submissionHost: binding.submissionHost ?? new RealmCodeHost(binding),
     reference: binding.reference ?? createReferenceHost(binding),
     // If the caller supplies a host, the submission is isolated and must never be loaded into this process.
-    onTrial: binding.onTrial ?? (binding.holder ? undefined : createTrialHost(binding)),
+    onTrial: binding.onTrial ?? (binding.submissionHost ? undefined : createTrialHost(binding)),
   });
   const verbs = {
     test: session.test,

@@ -52,7 +52,7 @@ const mutant = (verdicts: readonly Verdict[], alone: string | null, withCode = a
   });
 
 function taskInput(...variants: readonly GradedVariant[]): TaskCheckInput {
-  return { task: task.id, title: 'T', holder: 'realm', reaches: ['elections'], graded: variants };
+  return { task: task.id, title: 'T', host: 'realm', reaches: ['elections'], graded: variants };
 }
 
 const problems = (...variants: readonly GradedVariant[]): readonly string[] =>

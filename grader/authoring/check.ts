@@ -23,13 +23,11 @@ export interface GradedVariant {
   readonly mistakeProblems?: readonly string[];
 }
 
-/**
- * A task's graded variants. `holder` is where they ran, and `reaches` lists the situations that the suites must cover.
- */
+/** A task's graded variants. `reaches` lists the situations that the suites must cover. */
 export interface TaskCheckInput {
   readonly task: string;
   readonly title: string;
-  readonly holder: CodeHostKind;
+  readonly host: CodeHostKind;
   readonly reaches: readonly string[];
   readonly graded: readonly GradedVariant[];
 }
@@ -77,7 +75,7 @@ export interface UnnamedMutantCheck extends Pick<MutantCheck, 'design' | 'killed
  * Checks that a task's suites pass correct solutions and kill mutants, and that each mutant is diagnosed as the mistake
  * that was injected (`planted`).
  */
-export function checkTask({ task, title, holder, reaches, graded }: TaskCheckInput): TaskCheck {
+export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput): TaskCheck {
   const reached = countReached(
     graded.find(({ variant }) => variant.kind === 'reference'),
     reaches,
@@ -87,7 +85,7 @@ export function checkTask({ task, title, holder, reaches, graded }: TaskCheckInp
   return {
     task,
     title,
-    holder,
+    holder: host,
     designs: graded.filter(isDesign).map(designCheck),
     mutants: graded.flatMap(mutantCheck),
     slips: graded.flatMap(({ variant: { design, about }, result }) =>

@@ -75,9 +75,9 @@ export function offeredSteps(run: StepwiseRun): readonly NextStep[] {
   return [...run.next(), ...run.faults()];
 }
 
-function deliveredMessage(run: StepwiseRun, choice: Choice): NextStep['parcel'] {
+function deliveredMessage(run: StepwiseRun, choice: Choice): NextStep['envelope'] {
   return choice.do === 'deliver'
-    ? offeredSteps(run).find(({ step }) => isEqual(step.choice, choice))?.parcel
+    ? offeredSteps(run).find(({ step }) => isEqual(step.choice, choice))?.envelope
     : undefined;
 }
 
@@ -88,20 +88,22 @@ function deliveredMessage(run: StepwiseRun, choice: Choice): NextStep['parcel'] 
 function findEquivalentStep(
   offered: readonly NextStep[],
   choice: Choice,
-  parcel: NextStep['parcel'],
+  envelope: NextStep['envelope'],
 ): NextStep | undefined {
   if (choice.do !== 'deliver') return offered.find(({ step }) => isEqual(step.choice, choice));
-  const contents = ({ from, to, message, reply }: NonNullable<NextStep['parcel']>): unknown => [
+  const contents = ({ from, to, message, reply }: NonNullable<NextStep['envelope']>): unknown => [
     from,
     to,
     message,
     reply?.value,
   ];
   return (
-    parcel &&
+    envelope &&
     offered.find(
       (option) =>
-        option.step.choice.do === 'deliver' && option.parcel && isEqual(contents(option.parcel), contents(parcel)),
+        option.step.choice.do === 'deliver' &&
+        option.envelope &&
+        isEqual(contents(option.envelope), contents(envelope)),
     )
   );
 }

@@ -74,7 +74,7 @@ async function runOnBothHosts(
   return {
     realm: await run({}),
     child: await run({
-      holder: child,
+      submissionHost: child,
       ...(held.task in references && { onTrial: createChild({ ...held, isOnTrial: true }) }),
     }),
   };

@@ -1,6 +1,6 @@
 import { Fleet, fastMachine, type NodeError } from '../harness/cluster/fleet.ts';
 import { isImmediateTimer, type OpenNode } from '../harness/cluster/hosted-node.ts';
-import type { PendingEvent, Parcel, FleetEnvironment } from '../harness/cluster/fleet-environment.ts';
+import type { PendingEvent, Envelope, FleetEnvironment } from '../harness/cluster/fleet-environment.ts';
 import { instantDisk } from '../harness/disk/disk.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../harness/node/node.ts';
@@ -133,7 +133,7 @@ export class LiveServer implements FleetEnvironment {
   }
 
   /** Sends a request or reply over the real network. */
-  post({ to, message, id, reply }: Parcel): void {
+  post({ to, message, id, reply }: Envelope): void {
     if (reply) return this.#options.onReply(to, message, reply.value, id);
     this.#pendingRequests.set(id, { to, message });
     this.#options.onRequest(to, message, this.#firstId + id);
@@ -152,7 +152,7 @@ export class LiveServer implements FleetEnvironment {
           (error: unknown) => this.#options.onDiskProblem(error),
         );
         return;
-      case 'parcel':
+      case 'envelope':
         throw new Error("A live server can't schedule message delivery, because its network is not simulated.");
     }
   }
@@ -179,14 +179,14 @@ export class LiveServer implements FleetEnvironment {
     this.#pendingRequests.delete(due.id);
   }
 
-  #receive(incoming: Pick<Parcel, 'from' | 'message' | 'id' | 'reply'>): void {
+  #receive(incoming: Pick<Envelope, 'from' | 'message' | 'id' | 'reply'>): void {
     const { id: to } = this.#options;
     // A placeholder: the simulator needs this message identifier only for replay.
     const name = { cause: 0, to, nth: 0 };
     this.#enqueue(() =>
       this.#fleet?.handle({
-        kind: 'parcel',
-        parcel: { ...incoming, name, to, label: incoming.message.type, incarnation: 0 },
+        kind: 'envelope',
+        envelope: { ...incoming, name, to, label: incoming.message.type, incarnation: 0 },
       }),
     );
   }

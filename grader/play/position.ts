@@ -1,7 +1,7 @@
 import type { NextStep } from '../harness/cluster/next-steps.ts';
 import type { StepwiseRun } from '../harness/cluster/replay.ts';
 import type { Choice, Schedule, ScheduleStep } from '../harness/cluster/schedule.ts';
-import type { Parcel } from '../harness/cluster/fleet-environment.ts';
+import type { Envelope } from '../harness/cluster/fleet-environment.ts';
 import { canonicalText } from '../harness/kernel/plain.ts';
 import type { StateCopy, TraceEvent } from '../harness/trace/events.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
@@ -149,13 +149,13 @@ function limitRedeliveries(faults: readonly NextStep[]): readonly NextStep[] {
   return faults.toReversed().filter(isKept).reverse();
 }
 
-type MessageFormatter = (payload: Pick<Parcel, 'message' | 'reply' | 'from'>) => string;
+type MessageFormatter = (payload: Pick<Envelope, 'message' | 'reply' | 'from'>) => string;
 
 const formatFull: MessageFormatter = ({ message, reply, from }) =>
   `${reply ? describeReply(message, reply.value) : describeMessage(message)} from ${from}`;
 
-function labelFor({ step: { choice }, node, parcel }: NextStep, format: MessageFormatter): string {
-  const payload = parcel ? format(parcel) : '';
+function labelFor({ step: { choice }, node, envelope }: NextStep, format: MessageFormatter): string {
+  const payload = envelope ? format(envelope) : '';
   switch (choice.do) {
     case 'deliver':
       return payload;

@@ -146,13 +146,15 @@ async function reportFaultyLines(job: Job, unit: JobUnit, binding: SuiteBinding,
 }
 
 /**
- * The isolated processes (hosts) that execute the submission (`holder`), the reference solution, and the mix of both
+ * The isolated processes (hosts) that execute the submission, the reference solution, and the mix of both
  * that locates a faulty function (`onTrial`). They are separate so that code that escapes its compartment during
  * grading can't read the solution. Each starts on demand.
  */
-type UnitHosts = Readonly<Record<'holder', ChildCodeHost> & Partial<Record<'reference' | 'onTrial', ChildCodeHost>>>;
+type UnitHosts = Readonly<
+  Record<'submissionHost', ChildCodeHost> & Partial<Record<'reference' | 'onTrial', ChildCodeHost>>
+>;
 
-let hosted: { readonly unit: JobUnit; readonly holders: UnitHosts } | undefined;
+let hosted: { readonly unit: JobUnit; readonly hosts: UnitHosts } | undefined;
 
 /** Returns the hosts that all suites of a unit share, closing those of the previous unit. */
 function hostsFor(
@@ -161,8 +163,8 @@ function hostsFor(
   { host, limits }: Isolation,
   notify: ChildCodeHostOptions['onStatus'],
 ): UnitHosts {
-  if (hosted?.unit === unit) return hosted.holders;
-  for (const one of Object.values(hosted?.holders ?? {})) one.close();
+  if (hosted?.unit === unit) return hosted.hosts;
+  for (const one of Object.values(hosted?.hosts ?? {})) one.close();
   const [submitted, reference] = [readSubmissionCode(unit, references), readReference(unit, references)];
   // Auxiliary hosts forward only heartbeats: their loading must not be attributed to the submission.
   const createAuxiliaryHost = (hosted: HostedCode): ChildCodeHost =>
@@ -173,7 +175,7 @@ function hostsFor(
       onStatus: (event) => (event === 'sign' ? notify(event) : undefined),
     });
   const hosts = {
-    holder: new ChildCodeHost({ host, limits, code: submitted, onStatus: notify }),
+    submissionHost: new ChildCodeHost({ host, limits, code: submitted, onStatus: notify }),
     ...(reference && {
       reference: createAuxiliaryHost(reference),
       onTrial: createAuxiliaryHost({
@@ -183,7 +185,7 @@ function hostsFor(
       }),
     }),
   };
-  hosted = { unit, holders: hosts };
+  hosted = { unit, hosts };
   return hosts;
 }
 

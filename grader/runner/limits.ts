@@ -17,7 +17,7 @@ export interface Limits extends WatchdogLimits {
   /** In isolation: the submission's CPU time per test. It scales up for more than 50 seeds. */
   readonly testMsMax: number;
   /** In isolation: resident memory of the code host. */
-  readonly holderMbMax: number;
+  readonly hostMbMax: number;
   /** After this many crashes or exceeded limits, a submission's remaining tests are skipped. */
   readonly stopsMax: number;
 }
@@ -30,7 +30,7 @@ export const defaultLimits: Limits = {
   residentMbMax: 2048,
   outputBytesMax: 1024 * 1024,
   testMsMax: 120_000,
-  holderMbMax: 512,
+  hostMbMax: 512,
   stopsMax: 4,
 };
 
@@ -40,7 +40,7 @@ const SUITE_GRACE_MS = 10_000;
 
 /** The limits of an isolated code host. */
 export function codeHostLimits(
-  { startMsMax, silenceMsMax, testMsMax, holderMbMax, outputBytesMax, stopsMax }: Limits,
+  { startMsMax, silenceMsMax, testMsMax, hostMbMax, outputBytesMax, stopsMax }: Limits,
   seeds: number | null,
 ): HostLimits {
   const scale = Math.max(1, Math.ceil((seeds ?? 1) / SEEDS_PER_TIME_BUDGET));
@@ -48,7 +48,7 @@ export function codeHostLimits(
     startMsMax,
     silenceMsMax,
     testMsMax: testMsMax * scale,
-    residentMbMax: holderMbMax,
+    residentMbMax: hostMbMax,
     outputBytesMax,
     stopsMax,
   };

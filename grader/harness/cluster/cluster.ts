@@ -8,7 +8,7 @@ import type { Link, TraceEvent } from '../trace/events.ts';
 import { fastMachine, Fleet, openFleet, type FleetOptions } from './fleet.ts';
 import { outsideMicrotasks } from './guard.ts';
 import type { HostedNode } from './hosted-node.ts';
-import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
+import type { PendingEvent, Envelope, FleetEnvironment } from './fleet-environment.ts';
 
 /** Limits on a run's work, which guarantee that a run ends. Exceeding one fails the run. */
 export interface RunLimits {
@@ -46,7 +46,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
 
 /**
  * Simulates nodes, network and disks in virtual time, deterministically from one seed. The cluster owns the clock, the
- * event queue and the network, while its `fleet` runs the nodes. A parcel is a message in flight.
+ * event queue and the network, while its `fleet` runs the nodes.
  */
 export class Cluster implements FleetEnvironment {
   readonly fleet: Fleet;
@@ -54,7 +54,7 @@ export class Cluster implements FleetEnvironment {
   ceiling: RunLimitExceeded | null = null;
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
-  readonly #network: Network<Parcel>;
+  readonly #network: Network<Envelope>;
   #now: Milliseconds = 0;
   #messages = 0;
   /** The number of events handled before virtual time last advanced to an event. */
@@ -116,8 +116,8 @@ export class Cluster implements FleetEnvironment {
 
   #handle(due: Scheduled): void {
     if (due.kind === 'call') return due.run();
-    if (due.kind === 'parcel' && this.#network.isCut(due.parcel.from, due.parcel.to))
-      return this.#recordNetworkEvent('cut', due.parcel);
+    if (due.kind === 'envelope' && this.#network.isCut(due.envelope.from, due.envelope.to))
+      return this.#recordNetworkEvent('cut', due.envelope);
     this.fleet.handle(due);
   }
 
@@ -127,17 +127,17 @@ export class Cluster implements FleetEnvironment {
     return this.#now;
   }
 
-  post(parcel: Parcel): void {
+  post(envelope: Envelope): void {
     this.#messages++;
-    const fate = this.#network.fateOf(parcel);
-    if (fate.kind !== 'delays') return this.#recordNetworkEvent(fate.kind, parcel);
-    if (fate.delaysMs.length === 0) this.#recordNetworkEvent('lost', parcel);
+    const fate = this.#network.fateOf(envelope);
+    if (fate.kind !== 'delays') return this.#recordNetworkEvent(fate.kind, envelope);
+    if (fate.delaysMs.length === 0) this.#recordNetworkEvent('lost', envelope);
     // Client requests are delivered at most once, as over a connection; otherwise no rejection could be definite. A
     // request forwarded by a server can be duplicated like any message.
     const delaysMs =
-      isClient(parcel.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
-    if (delaysMs.length > 1) this.#recordNetworkEvent('doubled', parcel);
-    for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'parcel', parcel });
+      isClient(envelope.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
+    if (delaysMs.length > 1) this.#recordNetworkEvent('doubled', envelope);
+    for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'envelope', envelope });
   }
 
   plan(afterMs: Milliseconds, due: PendingEvent): void {
@@ -146,7 +146,7 @@ export class Cluster implements FleetEnvironment {
     else this.#queue.push(this.#now + afterMs, due);
   }
 
-  #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Parcel): void {
+  #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Envelope): void {
     this.fleet.record({ kind: 'network', at: this.#now, what, from, to, message: label });
   }
 
@@ -178,9 +178,9 @@ export class Cluster implements FleetEnvironment {
   }
 
   release(order: 'oldest-first' | 'newest-first'): void {
-    const parcels = this.#network.release();
-    if (order === 'newest-first') parcels.reverse();
-    for (const parcel of parcels) this.#queue.push(this.#now, { kind: 'parcel', parcel });
+    const envelopes = this.#network.release();
+    if (order === 'newest-first') envelopes.reverse();
+    for (const envelope of envelopes) this.#queue.push(this.#now, { kind: 'envelope', envelope });
   }
 
   /** Cuts exactly these links and restores all others. */

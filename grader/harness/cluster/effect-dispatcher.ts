@@ -3,7 +3,7 @@ import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
 import { restoreStepOf, trackOriginStep } from './calls.ts';
 import type { Effect } from './hosted-node.ts';
 import type { Caller, NodeHost, Outgoing } from './node-host.ts';
-import type { ParcelName } from './schedule.ts';
+import type { MessageRef } from './schedule.ts';
 import type { FleetEnvironment } from './fleet-environment.ts';
 
 /** Callbacks into the `Fleet`, which runs all nodes of a simulation and records the trace. */
@@ -88,7 +88,7 @@ export class EffectDispatcher {
   #registerRpc(host: NodeHost, { id, to }: Extract<Effect, { kind: 'send' }>, timeoutMs: Milliseconds): void {
     host.rpcs.set(id, true);
     // The request may still be blocked by a write, so the timeout is identified by the step that made the call.
-    const name = this.#nextParcelName(this.#rpcRecipients, to);
+    const name = this.#nextMessageRef(this.#rpcRecipients, to);
     this.#environment.plan(timeoutMs, { kind: 'give-up', node: host, id, life: host.incarnation, name });
   }
 
@@ -124,7 +124,7 @@ export class EffectDispatcher {
     if (emitted.kind === 'send') {
       const { to, message, id } = emitted;
       this.#environment.post({
-        name: this.#nextParcelName(this.#messageRecipients, to),
+        name: this.#nextMessageRef(this.#messageRecipients, to),
         from,
         to,
         label: message.type,
@@ -136,7 +136,7 @@ export class EffectDispatcher {
       const { to, request, reply } = emitted;
       const response = { value: reply, incarnation: caller.call.incarnation };
       this.#environment.post({
-        name: this.#nextParcelName(this.#messageRecipients, to),
+        name: this.#nextMessageRef(this.#messageRecipients, to),
         from,
         to,
         label: `${request.type} reply`,
@@ -149,7 +149,7 @@ export class EffectDispatcher {
   }
 
   /** Identifies a message by the current step, its recipient, and the number of earlier ones to that recipient. */
-  #nextParcelName(earlier: NodeId[], to: NodeId): ParcelName {
+  #nextMessageRef(earlier: NodeId[], to: NodeId): MessageRef {
     const nth = earlier.filter((other) => other === to).length;
     earlier.push(to);
     return { cause: this.#stepId, to, nth };

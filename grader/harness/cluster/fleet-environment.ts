@@ -1,11 +1,11 @@
 import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { NodeHost } from './node-host.ts';
-import type { ParcelName } from './schedule.ts';
+import type { MessageRef } from './schedule.ts';
 
 /** A message or reply in flight, with its routing information. */
-export interface Parcel {
-  readonly name: ParcelName;
+export interface Envelope {
+  readonly name: MessageRef;
   readonly from: NodeId;
   readonly to: NodeId;
   /** The message type, as shown in the trace. */
@@ -23,7 +23,7 @@ export interface Parcel {
  * `setting` changes whenever the timer is set and `life` whenever the node crashes, which identifies obsolete events.
  */
 export type PendingEvent =
-  | { readonly kind: 'parcel'; readonly parcel: Parcel }
+  | { readonly kind: 'envelope'; readonly envelope: Envelope }
   | {
       readonly kind: 'timer';
       readonly node: NodeHost;
@@ -36,7 +36,7 @@ export type PendingEvent =
       readonly node: NodeHost;
       readonly id: RequestId;
       readonly life: number;
-      readonly name: ParcelName;
+      readonly name: MessageRef;
     }
   | {
       readonly kind: 'written';
@@ -53,6 +53,6 @@ export type PendingEvent =
  */
 export interface FleetEnvironment {
   now(): Milliseconds;
-  post(parcel: Parcel): void;
+  post(envelope: Envelope): void;
   plan(afterMs: Milliseconds, due: PendingEvent): void;
 }

@@ -13,7 +13,7 @@ import { shapeFault, type Fault } from './fault.ts';
 import type { NodeInit, HostedNode, OpenNode, Settlement, StepInput, StepOutput } from './hosted-node.ts';
 import { NodeHost, type Caller } from './node-host.ts';
 import type { Choice, ScheduleStep } from './schedule.ts';
-import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
+import type { PendingEvent, Envelope, FleetEnvironment } from './fleet-environment.ts';
 
 /** How long a state machine takes for one command, in virtual milliseconds. */
 export interface MachineOptions {
@@ -224,8 +224,8 @@ export class Fleet {
   handle(due: PendingEvent): void {
     if (!this.isAwaited(due)) return;
     switch (due.kind) {
-      case 'parcel':
-        return this.#arrive(due.parcel);
+      case 'envelope':
+        return this.#arrive(due.envelope);
       case 'timer':
         return this.fire(due.node.id, due.name, due.isInstant);
       case 'give-up':
@@ -244,8 +244,8 @@ export class Fleet {
    */
   isAwaited(due: PendingEvent): boolean {
     switch (due.kind) {
-      case 'parcel': {
-        const { to, id, reply } = due.parcel;
+      case 'envelope': {
+        const { to, id, reply } = due.envelope;
         const host = this.node(to);
         // A reply only reaches the incarnation that sent the request. Duplicate and late RPC replies are dropped.
         return host.isUp && (!reply || (host.incarnation === reply.incarnation && host.rpcs.get(id) !== false));
@@ -312,7 +312,7 @@ export class Fleet {
 
   // Event delivery.
 
-  #arrive({ name, from, to, message, id, incarnation, reply }: Parcel): void {
+  #arrive({ name, from, to, message, id, incarnation, reply }: Envelope): void {
     const host = this.node(to);
     const choice: Choice = { do: 'deliver', ...name };
     if (!reply) {

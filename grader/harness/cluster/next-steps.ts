@@ -1,8 +1,8 @@
 import { isEqual } from '../kernel/plain.ts';
 import { isClient, type Message, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Fleet } from './fleet.ts';
-import type { Choice, ParcelName, Schedule, ScheduleStep } from './schedule.ts';
-import type { PendingEvent, Parcel } from './fleet-environment.ts';
+import type { Choice, MessageRef, Schedule, ScheduleStep } from './schedule.ts';
+import type { PendingEvent, Envelope } from './fleet-environment.ts';
 
 /** A step that could come next in a run that is driven one step at a time, as in `grade play`. */
 export interface NextStep {
@@ -10,7 +10,7 @@ export interface NextStep {
   /** The node that it affects. */
   readonly node: NodeId;
   /** The message that it would deliver or drop. */
-  readonly parcel?: Parcel;
+  readonly envelope?: Envelope;
 }
 
 /** Returns the client requests available after `requestCount` earlier ones. */
@@ -36,7 +36,7 @@ export interface RunSnapshot {
   /** The steps taken so far. */
   readonly played: Schedule;
   /** Deliverable messages, including those already delivered once. */
-  readonly parcels: readonly Parcel[];
+  readonly envelopes: readonly Envelope[];
   /** Pending events that still apply. */
   readonly planned: readonly PlannedEvent[];
   readonly isCut: (a: NodeId, b: NodeId) => boolean;
@@ -50,16 +50,16 @@ export interface RunSnapshot {
  * client requests (`ask`), immediate crashes, cancelling a scheduled crash (`disarm`) and recovery.
  */
 export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
-  const { fleet, played, parcels, planned, isCut, neverCrashes } = snapshot;
+  const { fleet, played, envelopes, planned, isCut, neverCrashes } = snapshot;
   const requests = snapshot.requests(played.filter(({ choice }) => choice.do === 'ask').length);
   const timeOf = (node: NodeId, timer: string): Milliseconds | undefined =>
     planned.find(({ due }) => due.kind === 'timer' && due.node.id === node && due.name === timer)?.at;
   const hasArrived = deliveredPredicate(played);
   const createStep = stepFactory(snapshot);
   return [
-    ...parcels
-      .filter((parcel) => !hasArrived(parcel))
-      .map((parcel) => ({ step: createStep({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+    ...envelopes
+      .filter((envelope) => !hasArrived(envelope))
+      .map((envelope) => ({ step: createStep({ do: 'deliver', ...envelope.name }), node: envelope.to, envelope })),
     ...possibleForgeries(snapshot).map((forgery) => ({ step: createStep(forgery), node: forgery.to })),
     ...planned.flatMap(({ due, at }) =>
       due.kind === 'give-up' ? [{ step: createStep({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [],
@@ -83,8 +83,12 @@ export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
  * Lists the conflicting messages that Byzantine servers could send to the original recipients. Each can be injected
  * once.
  */
-function possibleForgeries({ parcels, played, contradict }: RunSnapshot): readonly Extract<Choice, { do: 'inject' }>[] {
-  const messages = parcels.filter(({ reply }) => !reply);
+function possibleForgeries({
+  envelopes,
+  played,
+  contradict,
+}: RunSnapshot): readonly Extract<Choice, { do: 'inject' }>[] {
+  const messages = envelopes.filter(({ reply }) => !reply);
   const all = messages.flatMap(({ from, to, message }) => {
     const other = contradict(
       from,
@@ -99,7 +103,7 @@ function possibleForgeries({ parcels, played, contradict }: RunSnapshot): readon
 
 /** Lists the other possible steps: partitions, mid-step crashes, message loss and duplication. */
 export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
-  const { fleet, played, parcels, isCut, neverCrashes } = snapshot;
+  const { fleet, played, envelopes, isCut, neverCrashes } = snapshot;
   const hasArrived = deliveredPredicate(played);
   const createStep = stepFactory(snapshot);
   return [
@@ -115,13 +119,13 @@ export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
       ];
       return steps.map((step) => ({ step, node }));
     }),
-    ...parcels
-      .filter((parcel) => !hasArrived(parcel))
-      .map((parcel) => ({ step: createStep({ do: 'lose', ...parcel.name }), node: parcel.to, parcel })),
+    ...envelopes
+      .filter((envelope) => !hasArrived(envelope))
+      .map((envelope) => ({ step: createStep({ do: 'lose', ...envelope.name }), node: envelope.to, envelope })),
     // Client requests are delivered at most once, so only messages from servers can be duplicated.
-    ...parcels
-      .filter((parcel) => hasArrived(parcel) && !isClient(parcel.from))
-      .map((parcel) => ({ step: createStep({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+    ...envelopes
+      .filter((envelope) => hasArrived(envelope) && !isClient(envelope.from))
+      .map((envelope) => ({ step: createStep({ do: 'deliver', ...envelope.name }), node: envelope.to, envelope })),
   ];
 }
 
@@ -130,11 +134,11 @@ function stepFactory({ fleet, now }: RunSnapshot): (choice: Choice, notBefore?: 
   return (choice, notBefore = 0) => ({ id: fleet.nextStep, at: Math.max(now + 1, notBefore), choice });
 }
 
-function deliveredPredicate(played: Schedule): (parcel: Parcel) => boolean {
-  const arrived = new Set(played.flatMap(({ choice }) => (choice.do === 'deliver' ? [parcelKey(choice)] : [])));
-  return ({ name }) => arrived.has(parcelKey(name));
+function deliveredPredicate(played: Schedule): (envelope: Envelope) => boolean {
+  const arrived = new Set(played.flatMap(({ choice }) => (choice.do === 'deliver' ? [messageKey(choice)] : [])));
+  return ({ name }) => arrived.has(messageKey(name));
 }
 
-export function parcelKey({ cause, to, nth }: ParcelName): string {
+export function messageKey({ cause, to, nth }: MessageRef): string {
   return `${cause} ${to} ${nth}`;
 }

@@ -237,8 +237,8 @@ test('next() lists exactly the possible steps', async () => {
       stepwise
         .next()
         .map(
-          ({ step, node, parcel }) =>
-            [`${node} ${step.choice.do}${parcel ? (parcel.reply ? ' reply' : ' message') : ''}`, step] as const,
+          ({ step, node, envelope }) =>
+            [`${node} ${step.choice.do}${envelope ? (envelope.reply ? ' reply' : ' message') : ''}`, step] as const,
         );
     const step = labelledSteps().find(([name]) => name === taken)?.[1];
     if (step) await stepwise.play([step]);
@@ -304,7 +304,7 @@ test('messages can be dropped or duplicated, and a cut link delivers nothing unt
     if (step) await stepwise.play([step]);
   };
   const inFlight = (): readonly string[] =>
-    stepwise.next().flatMap(({ parcel }) => (parcel ? [`${parcel.from} to ${parcel.to}`] : []));
+    stepwise.next().flatMap(({ envelope }) => (envelope ? [`${envelope.from} to ${envelope.to}`] : []));
   const lastState = (): unknown => stepwise.run.trace.events.findLast((event) => event.kind === 'step')?.after;
 
   await choose('ask', 'S1');

@@ -8,7 +8,7 @@ import { outsideMicrotasks } from './guard.ts';
 import { isImmediateTimer, type HostedNode } from './hosted-node.ts';
 import { Judge } from './judge.ts';
 import {
-  parcelKey,
+  messageKey,
   nextSteps,
   possibleFaults,
   type Contradict,
@@ -19,7 +19,7 @@ import {
 } from './next-steps.ts';
 import type { Choice, Schedule, ScheduleStep } from './schedule.ts';
 import { runOf, type Run } from './simulation.ts';
-import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
+import type { PendingEvent, Envelope, FleetEnvironment } from './fleet-environment.ts';
 
 export interface StepwiseRunOptions extends Pick<
   FleetOptions,
@@ -66,7 +66,7 @@ export class StepwiseRun implements FleetEnvironment {
   #current: { readonly step: ScheduleStep; readonly before: number } | undefined;
   #now: Milliseconds = 0;
   /** Sent messages. Each can be delivered at any time, any number of times. */
-  readonly #parcels = new Map<string, Extract<PendingEvent, { kind: 'parcel' }>>();
+  readonly #envelopes = new Map<string, Extract<PendingEvent, { kind: 'envelope' }>>();
   /** Links that are cut, in both directions. */
   #cutLinks: readonly Link[] = [];
   readonly #rpcTimeouts = new Map<string, PendingEvent>();
@@ -124,15 +124,15 @@ export class StepwiseRun implements FleetEnvironment {
 
   get #snapshot(): RunSnapshot {
     const { requests = () => [], contradict = () => undefined, neverCrashes = false } = this.#options;
-    const parcels = [...this.#parcels.values()]
-      .filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.parcel.from, due.parcel.to))
-      .map(({ parcel }) => parcel);
+    const envelopes = [...this.#envelopes.values()]
+      .filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.envelope.from, due.envelope.to))
+      .map(({ envelope }) => envelope);
     const planned = this.#planned.filter(({ due }) => this.#fleet.isAwaited(due));
     return {
       fleet: this.#fleet,
       now: this.#now,
       played: this.#takenSteps,
-      parcels,
+      envelopes,
       planned,
       isCut: (a, b) => this.#isCut(a, b),
       requests,
@@ -174,11 +174,11 @@ export class StepwiseRun implements FleetEnvironment {
       case 'start':
         return fleet.start(choice.node);
       case 'deliver':
-        return this.#deliver(this.#parcels.get(parcelKey(choice)));
+        return this.#deliver(this.#envelopes.get(messageKey(choice)));
       case 'lose':
-        return this.#lose(this.#parcels.get(parcelKey(choice)), choice);
+        return this.#lose(this.#envelopes.get(messageKey(choice)), choice);
       case 'give-up':
-        return this.#handle(this.#rpcTimeouts.get(parcelKey(choice)));
+        return this.#handle(this.#rpcTimeouts.get(messageKey(choice)));
       case 'fire':
         if (fleet.node(choice.node).timers.has(choice.timer)) fleet.fire(choice.node, choice.timer);
         return;
@@ -214,16 +214,16 @@ export class StepwiseRun implements FleetEnvironment {
   }
 
   /** As in a simulation, a message in flight when its link was cut can arrive after the link heals. */
-  #deliver(due: Extract<PendingEvent, { kind: 'parcel' }> | undefined): void {
-    if (due && !this.#isCut(due.parcel.from, due.parcel.to)) this.#fleet.handle(due);
+  #deliver(due: Extract<PendingEvent, { kind: 'envelope' }> | undefined): void {
+    if (due && !this.#isCut(due.envelope.from, due.envelope.to)) this.#fleet.handle(due);
   }
 
-  #lose(due: Extract<PendingEvent, { kind: 'parcel' }> | undefined, choice: Choice): void {
-    if (due && this.#parcels.delete(parcelKey(due.parcel.name)))
-      this.#fleet.pass(choice, this.#networkEvent('lost', due.parcel));
+  #lose(due: Extract<PendingEvent, { kind: 'envelope' }> | undefined, choice: Choice): void {
+    if (due && this.#envelopes.delete(messageKey(due.envelope.name)))
+      this.#fleet.pass(choice, this.#networkEvent('lost', due.envelope));
   }
 
-  #networkEvent(what: 'lost' | 'cut', { from, to, label }: Parcel): Extract<TraceEvent, { kind: 'network' }> {
+  #networkEvent(what: 'lost' | 'cut', { from, to, label }: Envelope): Extract<TraceEvent, { kind: 'network' }> {
     return { kind: 'network', at: this.#now, what, from, to, message: label };
   }
 
@@ -262,9 +262,9 @@ export class StepwiseRun implements FleetEnvironment {
   }
 
   /** Called when a node sends a message. Stores it until a step delivers it. */
-  post(parcel: Parcel): void {
-    if (this.#isCut(parcel.from, parcel.to)) return this.#fleet.record(this.#networkEvent('cut', parcel));
-    this.#parcels.set(parcelKey(parcel.name), { kind: 'parcel', parcel });
+  post(envelope: Envelope): void {
+    if (this.#isCut(envelope.from, envelope.to)) return this.#fleet.record(this.#networkEvent('cut', envelope));
+    this.#envelopes.set(messageKey(envelope.name), { kind: 'envelope', envelope });
   }
 
   /** Called when a node starts a timer, an RPC timeout (`give-up`) or a disk write. */
@@ -278,6 +278,6 @@ export class StepwiseRun implements FleetEnvironment {
       !this.#options.atOnce.mayFire(due.name)
     )
       this.#immediateTimers.push(due);
-    if (due.kind === 'give-up') this.#rpcTimeouts.set(parcelKey(due.name), due);
+    if (due.kind === 'give-up') this.#rpcTimeouts.set(messageKey(due.name), due);
   }
 }

@@ -1,7 +1,7 @@
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
 /** Identifies a message or reply as the `nth` (0-based) that step `cause` sent to `to`. */
-export interface ParcelName {
+export interface MessageRef {
   readonly cause: number;
   readonly to: NodeId;
   readonly nth: number;
@@ -13,11 +13,11 @@ export interface ParcelName {
  */
 export type Choice =
   | { readonly do: 'start'; readonly node: NodeId }
-  | ({ readonly do: 'deliver' } & ParcelName)
+  | ({ readonly do: 'deliver' } & MessageRef)
   /** Drops a message explicitly. Simulations don't record this; they just omit the delivery. */
-  | ({ readonly do: 'lose' } & ParcelName)
+  | ({ readonly do: 'lose' } & MessageRef)
   /** Times out the `nth` RPC that step `cause` made to `to`. */
-  | ({ readonly do: 'give-up' } & ParcelName)
+  | ({ readonly do: 'give-up' } & MessageRef)
   | { readonly do: 'fire'; readonly node: NodeId; readonly timer: string }
   /** Completes the node's oldest pending write. */
   | { readonly do: 'written'; readonly node: NodeId }

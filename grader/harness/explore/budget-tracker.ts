@@ -7,12 +7,9 @@ export interface Budget {
   readonly limit: number;
 }
 
-/**
- * The id of an input event (`happening`) that can occur at a node now, and the budgets (`counts`) that it is charged
- * to.
- */
-export interface EnabledHappening {
-  readonly happening: number;
+/** An input that can occur at a node now, and the budgets (`counts`) that it is charged to. */
+export interface EnabledInput {
+  readonly inputId: number;
   readonly counts: readonly Budget[];
 }
 

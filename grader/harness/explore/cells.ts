@@ -1,6 +1,6 @@
 import type { NodeId } from '../node/node.ts';
 import { Interner } from './interner.ts';
-import type { EnabledHappening, Budget, BudgetTracker } from './budget-tracker.ts';
+import type { EnabledInput, Budget, BudgetTracker } from './budget-tracker.ts';
 import type { StateEquivalence } from './state-equivalence.ts';
 import type { Move } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
@@ -12,7 +12,7 @@ export interface Edge {
   readonly move: number;
   readonly toCell: number;
   /** Ids of the messages sent, in order. */
-  readonly parcels: readonly number[];
+  readonly messageIds: readonly number[];
   /** The id of the budgets (limits on crashes, timeouts, ...) that the transition is charged to; 0 for none. */
   readonly cost: number;
   /** Whether the transition changes nothing, except possibly the checkers' memory. */
@@ -24,8 +24,7 @@ export interface Edge {
  * may arrive. Cells are interned and cache their edges, so a global state is a few integers and expanding it takes only
  * lookups. With in-order delivery, messages go in an interned queue instead of inboxes.
  *
- * The numbers here are ids: `local` of a node's state, `parcel` of a message, `happening` of an input event (an
- * arrival, timer, crash or restart), and `move` of the transition that such an event causes.
+ * `local` is the id of a node's state, and `move` the id of a transition.
  */
 export class Cells {
   readonly #model: Model;
@@ -37,14 +36,14 @@ export class Cells {
   readonly #inboxes = new Interner<readonly number[]>();
   readonly #cells: { readonly local: number; readonly inbox: number }[] = [];
   readonly #cellOf = new PairTable();
-  readonly #withParcel = new PairTable();
+  readonly #withMessage = new PairTable();
   /** Maps (local state, inbox) to the inbox without the messages that can no longer have an effect. */
   readonly #prunedInboxes = new PairTable();
   readonly #edges: (readonly Edge[] | undefined)[] = [];
-  /** The enabled happenings of cells whose edges have not been computed yet. */
-  readonly #enabledByCell = new Map<number, readonly EnabledHappening[]>();
+  /** The enabled inputs of cells whose edges have not been computed yet. */
+  readonly #enabledByCell = new Map<number, readonly EnabledInput[]>();
   readonly #recipients: number[] = [];
-  /** Maps (cell, parcel) to an index into `#deliveries`. */
+  /** Maps (cell, message) to an index into `#deliveries`. */
   readonly #deliveryOf = new PairTable();
   readonly #deliveries: (readonly Edge[])[] = [];
   readonly #queues = new Interner<readonly number[]>();
@@ -53,7 +52,7 @@ export class Cells {
   readonly noInbox = this.#inboxes.idOf('', () => []);
   readonly noQueue = this.#queues.idOf('', () => []);
   /** Cached per local state, which many cells share. */
-  readonly #spontaneous: (readonly EnabledHappening[] | undefined)[] = [];
+  readonly #spontaneous: (readonly EnabledInput[] | undefined)[] = [];
   readonly #crashes: (readonly (readonly Budget[])[] | undefined)[] = [];
 
   constructor(model: Model, locals: LocalStateGraph, budgets: BudgetTracker, equivalence: StateEquivalence | null) {
@@ -79,9 +78,9 @@ export class Cells {
     return this.#get(cell).local;
   }
 
-  /** The node index of a parcel's recipient. */
-  recipientOf(parcel: number): number {
-    return (this.#recipients[parcel] ??= this.#nodeIndexOf.get(this.#locals.parcels.item(parcel).to) as number);
+  /** The node index of a message's recipient. */
+  recipientOf(messageId: number): number {
+    return (this.#recipients[messageId] ??= this.#nodeIndexOf.get(this.#locals.envelopes.item(messageId).to) as number);
   }
 
   /** Reduces an inbox to the messages that can still have an effect. */
@@ -90,36 +89,36 @@ export class Cells {
     if (equivalence === null) return inbox;
     let live = this.#prunedInboxes.get(local, inbox);
     if (live < 0) {
-      const parcels = this.#inboxes.item(inbox).filter((parcel) => equivalence.isLive(local, parcel));
-      live = this.#inboxes.idOf(parcels.join(), () => parcels);
+      const messageIds = this.#inboxes.item(inbox).filter((messageId) => equivalence.isLive(local, messageId));
+      live = this.#inboxes.idOf(messageIds.join(), () => messageIds);
       this.#prunedInboxes.add(local, inbox, live);
     }
     return live;
   }
 
   /** Returns the cell with the message added to its inbox. */
-  withParcel(cell: number, parcel: number): number {
-    if (this.#equivalence && !this.#equivalence.isLive(this.local(cell), parcel)) return cell;
-    let next = this.#withParcel.get(cell, parcel);
+  withMessage(cell: number, messageId: number): number {
+    if (this.#equivalence && !this.#equivalence.isLive(this.local(cell), messageId)) return cell;
+    let next = this.#withMessage.get(cell, messageId);
     if (next < 0) {
       const { local, inbox } = this.#get(cell);
-      const parcels = this.#inboxes.item(inbox);
-      const extended = parcels.includes(parcel) ? parcels : [...parcels, parcel].sort((a, b) => a - b);
+      const messageIds = this.#inboxes.item(inbox);
+      const extended = messageIds.includes(messageId) ? messageIds : [...messageIds, messageId].sort((a, b) => a - b);
       next = this.cellOf(
         local,
         this.#inboxes.idOf(extended.join(), () => extended),
       );
-      this.#withParcel.add(cell, parcel, next);
+      this.#withMessage.add(cell, messageId, next);
     }
     return next;
   }
 
   /** Returns the queue with the message appended. */
-  enqueue(queue: number, parcel: number): number {
-    let next = this.#appended.get(queue, parcel);
+  enqueue(queue: number, messageId: number): number {
+    let next = this.#appended.get(queue, messageId);
     if (next < 0) {
-      next = this.#queueOf([...this.#queues.item(queue), parcel]);
-      this.#appended.add(queue, parcel, next);
+      next = this.#queueOf([...this.#queues.item(queue), messageId]);
+      this.#appended.add(queue, messageId, next);
     }
     return next;
   }
@@ -134,21 +133,21 @@ export class Cells {
   }
 
   /**
-   * Returns the (local state, happening) pairs that must be run before `edges` is called. Reports them only once per
+   * Returns the (local state, input) pairs that must be run before `edges` is called. Reports them only once per
    * cell.
    */
-  missingRuns(cell: number): (readonly [local: number, happening: number])[] {
+  missingRuns(cell: number): (readonly [local: number, inputId: number])[] {
     if (this.#edges[cell] || this.#enabledByCell.has(cell)) return [];
     const { local } = this.#get(cell);
     const enabled = this.#enabledIn(cell);
     this.#enabledByCell.set(cell, enabled);
-    return enabled.flatMap(({ happening }) => this.#missingMove(local, happening));
+    return enabled.flatMap(({ inputId }) => this.#missingMove(local, inputId));
   }
 
-  missingDelivery(cell: number, parcel: number): (readonly [local: number, happening: number])[] {
-    if (this.#deliveryOf.get(cell, parcel) >= 0) return [];
+  missingDelivery(cell: number, messageId: number): (readonly [local: number, inputId: number])[] {
+    if (this.#deliveryOf.get(cell, messageId) >= 0) return [];
     const { local } = this.#get(cell);
-    return this.#delivery(local, parcel).flatMap(({ happening }) => this.#missingMove(local, happening));
+    return this.#delivery(local, messageId).flatMap(({ inputId }) => this.#missingMove(local, inputId));
   }
 
   /** A cell's outgoing edges. */
@@ -163,13 +162,14 @@ export class Cells {
   }
 
   /** The edges for delivering one message. */
-  delivery(cell: number, parcel: number): readonly Edge[] {
-    let at = this.#deliveryOf.get(cell, parcel);
+  delivery(cell: number, messageId: number): readonly Edge[] {
+    let at = this.#deliveryOf.get(cell, messageId);
     if (at < 0) {
       const { local } = this.#get(cell);
       at =
-        this.#deliveries.push(this.#delivery(local, parcel).flatMap((candidate) => this.#edgesBy(cell, candidate))) - 1;
-      this.#deliveryOf.add(cell, parcel, at);
+        this.#deliveries.push(this.#delivery(local, messageId).flatMap((candidate) => this.#edgesBy(cell, candidate))) -
+        1;
+      this.#deliveryOf.add(cell, messageId, at);
     }
     return this.#deliveries[at] as readonly Edge[];
   }
@@ -178,44 +178,44 @@ export class Cells {
     return this.#cells[cell] as { readonly local: number; readonly inbox: number };
   }
 
-  #queueOf(parcels: readonly number[]): number {
-    return this.#queues.idOf(parcels.join(), () => parcels);
+  #queueOf(messageIds: readonly number[]): number {
+    return this.#queues.idOf(messageIds.join(), () => messageIds);
   }
 
-  #missingMove(local: number, happening: number): [number, number][] {
-    return this.#locals.movesOf(local, happening) ? [] : [[local, happening]];
+  #missingMove(local: number, inputId: number): [number, number][] {
+    return this.#locals.movesOf(local, inputId) ? [] : [[local, inputId]];
   }
 
   /** Everything enabled in a cell: message arrivals and the model's other possibilities. */
-  #enabledIn(cell: number): EnabledHappening[] {
+  #enabledIn(cell: number): EnabledInput[] {
     const { local, inbox } = this.#get(cell);
-    const arrivals = this.#inboxes.item(inbox).flatMap((parcel) => this.#delivery(local, parcel));
+    const arrivals = this.#inboxes.item(inbox).flatMap((messageId) => this.#delivery(local, messageId));
     return [...arrivals, ...this.spontaneousIn(local)];
   }
 
-  #delivery(local: number, parcel: number): EnabledHappening[] {
-    if (!this.#locals.canReceive(local, parcel)) return [];
-    return [{ happening: this.#locals.arrivalOf(parcel), counts: [] }];
+  #delivery(local: number, messageId: number): EnabledInput[] {
+    if (!this.#locals.canReceive(local, messageId)) return [];
+    return [{ inputId: this.#locals.arrivalOf(messageId), counts: [] }];
   }
 
-  /** The happenings enabled in a local state, other than arrivals of sent messages. */
-  spontaneousIn(local: number): readonly EnabledHappening[] {
+  /** The inputs enabled in a local state, other than arrivals of sent messages. */
+  spontaneousIn(local: number): readonly EnabledInput[] {
     return (this.#spontaneous[local] ??= this.#findSpontaneous(local));
   }
 
-  #findSpontaneous(local: number): EnabledHappening[] {
+  #findSpontaneous(local: number): EnabledInput[] {
     const named = this.#model.may.flatMap((possibility) => {
       const counts = this.#budgetsIfPossible(local, possibility);
-      const happening = this.#happeningAt(local, possibility);
-      return counts === undefined || happening === undefined ? [] : [{ happening, counts }];
+      const inputId = this.#inputIdAt(local, possibility);
+      return counts === undefined || inputId === undefined ? [] : [{ inputId, counts }];
     });
     return [...named, ...this.#customTimers(local)];
   }
 
   /** Expiries of timers that the learner's code added, if the model allows them (`anyTimerBut`). */
-  #customTimers(local: number): EnabledHappening[] {
+  #customTimers(local: number): EnabledInput[] {
     const custom = this.#locals.states.item(local).timers.filter(this.#locals.isCustomTimer);
-    return custom.map((timer) => ({ happening: this.#locals.happening({ kind: 'fire', timer }), counts: [] }));
+    return custom.map((timer) => ({ inputId: this.#locals.inputIdOf({ kind: 'fire', timer }), counts: [] }));
   }
 
   #budgetsIfPossible(local: number, possibility: Possibility): readonly Budget[] | undefined {
@@ -225,7 +225,7 @@ export class Cells {
     return budgetsOf(this.#model, possibility, visibleState);
   }
 
-  #happeningAt(local: number, possibility: Possibility): number | undefined {
+  #inputIdAt(local: number, possibility: Possibility): number | undefined {
     const locals = this.#locals;
     const { nodeIndex, timers, isUp } = locals.states.item(local);
     if (isUp === (possibility.do === 'restart')) return undefined;
@@ -233,7 +233,7 @@ export class Cells {
     switch (possibility.do) {
       case 'fire':
         return timers.includes(possibility.timer)
-          ? locals.happening({ kind: 'fire', timer: possibility.timer })
+          ? locals.inputIdOf({ kind: 'fire', timer: possibility.timer })
           : undefined;
       case 'ask':
         return this.#ifReceivable(local, locals.arrival({ kind: 'client', to, message: possibility.message }));
@@ -241,19 +241,19 @@ export class Cells {
         return possibility.to === to ? this.#ifReceivable(local, locals.injection(possibility)) : undefined;
       case 'crash':
       case 'restart':
-        return locals.happening({ kind: possibility.do });
+        return locals.inputIdOf({ kind: possibility.do });
     }
   }
 
-  #ifReceivable(local: number, happening: number): number | undefined {
-    const details = this.#locals.happenings.item(happening);
-    return details.kind === 'arrive' && this.#locals.canReceive(local, details.parcel) ? happening : undefined;
+  #ifReceivable(local: number, inputId: number): number | undefined {
+    const details = this.#locals.inputs.item(inputId);
+    return details.kind === 'arrive' && this.#locals.canReceive(local, details.messageId) ? inputId : undefined;
   }
 
-  #edgesBy(cell: number, { happening, counts }: EnabledHappening): Edge[] {
+  #edgesBy(cell: number, { inputId, counts }: EnabledInput): Edge[] {
     const { local } = this.#get(cell);
     const edges: Edge[] = [];
-    for (const move of this.#locals.movesOf(local, happening) ?? []) {
+    for (const move of this.#locals.movesOf(local, inputId) ?? []) {
       const crashesMidStep = this.#locals.moves[move]?.afterEffects !== undefined;
       if (!crashesMidStep) edges.push(this.#edge(cell, move, counts));
       else for (const crash of this.crashesIn(local)) edges.push(this.#edge(cell, move, [...counts, ...crash]));
@@ -262,10 +262,10 @@ export class Cells {
   }
 
   #edge(cell: number, move: number, counts: readonly Budget[]): Edge {
-    const { to, parcels } = this.#locals.moves[move] as Move;
+    const { to, messageIds } = this.#locals.moves[move] as Move;
     const toCell = this.cellOf(to, this.#get(cell).inbox);
     const cost = this.#budgets.cost(counts);
-    return { move, toCell, parcels, cost, isIdle: toCell === cell && parcels.length === 0 && cost === 0 };
+    return { move, toCell, messageIds, cost, isIdle: toCell === cell && messageIds.length === 0 && cost === 0 };
   }
 
   /** The budgets charged for a crash in this state: one list per model entry that allows the crash. */

@@ -245,8 +245,8 @@ class Explorer {
       this.#rows.read(index, row);
       const queue = row[this.#nodeCount + QUEUE] as number;
       if (queue !== cells.noQueue) {
-        const parcel = cells.head(queue);
-        for (const pair of cells.missingDelivery(row[cells.recipientOf(parcel)] as number, parcel))
+        const messageId = cells.head(queue);
+        for (const pair of cells.missingDelivery(row[cells.recipientOf(messageId)] as number, messageId))
           wanted.set(pair.join(), pair);
       } else {
         for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++) {
@@ -281,10 +281,10 @@ class Explorer {
   /** Explores both delivering and dropping the oldest message. */
   #deliverOldest(index: number, queue: number): void {
     const cells = this.#cells;
-    const parcel = cells.head(queue);
-    const nodeIndex = cells.recipientOf(parcel);
+    const messageId = cells.head(queue);
+    const nodeIndex = cells.recipientOf(messageId);
     const rest = cells.rest(queue);
-    this.#followEdges(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, parcel), rest);
+    this.#followEdges(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, messageId), rest);
     this.#next.set(this.#row);
     this.#next[this.#nodeCount + QUEUE] = rest;
     if (!this.#hasFailed()) this.#add(index, -1);
@@ -296,7 +296,7 @@ class Explorer {
     const nodes = this.#nodeCount;
     const memory = row[nodes + MEMORY] as number;
     const usage = row[nodes + BUDGET_USAGE] as number;
-    for (const { move, toCell, parcels, cost, isIdle } of edges) {
+    for (const { move, toCell, messageIds, cost, isIdle } of edges) {
       const nextUsage = cost === 0 ? usage : this.#budgets.spend(usage, cost);
       if (nextUsage < 0) continue;
       const nextMemory = this.#memories.after(memory, move);
@@ -309,21 +309,21 @@ class Explorer {
       next[nodes + QUEUE] = queue;
       next[nodes + MEMORY] = nextMemory;
       next[nodes + BUDGET_USAGE] = nextUsage;
-      this.#addMessages(parcels);
+      this.#addMessages(messageIds);
       this.#add(index, move);
     }
   }
 
   /** Adds sent messages to the successor state's queue or inboxes. */
-  #addMessages(parcels: readonly number[]): void {
+  #addMessages(messageIds: readonly number[]): void {
     const next = this.#next;
     const queue = this.#nodeCount + QUEUE;
-    for (const parcel of parcels) {
+    for (const messageId of messageIds) {
       if (this.#isOrdered) {
-        next[queue] = this.#cells.enqueue(next[queue] as number, parcel);
+        next[queue] = this.#cells.enqueue(next[queue] as number, messageId);
       } else {
-        const to = this.#cells.recipientOf(parcel);
-        next[to] = this.#cells.withParcel(next[to] as number, parcel);
+        const to = this.#cells.recipientOf(messageId);
+        next[to] = this.#cells.withMessage(next[to] as number, messageId);
       }
     }
   }

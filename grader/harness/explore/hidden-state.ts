@@ -47,10 +47,7 @@ export async function findHiddenState(
   return undefined;
 }
 
-/**
- * One random walk through a node's explored transitions. `local` is the id of a node state, and `happening` the id of
- * an input event.
- */
+/** One random walk through a node's explored transitions. `local` is the id of a node state. */
 class Walk {
   readonly #locals: LocalStateGraph;
   readonly #options: WalkOptions;
@@ -71,17 +68,17 @@ class Walk {
     let lastId = 0;
     let idsBefore = 0;
     while (this.#explored.length < this.#options.stepsMax) {
-      const happening = this.#pick(local);
-      if (happening === undefined) break;
-      const [completeMove] = locals.movesOf(local, happening) as readonly [number];
+      const inputId = this.#pick(local);
+      if (inputId === undefined) break;
+      const [completeMove] = locals.movesOf(local, inputId) as readonly [number];
       const move = locals.moves[completeMove] as Move;
       this.#explored.push(move);
-      if (locals.happenings.item(happening).kind === 'crash') {
+      if (locals.inputs.item(inputId).kind === 'crash') {
         node?.close();
         node = undefined;
       } else {
         if (!node) {
-          node = await locals.open(local, happening, this.#options.openApart, SEED);
+          node = await locals.open(local, inputId, this.#options.openApart, SEED);
           // `born` is the initial state.
           state = node.born;
           lastId = 0;
@@ -89,12 +86,12 @@ class Walk {
         // Exploration reopens an idle node, which resets its request ids. This node keeps counting, so track the
         // offset.
         if (locals.states.item(local).waiting === null) idsBefore = lastId;
-        const run = await locals.runOn(node, state, local, happening, idsBefore);
+        const run = await locals.runOn(node, state, local, inputId, idsBefore);
         lastId = Math.max(lastId, run.lastId);
-        const actual = locals.buildMove(local, happening, run, move.to);
+        const actual = locals.buildMove(local, inputId, run, move.to);
         if (!isEqual(outcomeOf(actual), outcomeOf(move))) {
           node.close();
-          return (await this.#dependsOnKeyOrderOrSeed(state, local, happening)) ? undefined : this.#difference(actual);
+          return (await this.#dependsOnKeyOrderOrSeed(state, local, inputId)) ? undefined : this.#difference(actual);
         }
         state = run.state;
       }
@@ -106,14 +103,14 @@ class Walk {
   }
 
   /**
-   * Picks a random input event ("happening") that was explored in this state. `start` is only allowed first, even if it
+   * Picks a random input event that was explored in this state. `start` is only allowed first, even if it
    * changes nothing.
    */
   #pick(local: number): number | undefined {
     const isFirst = this.#explored.length === 0;
     const tried = this.#locals
       .exploredAt(local)
-      .filter((one) => isFirst || this.#locals.happenings.item(one).kind !== 'start');
+      .filter((one) => isFirst || this.#locals.inputs.item(one).kind !== 'start');
     return tried.length === 0 ? undefined : this.#random.pick(tried);
   }
 
@@ -123,26 +120,26 @@ class Walk {
   }
 
   /** Exploration merges states that differ only in the order of their keys, which correct code may iterate over. */
-  async #dependsOnKeyOrderOrSeed(state: StateCopy, local: number, happening: number): Promise<boolean> {
+  async #dependsOnKeyOrderOrSeed(state: StateCopy, local: number, inputId: number): Promise<boolean> {
     const explored = this.#locals.states.item(local).state;
     const isReordered =
       isEqual(state, explored) &&
       Object.keys(state).some((field) => !isEqual(inIterationOrder(state[field]), inIterationOrder(explored[field])));
-    return isReordered || this.#dependsOnSeed(local, happening);
+    return isReordered || this.#dependsOnSeed(local, inputId);
   }
 
   /** Whether `ctx.random()` explains the difference: the outcome is stable for one seed and varies across seeds. */
-  async #dependsOnSeed(local: number, happening: number): Promise<boolean> {
-    const withSameSeed = await this.#outcomes(local, happening, () => SEED);
-    const withVariedSeeds = await this.#outcomes(local, happening, (i) => SEED + i);
+  async #dependsOnSeed(local: number, inputId: number): Promise<boolean> {
+    const withSameSeed = await this.#outcomes(local, inputId, () => SEED);
+    const withVariedSeeds = await this.#outcomes(local, inputId, (i) => SEED + i);
     return withSameSeed.size === 1 && withVariedSeeds.size > 1;
   }
 
-  async #outcomes(local: number, happening: number, seedOf: (i: number) => number): Promise<ReadonlySet<string>> {
+  async #outcomes(local: number, inputId: number, seedOf: (i: number) => number): Promise<ReadonlySet<string>> {
     const texts = new Set<string>();
     for (let i = 0; i < SEED_SAMPLES; i++) {
-      const run = await this.#locals.runOnNewNode(local, happening, this.#options.open, seedOf(i));
-      texts.add(canonicalText(outcomeOf(this.#locals.buildMove(local, happening, run))));
+      const run = await this.#locals.runOnNewNode(local, inputId, this.#options.open, seedOf(i));
+      texts.add(canonicalText(outcomeOf(this.#locals.buildMove(local, inputId, run))));
     }
     return texts;
   }
@@ -155,9 +152,9 @@ const SEED_SAMPLES = 20;
  * The parts of a move to compare: its target state, sent messages, emitted effects (`leave` events) and error, but not
  * its console output.
  */
-function outcomeOf({ to, parcels, events, fault }: Move): readonly unknown[] {
+function outcomeOf({ to, messageIds, events, fault }: Move): readonly unknown[] {
   const effects = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
-  return [to, parcels, effects, fault?.summary];
+  return [to, messageIds, effects, fault?.summary];
 }
 
 /** Replaces objects, maps and sets with lists of their entries. */

@@ -6,7 +6,7 @@ import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Milliseconds, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
-import type { Happening, LocalState, Move, Parcel, Request, Suspension } from './local-state.ts';
+import type { NodeInput, LocalState, Move, Envelope, Request, Suspension } from './local-state.ts';
 import type { Model, Stale } from './model.ts';
 import { NodeRun, type Caller, type CrashPoint, type Sent } from './node-run.ts';
 import { PairTable } from './pair-table.ts';
@@ -18,9 +18,8 @@ import { PairTable } from './pair-table.ts';
 export const SEED = 1;
 
 /**
- * The model checker's graph of per-node states and moves (transitions). A `local` is the interned id of a `LocalState`,
- * a `happening` the id of an input event, and a `parcel` the id of a message. Node code runs once per state and input,
- * on a node created in that state, and the resulting moves are cached.
+ * The model checker's graph of per-node states and moves (transitions). A `local` is the interned id of a `LocalState`.
+ * Node code runs once per state and input, on a node created in that state, and the resulting moves are cached.
  */
 export class LocalStateGraph {
   /** Server ids followed by client ids. */
@@ -28,8 +27,8 @@ export class LocalStateGraph {
   readonly servers: readonly NodeId[];
   readonly adversaries: Adversaries;
   readonly states = new Interner<LocalState>();
-  readonly parcels = new Interner<Parcel>();
-  readonly happenings = new Interner<Happening>();
+  readonly envelopes = new Interner<Envelope>();
+  readonly inputs = new Interner<NodeInput>();
   readonly moves: Move[] = [];
   /** The number of times node code has been run. */
   runs = 0;
@@ -89,33 +88,36 @@ export class LocalStateGraph {
     return ms === 0 ? local : this.#idOf({ ...before, now: before.now + ms });
   }
 
-  happening(happening: Exclude<Happening, { kind: 'arrive' }>): number {
-    const text = happening.kind === 'fire' ? `fire ${happening.timer}` : happening.kind;
-    return this.happenings.idOf(text, () => happening);
+  inputIdOf(input: Exclude<NodeInput, { kind: 'arrive' }>): number {
+    const text = input.kind === 'fire' ? `fire ${input.timer}` : input.kind;
+    return this.inputs.idOf(text, () => input);
   }
 
-  arrivalOf(parcel: number): number {
-    return (this.#arrivals[parcel] ??= this.happenings.idOf(`arrive ${parcel}`, () => ({ kind: 'arrive', parcel })));
+  arrivalOf(messageId: number): number {
+    return (this.#arrivals[messageId] ??= this.inputs.idOf(`arrive ${messageId}`, () => ({
+      kind: 'arrive',
+      messageId,
+    })));
   }
 
   /** The request that a reply answers; undefined for anything else. */
-  requestOf(parcel: number): number | undefined {
-    const details = this.parcels.item(parcel);
+  requestOf(messageId: number): number | undefined {
+    const details = this.envelopes.item(messageId);
     if (details.kind !== 'reply') return undefined;
-    const known = this.#requests[parcel];
+    const known = this.#requests[messageId];
     if (known !== undefined) return known;
     const { from, to, message, life, rpc } = details;
-    const request = this.#parcelOf({ kind: 'request', from: to, to: from, message, life, rpc });
-    this.#requests[parcel] = request;
+    const request = this.#messageIdOf({ kind: 'request', from: to, to: from, message, life, rpc });
+    this.#requests[messageId] = request;
     return request;
   }
 
-  arrival(parcel: Parcel): number {
-    return this.arrivalOf(this.#parcelOf(parcel));
+  arrival(envelope: Envelope): number {
+    return this.arrivalOf(this.#messageIdOf(envelope));
   }
 
   /**
-   * Returns the happening for the arrival of an injected message. No node sent it, so its sender's incarnation (`life`)
+   * Returns the input id for the arrival of an injected message. No node sent it, so its sender's incarnation (`life`)
    * is -1 and any reply is discarded.
    */
   injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): number {
@@ -123,70 +125,70 @@ export class LocalStateGraph {
   }
 
   /** Whether the message can be delivered to a node in this state. */
-  canReceive(local: number, parcelId: number): boolean {
+  canReceive(local: number, messageId: number): boolean {
     const { isUp, life, waiting } = this.states.item(local);
     if (!isUp) return false;
-    const parcel = this.parcels.item(parcelId);
+    const envelope = this.envelopes.item(messageId);
     // Don't deliver duplicates to a suspended node: each would create a new state.
-    if (waiting?.happenings.includes(this.arrivalOf(parcelId))) return false;
-    if (parcel.kind !== 'reply') return true;
-    if (parcel.life !== life) return false;
-    if (parcel.rpc === undefined) return true;
-    return waiting?.rpcs.some(({ id, message }) => id === parcel.rpc && isEqual(message, parcel.message)) ?? false;
+    if (waiting?.inputIds.includes(this.arrivalOf(messageId))) return false;
+    if (envelope.kind !== 'reply') return true;
+    if (envelope.life !== life) return false;
+    if (envelope.rpc === undefined) return true;
+    return waiting?.rpcs.some(({ id, message }) => id === envelope.rpc && isEqual(message, envelope.message)) ?? false;
   }
 
   /**
-   * The moves for a happening: the complete step first, then one per mid-step crash point. Undefined until it has been
+   * The moves for an input: the complete step first, then one per mid-step crash point. Undefined until it has been
    * run.
    */
-  movesOf(local: number, happening: number): readonly number[] | undefined {
-    return this.#moveLists[this.#moveListIndex.get(local, happening)];
+  movesOf(local: number, inputId: number): readonly number[] | undefined {
+    return this.#moveLists[this.#moveListIndex.get(local, inputId)];
   }
 
-  /** The happenings that have been run in this state. */
+  /** The inputs that have been run in this state. */
   exploredAt(local: number): readonly number[] {
     return this.#exploredAt[local] ?? [];
   }
 
   /** Runs node code for each pair, in concurrent batches, and caches the moves. */
-  async run(pairs: readonly (readonly [local: number, happening: number])[]): Promise<void> {
+  async run(pairs: readonly (readonly [local: number, inputId: number])[]): Promise<void> {
     for (let from = 0; from < pairs.length; from += this.#concurrency) {
       const batch = pairs.slice(from, from + this.#concurrency);
       const runs = await Promise.all(
-        batch.map(async ([local, happening]) =>
-          this.#isCrash(happening) ? undefined : this.runOnNewNode(local, happening, this.#open, SEED),
+        batch.map(async ([local, inputId]) =>
+          this.#isCrash(inputId) ? undefined : this.runOnNewNode(local, inputId, this.#open, SEED),
         ),
       );
       // Store in input order, so that ids don't depend on which run finishes first.
-      for (const [i, [local, happening]] of batch.entries()) this.#storeMoves(local, happening, runs[i]);
+      for (const [i, [local, inputId]] of batch.entries()) this.#storeMoves(local, inputId, runs[i]);
     }
   }
 
-  #storeMoves(local: number, happening: number, run: NodeRun | undefined): void {
-    const moves = run ? this.#buildMoves(local, happening, run) : [this.#buildCrashMove(local, happening)];
+  #storeMoves(local: number, inputId: number, run: NodeRun | undefined): void {
+    const moves = run ? this.#buildMoves(local, inputId, run) : [this.#buildCrashMove(local, inputId)];
     const first = this.moves.length;
     this.moves.push(...moves);
-    this.#moveListIndex.add(local, happening, this.#moveLists.length);
+    this.#moveListIndex.add(local, inputId, this.#moveLists.length);
     this.#moveLists.push(moves.map((_, n) => first + n));
-    (this.#exploredAt[local] ??= []).push(happening);
+    (this.#exploredAt[local] ??= []).push(inputId);
   }
 
-  /** Runs a happening on a new node restored to this state. */
-  async runOnNewNode(local: number, happening: number, open: OpenNode, seed: number): Promise<NodeRun> {
+  /** Runs an input on a new node restored to this state. */
+  async runOnNewNode(local: number, inputId: number, open: OpenNode, seed: number): Promise<NodeRun> {
     this.runs++;
-    const node = await this.open(local, happening, open, seed);
+    const node = await this.open(local, inputId, open, seed);
     // Restore a suspended node by replaying its inputs (`told`) from its initial state (`born`).
     let state = node.born;
     for (const input of this.states.item(local).waiting?.told ?? []) state = (await node.step(input)).after;
-    const run = await this.runOn(node, state, local, happening);
+    const run = await this.runOn(node, state, local, inputId);
     node.close();
     return run;
   }
 
   /** Opens a node in the state in which it was last idle. */
-  open(local: number, happening: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
+  open(local: number, inputId: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
     const { nodeIndex, life } = this.states.item(local);
-    return open({ life, seed, contents: this.#contentsOf(local, happening), ...this.#commonInit(nodeIndex) });
+    return open({ life, seed, contents: this.#contentsOf(local, inputId), ...this.#commonInit(nodeIndex) });
   }
 
   /** The `NodeInit` fields shared by all incarnations of a node. */
@@ -197,19 +199,19 @@ export class LocalStateGraph {
     return { node, servers: this.servers, ...(clients.length > 0 && { clients }), ...(adversary && { adversary }) };
   }
 
-  #contentsOf(local: number, happening: number): StateCopy {
+  #contentsOf(local: number, inputId: number): StateCopy {
     const { disk, state, waiting } = this.states.item(local);
-    return this.happenings.item(happening).kind === 'restart' ? disk : (waiting?.contents ?? state);
+    return this.inputs.item(inputId).kind === 'restart' ? disk : (waiting?.contents ?? state);
   }
 
   /**
-   * Runs a happening on a node that is already in the state `local`. `state` is that node's own snapshot, whose
+   * Runs an input on a node that is already in the state `local`. `state` is that node's own snapshot, whose
    * unchanged parts the next snapshot shares. `idsBefore` is the number of request ids it had used when it was last
    * idle.
    */
-  async runOn(node: HostedNode, state: StateCopy, local: number, happening: number, idsBefore = 0): Promise<NodeRun> {
+  async runOn(node: HostedNode, state: StateCopy, local: number, inputId: number, idsBefore = 0): Promise<NodeRun> {
     const { nodeIndex, now, disk, timers, waiting } = this.states.item(local);
-    const details = this.happenings.item(happening);
+    const details = this.inputs.item(inputId);
     const id = this.nodes[nodeIndex] as NodeId;
     const run = new NodeRun(node, {
       id,
@@ -224,20 +226,20 @@ export class LocalStateGraph {
       idsBefore,
     });
     if (details.kind === 'restart') run.events.push({ kind: 'restart', at: 0, node: id, state });
-    return run.run(this.#input(details));
+    return run.run(this.#toStepInput(details));
   }
 
-  #input(happening: Happening): Pick<StepInput, 'event' | 'request' | 'settle'> {
-    if (happening.kind === 'fire') return { event: { kind: 'timer', name: happening.timer } };
-    if (happening.kind !== 'arrive') return { event: { kind: 'start' } };
-    const parcel = this.parcels.item(happening.parcel);
-    switch (parcel.kind) {
+  #toStepInput(input: NodeInput): Pick<StepInput, 'event' | 'request' | 'settle'> {
+    if (input.kind === 'fire') return { event: { kind: 'timer', name: input.timer } };
+    if (input.kind !== 'arrive') return { event: { kind: 'start' } };
+    const envelope = this.envelopes.item(input.messageId);
+    switch (envelope.kind) {
       case 'client':
-        return { event: { kind: 'client', message: parcel.message }, request: happening.parcel };
+        return { event: { kind: 'client', message: envelope.message }, request: input.messageId };
       case 'request':
-        return { event: { kind: 'message', from: parcel.from, message: parcel.message }, request: happening.parcel };
+        return { event: { kind: 'message', from: envelope.from, message: envelope.message }, request: input.messageId };
       case 'reply': {
-        const { from, message, reply, rpc } = parcel;
+        const { from, message, reply, rpc } = envelope;
         const event: NodeEvent = { kind: 'reply', from, request: message, reply };
         return rpc === undefined ? { event } : { event, settle: { kind: 'reply', id: rpc, reply } };
       }
@@ -245,25 +247,25 @@ export class LocalStateGraph {
   }
 
   #callerOf(request: RequestId): Caller | undefined {
-    const parcel = this.parcels.items[request];
-    if (parcel === undefined || parcel.kind === 'reply') return undefined;
-    return { from: parcel.kind === 'request' ? parcel.from : undefined, request: parcel.message };
+    const envelope = this.envelopes.items[request];
+    if (envelope === undefined || envelope.kind === 'reply') return undefined;
+    return { from: envelope.kind === 'request' ? envelope.from : undefined, request: envelope.message };
   }
 
-  #isCrash(happening: number): boolean {
-    return this.happenings.item(happening).kind === 'crash';
+  #isCrash(inputId: number): boolean {
+    return this.inputs.item(inputId).kind === 'crash';
   }
 
-  #buildCrashMove(local: number, happening: number): Move {
+  #buildCrashMove(local: number, inputId: number): Move {
     const before = this.states.item(local);
     const events: TraceEvent[] = [
       { kind: 'crash', at: 0, node: this.nodes[before.nodeIndex] as NodeId, unsent: 0, disk: before.disk },
     ];
-    return { from: local, happening, to: this.#idOf(crashedState(before, before.disk)), parcels: [], events };
+    return { from: local, inputId, to: this.#idOf(crashedState(before, before.disk)), messageIds: [], events };
   }
 
-  #buildMoves(local: number, happening: number, run: NodeRun): Move[] {
-    const completeMove = this.buildMove(local, happening, run);
+  #buildMoves(local: number, inputId: number, run: NodeRun): Move[] {
+    const completeMove = this.buildMove(local, inputId, run);
     const before = this.states.item(local);
     if (completeMove.fault || completeMove.isEndless || !this.#mayCrash(this.nodes[before.nodeIndex] as NodeId))
       return [completeMove];
@@ -277,21 +279,21 @@ export class LocalStateGraph {
    * Builds the move for a complete run. `likely` is the expected target state, which is cheaper to compare with than to
    * serialize the new state.
    */
-  buildMove(local: number, happening: number, run: NodeRun, likely?: number): Move {
+  buildMove(local: number, inputId: number, run: NodeRun, likely?: number): Move {
     const { events, fault } = run;
-    const common = { from: local, happening, events };
-    if (fault) return { ...common, to: local, parcels: [], fault };
-    if (run.isEndless) return { ...common, to: local, parcels: [], isEndless: true };
-    const parcels = run.sent.flatMap((sent) => this.#internSent(this.states.item(local), sent));
-    const after = this.#stateAfter(local, happening, run);
+    const common = { from: local, inputId, events };
+    if (fault) return { ...common, to: local, messageIds: [], fault };
+    if (run.isEndless) return { ...common, to: local, messageIds: [], isEndless: true };
+    const messageIds = run.sent.flatMap((sent) => this.#internSent(this.states.item(local), sent));
+    const after = this.#stateAfter(local, inputId, run);
     return {
       to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after),
-      parcels,
+      messageIds,
       ...common,
     };
   }
 
-  #stateAfter(local: number, happening: number, run: NodeRun): LocalState {
+  #stateAfter(local: number, inputId: number, run: NodeRun): LocalState {
     const { nodeIndex, life, now, waiting: before } = this.states.item(local);
     const timers = [...run.timers].filter(this.mayFire);
     const after: LocalState = {
@@ -305,11 +307,11 @@ export class LocalStateGraph {
       waiting: null,
     };
     if (!run.isPending && run.rpcs.length === 0) return after;
-    const past = before ?? { told: [], happenings: [] };
+    const past = before ?? { told: [], inputIds: [] };
     const waiting: Suspension = {
-      contents: this.#contentsOf(local, happening),
+      contents: this.#contentsOf(local, inputId),
       told: [...past.told, ...run.inputs],
-      happenings: [...past.happenings, happening],
+      inputIds: [...past.inputIds, inputId],
       rpcs: run.rpcs,
     };
     return { ...after, waiting };
@@ -322,7 +324,7 @@ export class LocalStateGraph {
     return {
       ...completeMove,
       to: this.#idOf(crashedState(before, crashPoint.disk)),
-      parcels: sent,
+      messageIds: sent,
       events: [...run.events.slice(0, crashPoint.events), crash],
       afterEffects: crashPoint.effects,
     };
@@ -333,11 +335,11 @@ export class LocalStateGraph {
     const from = this.nodes[nodeIndex] as NodeId;
     if (sent.kind === 'request' && this.#isPassive(sent.to)) return [];
     if (sent.kind === 'request')
-      return [this.#parcelOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
-    const request = this.parcels.item(sent.request);
+      return [this.#messageIdOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
+    const request = this.envelopes.item(sent.request);
     if (request.kind !== 'request' || request.life < 0) return [];
     return [
-      this.#parcelOf({
+      this.#messageIdOf({
         kind: 'reply',
         from,
         to: request.from,
@@ -349,9 +351,9 @@ export class LocalStateGraph {
     ];
   }
 
-  #parcelOf(parcel: Parcel): number {
+  #messageIdOf(envelope: Envelope): number {
     // Messages from the model definition may not be frozen yet.
-    return this.parcels.idOf(canonicalText(parcel), () => frozenCopy(parcel));
+    return this.envelopes.idOf(canonicalText(envelope), () => frozenCopy(envelope));
   }
 
   #idOf(local: LocalState): number {
@@ -360,7 +362,7 @@ export class LocalStateGraph {
     const text = canonicalText({
       ...local,
       state: this.#withoutStaleFields(state),
-      waiting: waiting && [waiting.contents, waiting.happenings],
+      waiting: waiting && [waiting.contents, waiting.inputIds],
     });
     return this.states.idOf(text, () => local);
   }

@@ -29,7 +29,7 @@ export interface Suspension {
   /** The node's state when it was last idle. */
   readonly contents: StateCopy;
   readonly told: readonly StepInput[];
-  readonly happenings: readonly number[];
+  readonly inputIds: readonly number[];
   readonly rpcs: readonly Rpc[];
 }
 
@@ -45,27 +45,27 @@ export interface Request {
   readonly rpc: RequestId | undefined;
 }
 
-/** A message, reply or client request in flight. Equal parcels share one id. */
-export type Parcel =
+/** A message, reply or client request in flight. Equal messages share one id. */
+export type Envelope =
   | Request
   | (Omit<Request, 'kind'> & { readonly kind: 'reply'; readonly reply: unknown })
   | { readonly kind: 'client'; readonly to: NodeId; readonly message: unknown };
 
 /** An input to one node: a message arrival, a timer expiry, a start, a crash or a restart. */
-export type Happening =
-  | { readonly kind: 'arrive'; readonly parcel: number }
+export type NodeInput =
+  | { readonly kind: 'arrive'; readonly messageId: number }
   | { readonly kind: 'fire'; readonly timer: string }
   | { readonly kind: 'start' | 'crash' | 'restart' };
 
 /**
- * A local transition: the result of one happening in one local state. States, happenings and parcels are interned ids.
+ * A local transition: the result of one input in one local state. States, inputs and messages are interned ids.
  */
 export interface Move {
   readonly from: number;
-  readonly happening: number;
+  readonly inputId: number;
   readonly to: number;
   /** The messages sent, in order. */
-  readonly parcels: readonly number[];
+  readonly messageIds: readonly number[];
   readonly events: readonly TraceEvent[];
   /** Set if the node crashed after emitting this many effects. */
   readonly afterEffects?: number;

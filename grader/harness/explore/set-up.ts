@@ -27,7 +27,7 @@ export async function setUp(model: Model, locals: LocalStateGraph): Promise<Expl
     locals.nodes.map((id, nodeIndex) => locals.createUnstarted(nodeIndex, model.start?.[id] ?? {})),
   );
   const setup = new Setup(locals, unstarted);
-  for (const nodeIndex of unstarted.keys()) await setup.apply(nodeIndex, locals.happening({ kind: 'start' }));
+  for (const nodeIndex of unstarted.keys()) await setup.apply(nodeIndex, locals.inputIdOf({ kind: 'start' }));
   for (const step of model.setup ?? []) await setup.runStep(step);
   setup.advanceClocks(model.setupAgoMs ?? 0);
   return setup;
@@ -62,7 +62,7 @@ class Setup implements ExplorationStart {
     const graph = this.#graph;
     switch (step.do) {
       case 'fire':
-        return this.apply(this.#nodeIndexOf(step.node), graph.happening({ kind: 'fire', timer: step.timer }));
+        return this.apply(this.#nodeIndexOf(step.node), graph.inputIdOf({ kind: 'fire', timer: step.timer }));
       case 'ask':
         return this.apply(
           this.#nodeIndexOf(step.node),
@@ -72,7 +72,7 @@ class Setup implements ExplorationStart {
         return this.apply(this.#nodeIndexOf(step.to), graph.injection(step));
       case 'crash':
       case 'restart':
-        return this.apply(this.#nodeIndexOf(step.node), graph.happening({ kind: step.do }));
+        return this.apply(this.#nodeIndexOf(step.node), graph.inputIdOf({ kind: step.do }));
       case 'deliver':
         return this.#deliver(step.among ?? graph.nodes, step.until);
     }
@@ -88,27 +88,27 @@ class Setup implements ExplorationStart {
     for (let count = 0; count < MAX_DELIVERIES && !this.#hasFailed; count++) {
       if (until && conditionHolds(until, graph.states.item(this.locals[this.#nodeIndexOf(until.node)] as number).state))
         return;
-      const parcel = this.underWay.shift();
-      if (parcel === undefined) return;
-      const details = graph.parcels.item(parcel);
+      const messageId = this.underWay.shift();
+      if (messageId === undefined) return;
+      const details = graph.envelopes.item(messageId);
       const isLost = details.kind !== 'client' && !(among.includes(details.from) && among.includes(details.to));
       const nodeIndex = this.#nodeIndexOf(details.to);
-      if (!isLost && graph.canReceive(this.locals[nodeIndex] as number, parcel))
-        await this.apply(nodeIndex, graph.arrivalOf(parcel));
+      if (!isLost && graph.canReceive(this.locals[nodeIndex] as number, messageId))
+        await this.apply(nodeIndex, graph.arrivalOf(messageId));
     }
     this.underWay = [];
   }
 
-  /** Delivers an input event (`happening`) to a node and records the resulting transition. */
-  async apply(nodeIndex: number, happening: number): Promise<void> {
+  /** Delivers an input event to a node and records the resulting transition. */
+  async apply(nodeIndex: number, inputId: number): Promise<void> {
     if (this.#hasFailed) return;
     const local = this.locals[nodeIndex] as number;
-    if (!this.#graph.movesOf(local, happening)) await this.#graph.run([[local, happening]]);
-    const [completeMove] = this.#graph.movesOf(local, happening) as readonly [number];
+    if (!this.#graph.movesOf(local, inputId)) await this.#graph.run([[local, inputId]]);
+    const [completeMove] = this.#graph.movesOf(local, inputId) as readonly [number];
     const move = this.#graph.moves[completeMove] as Move;
     this.moves.push(completeMove);
     this.locals[nodeIndex] = move.to;
-    this.underWay.push(...move.parcels);
+    this.underWay.push(...move.messageIds);
     this.#hasFailed = move.fault !== undefined || move.isEndless === true;
   }
 

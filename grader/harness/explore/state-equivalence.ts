@@ -1,7 +1,7 @@
 import { canonicalText } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
-import { BudgetTracker, type Budget, type EnabledHappening } from './budget-tracker.ts';
+import { BudgetTracker, type Budget, type EnabledInput } from './budget-tracker.ts';
 import type { Move } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 
@@ -19,7 +19,7 @@ const MAX_REPLAYED_INPUTS = 12;
 interface Entry {
   readonly local: number;
   readonly page: number;
-  /** The ids of the input events ("happenings") already explored from this entry. */
+  /** The ids of the input events already explored from this entry. */
   readonly tried: Set<number>;
 }
 
@@ -29,8 +29,8 @@ export interface EquivalenceOptions {
   /** The nodes' local states after the setup. `underWay` lists the messages then in flight. */
   readonly start: readonly number[];
   readonly underWay: readonly number[];
-  /** The happenings enabled in a local state, other than arrivals of sent messages. */
-  readonly spontaneousIn: (local: number) => readonly EnabledHappening[];
+  /** The inputs enabled in a local state, other than arrivals of sent messages. */
+  readonly spontaneousIn: (local: number) => readonly EnabledInput[];
   /** The budgets charged for a mid-step crash: one list per model entry that allows it. */
   readonly crashesIn: (local: number) => readonly (readonly Budget[])[];
   /** Encodes the goals that a state satisfies. States with different labels are never merged. */
@@ -92,9 +92,9 @@ export class StateEquivalence {
   }
 
   /** Whether the message can have an effect in this state or a later one. */
-  isLive(local: number, parcel: number): boolean {
+  isLive(local: number, messageId: number): boolean {
     const found = this.#classes.get(local);
-    return found === undefined || (this.#live[found] as ReadonlySet<number>).has(parcel);
+    return found === undefined || (this.#live[found] as ReadonlySet<number>).has(messageId);
   }
 }
 
@@ -105,25 +105,25 @@ function nodeAndStatus({ states }: LocalStateGraph, local: number): readonly [nu
 
 /** A transition from a local state. Self-loops without observable effects are omitted. */
 interface Transition {
-  /** The id of the arriving message, or -1 for other happenings. */
-  readonly parcel: number;
-  readonly happening: number;
+  /** The id of the arriving message, or -1 for other inputs. */
+  readonly messageId: number;
+  readonly inputId: number;
   /** The interned id of its observable effects, or 0 for none. */
   readonly effect: number;
   readonly to: number;
 }
 
-/** Finds all states and messages (`parcels`) that are reachable when each node is explored alone. */
+/** Finds all states and messages that are reachable when each node is explored alone. */
 class Closure {
   readonly #options: EquivalenceOptions;
   readonly #budgets = new BudgetTracker();
   readonly #entries: Entry[] = [];
   readonly #seen = new Set<string>();
   readonly #reached = new Set<number>();
-  /** The happenings explored in each local state. */
+  /** The inputs explored in each local state. */
   readonly #tried = new Map<number, Set<number>>();
   /** The messages addressed to each node, by node index. */
-  readonly #parcels: number[][] = [];
+  readonly #messageIds: number[][] = [];
   readonly #known = new Set<number>();
   /** For each local state, the requests that may have been sent before it. Only replies to these can arrive. */
   readonly #sent = new Map<number, Set<number>>();
@@ -135,9 +135,9 @@ class Closure {
     this.#options = options;
     this.#effects.idOf('', () => null);
     for (const local of options.start) this.#enter(local, this.#budgets.start);
-    for (const parcel of options.underWay) {
-      this.#send(parcel);
-      this.#markSentInSetup(parcel);
+    for (const messageId of options.underWay) {
+      this.#send(messageId);
+      this.#markSentInSetup(messageId);
     }
   }
 
@@ -163,22 +163,22 @@ class Closure {
   transitionsFrom(local: number): readonly Transition[] {
     const { locals } = this.#options;
     const transitions: Transition[] = [];
-    for (const happening of this.#tried.get(local) ?? []) {
-      const details = locals.happenings.item(happening);
-      for (const move of locals.movesOf(local, happening) ?? []) {
-        const { to, parcels, events, fault, isEndless } = locals.moves[move] as Move;
+    for (const inputId of this.#tried.get(local) ?? []) {
+      const details = locals.inputs.item(inputId);
+      for (const move of locals.movesOf(local, inputId) ?? []) {
+        const { to, messageIds, events, fault, isEndless } = locals.moves[move] as Move;
         // Skip crashes that no budget allows.
         if (!this.#reached.has(to)) continue;
         const observable = events.filter(isObservable);
-        const isQuiet = parcels.length === 0 && observable.length === 0 && !fault && !isEndless;
+        const isQuiet = messageIds.length === 0 && observable.length === 0 && !fault && !isEndless;
         const effect = isQuiet
           ? 0
-          : this.#effects.idOf(canonicalText([parcels, observable, fault, isEndless]), () => null);
+          : this.#effects.idOf(canonicalText([messageIds, observable, fault, isEndless]), () => null);
         if (effect !== 0 || to !== local)
-          transitions.push({ parcel: details.kind === 'arrive' ? details.parcel : -1, happening, effect, to });
+          transitions.push({ messageId: details.kind === 'arrive' ? details.messageId : -1, inputId, effect, to });
       }
     }
-    return transitions.sort((a, b) => a.happening - b.happening);
+    return transitions.sort((a, b) => a.inputId - b.inputId);
   }
 
   #nodeIndexOf(local: number): number {
@@ -195,42 +195,41 @@ class Closure {
     this.#entries.push({ local, page: usage, tried: new Set() });
   }
 
-  #send(parcel: number): void {
-    if (this.#known.has(parcel)) return;
-    this.#known.add(parcel);
+  #send(messageId: number): void {
+    if (this.#known.has(messageId)) return;
+    this.#known.add(messageId);
     const { locals } = this.#options;
-    (this.#parcels[locals.nodes.indexOf(locals.parcels.item(parcel).to)] ??= []).push(parcel);
+    (this.#messageIds[locals.nodes.indexOf(locals.envelopes.item(messageId).to)] ??= []).push(messageId);
   }
 
-  /** The enabled happenings not yet explored from this entry, each with the resulting budget usage. */
-  #untried({ local, page, tried }: Entry): readonly (readonly [happening: number, page: number])[] {
+  /** The enabled inputs not yet explored from this entry, each with the resulting budget usage. */
+  #untried({ local, page, tried }: Entry): readonly (readonly [inputId: number, page: number])[] {
     const { locals, spontaneousIn } = this.#options;
     const found: (readonly [number, number])[] = [];
-    for (const parcel of this.#parcels[this.#nodeIndexOf(local)] ?? []) {
-      const happening = locals.arrivalOf(parcel);
-      if (!tried.has(happening) && this.#canReceive(local, parcel)) found.push([happening, page]);
+    for (const messageId of this.#messageIds[this.#nodeIndexOf(local)] ?? []) {
+      const inputId = locals.arrivalOf(messageId);
+      if (!tried.has(inputId) && this.#canReceive(local, messageId)) found.push([inputId, page]);
     }
     for (const enabled of spontaneousIn(local)) {
-      const next = tried.has(enabled.happening) ? -1 : this.#charge(page, enabled.counts);
-      if (next >= 0) found.push([enabled.happening, next]);
+      const next = tried.has(enabled.inputId) ? -1 : this.#charge(page, enabled.counts);
+      if (next >= 0) found.push([enabled.inputId, next]);
     }
     return found;
   }
 
-  #canReceive(local: number, parcel: number): boolean {
+  #canReceive(local: number, messageId: number): boolean {
     const { locals } = this.#options;
-    if (!locals.canReceive(local, parcel)) return false;
-    const request = locals.requestOf(parcel);
+    if (!locals.canReceive(local, messageId)) return false;
+    const request = locals.requestOf(messageId);
     return request === undefined || (this.#sent.get(local)?.has(request) ?? false);
   }
 
-  #missing(): (readonly [local: number, happening: number])[] {
+  #missing(): (readonly [local: number, inputId: number])[] {
     const { locals } = this.#options;
     const wanted = new Map<string, readonly [number, number]>();
     for (const entry of this.#entries) {
-      for (const [happening] of this.#untried(entry)) {
-        if (!locals.movesOf(entry.local, happening))
-          wanted.set(`${entry.local} ${happening}`, [entry.local, happening]);
+      for (const [inputId] of this.#untried(entry)) {
+        if (!locals.movesOf(entry.local, inputId)) wanted.set(`${entry.local} ${inputId}`, [entry.local, inputId]);
       }
     }
     return [...wanted.values()];
@@ -240,11 +239,11 @@ class Closure {
   #advance(): boolean {
     let hasGrown = false;
     for (const entry of this.#entries.slice()) {
-      for (const [happening, usage] of this.#untried(entry)) {
-        if (!this.#options.locals.movesOf(entry.local, happening)) continue;
-        entry.tried.add(happening);
-        this.#tried.set(entry.local, (this.#tried.get(entry.local) ?? new Set()).add(happening));
-        this.#take(entry.local, happening, usage);
+      for (const [inputId, usage] of this.#untried(entry)) {
+        if (!this.#options.locals.movesOf(entry.local, inputId)) continue;
+        entry.tried.add(inputId);
+        this.#tried.set(entry.local, (this.#tried.get(entry.local) ?? new Set()).add(inputId));
+        this.#take(entry.local, inputId, usage);
         hasGrown = true;
       }
     }
@@ -256,43 +255,43 @@ class Closure {
     return this.#budgets.spend(usage, this.#budgets.cost(counts));
   }
 
-  #take(local: number, happening: number, usage: number): void {
+  #take(local: number, inputId: number, usage: number): void {
     const { locals, crashesIn } = this.#options;
-    for (const move of locals.movesOf(local, happening) ?? []) {
-      const { to, parcels, afterEffects } = locals.moves[move] as Move;
+    for (const move of locals.movesOf(local, inputId) ?? []) {
+      const { to, messageIds, afterEffects } = locals.moves[move] as Move;
       const crashes = afterEffects === undefined ? [[]] : crashesIn(local);
       for (const counts of crashes) {
         const next = this.#charge(usage, counts);
         if (next >= 0) this.#enter(to, next);
       }
-      this.#propagateSent(local, to, parcels);
-      for (const parcel of parcels) this.#send(parcel);
+      this.#propagateSent(local, to, messageIds);
+      for (const messageId of messageIds) this.#send(messageId);
     }
   }
 
   /** For a message in flight after the setup, marks it (or the request that it answers) as sent. */
-  #markSentInSetup(parcel: number): void {
+  #markSentInSetup(messageId: number): void {
     const { locals, start } = this.#options;
-    const details = locals.parcels.item(parcel);
+    const details = locals.envelopes.item(messageId);
     if (details.kind === 'client') return;
     const [sender, request] =
-      details.kind === 'reply' ? [details.to, locals.requestOf(parcel)] : [details.from, parcel];
+      details.kind === 'reply' ? [details.to, locals.requestOf(messageId)] : [details.from, messageId];
     const local = start[locals.nodes.indexOf(sender)];
     if (local !== undefined && request !== undefined)
       this.#sent.set(local, (this.#sent.get(local) ?? new Set()).add(request));
   }
 
   /** Propagates the messages sent before and during a step to all later states. */
-  #propagateSent(from: number, to: number, parcels: readonly number[]): void {
+  #propagateSent(from: number, to: number, messageIds: readonly number[]): void {
     this.#successors.set(from, (this.#successors.get(from) ?? new Set()).add(to));
-    const worklist = [[to, [...(this.#sent.get(from) ?? []), ...parcels]] as const];
+    const worklist = [[to, [...(this.#sent.get(from) ?? []), ...messageIds]] as const];
     for (let item = worklist.pop(); item; item = worklist.pop()) {
       const [local, inherited] = item;
       const known = this.#sent.get(local) ?? new Set();
       this.#sent.set(local, known);
-      const added = inherited.filter((parcel) => !known.has(parcel));
+      const added = inherited.filter((messageId) => !known.has(messageId));
       if (added.length === 0) continue;
-      for (const parcel of added) known.add(parcel);
+      for (const messageId of added) known.add(messageId);
       for (const next of this.#successors.get(local) ?? []) worklist.push([next, added] as const);
     }
   }
@@ -314,9 +313,9 @@ function refinePartition(
     const before = classes;
     const signature = (local: number): string => {
       const classId = before.get(local) as number;
-      const steps = (transitions.get(local) ?? []).flatMap(({ happening, effect, to }) => {
+      const steps = (transitions.get(local) ?? []).flatMap(({ inputId, effect, to }) => {
         const next = before.get(to) as number;
-        return effect === 0 && next === classId ? [] : [`${happening}:${effect}:${next}`];
+        return effect === 0 && next === classId ? [] : [`${inputId}:${effect}:${next}`];
       });
       return `${classId}|${steps.join()}`;
     };
@@ -343,13 +342,13 @@ function findLiveMessages(
       .map(({ to, ...transition }) => ({ ...transition, next: classes.get(to) as number }))
       .filter(({ effect, next }) => effect !== 0 || next !== classId),
   );
-  const live = steps.map((list) => new Set(list.flatMap(({ parcel }) => (parcel >= 0 ? [parcel] : []))));
+  const live = steps.map((list) => new Set(list.flatMap(({ messageId }) => (messageId >= 0 ? [messageId] : []))));
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const [classId, list] of steps.entries()) {
       const liveHere = live[classId] as Set<number>;
       const before = liveHere.size;
-      for (const { next } of list) for (const parcel of live[next] as Set<number>) liveHere.add(parcel);
+      for (const { next } of list) for (const messageId of live[next] as Set<number>) liveHere.add(messageId);
       if (liveHere.size > before) hasGrown = true;
     }
   }

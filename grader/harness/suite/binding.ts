@@ -34,7 +34,7 @@ export interface SuiteBinding {
    */
   readonly own?: Readonly<Record<string, LearnerPart>>;
   /** Executes the submission. Defaults to a host in this process. */
-  readonly holder?: CodeHost;
+  readonly submissionHost?: CodeHost;
   /** Executes the reference solutions instead of the learner's code. Defaults to a host in this process. */
   readonly reference?: CodeHost;
   /** Executes trials: reruns in which the reference solution handles selected calls, to find the faulty function. */

@@ -49,11 +49,11 @@ interface FailedOutcome {
 }
 
 /**
- * The hosts that execute the submission (`holder`), the reference solution, and trials (`onTrial`): reruns that mix the
+ * The hosts that execute the submission, the reference solution, and trials (`onTrial`): reruns that mix the
  * two to find the faulty function.
  */
 export interface SessionHosts {
-  readonly holder: CodeHost;
+  readonly submissionHost: CodeHost;
   readonly reference?: CodeHost | undefined;
   readonly onTrial?: CodeHost | undefined;
 }
@@ -111,10 +111,10 @@ export class Session {
   /** The seed of the generated case that is running. */
   #caseSeed: number | undefined;
 
-  constructor(binding: SuiteBinding, { holder, reference, onTrial }: SessionHosts) {
+  constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SessionHosts) {
     this.binding = binding;
     this.#earlyChecker = new EarlyChecker(binding);
-    this.#host = this.#monitor(holder);
+    this.#host = this.#monitor(submissionHost);
     this.#reference = reference && this.#monitor(reference);
     this.#trialHost = onTrial && this.#monitor(onTrial);
   }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
-import type { Parcel } from '../../harness/cluster/fleet-environment.ts';
+import type { Envelope } from '../../harness/cluster/fleet-environment.ts';
 import type { NextStep } from '../../harness/cluster/next-steps.ts';
 import { StepwiseRun } from '../../harness/cluster/replay.ts';
 import type { Choice } from '../../harness/cluster/schedule.ts';
@@ -50,7 +50,7 @@ export interface Drawing<State> {
   /** The nodes to draw, with their headings. Messages of other nodes are left out. */
   readonly columns: Readonly<Record<NodeId, string>>;
   /** Returns an arrow's label, undefined for the default label, or null to leave the message out. */
-  readonly label?: (parcel: Parcel) => string | null | undefined;
+  readonly label?: (envelope: Envelope) => string | null | undefined;
   /** Summarizes a node's state. The summary is drawn at the start and whenever it changes. */
   readonly summary?: (state: State, node: NodeId) => string | undefined;
 }
@@ -102,8 +102,8 @@ export class LessonRun<State> {
   }
 
   /** The messages that were sent and neither delivered nor lost, oldest first. */
-  inFlight(filter: MessageFilter = {}): readonly Parcel[] {
-    return matchingParcels(this.#run.next(), filter);
+  inFlight(filter: MessageFilter = {}): readonly Envelope[] {
+    return matchingEnvelopes(this.#run.next(), filter);
   }
 
   state(node: NodeId): State {
@@ -156,11 +156,11 @@ export class LessonRun<State> {
   }
 
   /** Delivers the oldest matching message, or a given one, which may have been delivered before. */
-  async deliver(selection: MessageFilter | Parcel): Promise<Parcel> {
-    const parcel = 'name' in selection ? selection : this.#oldest(selection);
-    this.#drawMessage(parcel, false);
-    await this.play({ do: 'deliver', ...parcel.name });
-    return parcel;
+  async deliver(selection: MessageFilter | Envelope): Promise<Envelope> {
+    const envelope = 'name' in selection ? selection : this.#oldest(selection);
+    this.#drawMessage(envelope, false);
+    await this.play({ do: 'deliver', ...envelope.name });
+    return envelope;
   }
 
   /** Delivers matching messages, including those that they cause, until none is left. */
@@ -170,9 +170,9 @@ export class LessonRun<State> {
 
   /** Drops all matching messages. */
   async lose(filter: MessageFilter = {}): Promise<void> {
-    for (const parcel of this.inFlight(filter)) {
-      this.#drawMessage(parcel, true);
-      await this.play({ do: 'lose', ...parcel.name });
+    for (const envelope of this.inFlight(filter)) {
+      this.#drawMessage(envelope, true);
+      await this.play({ do: 'lose', ...envelope.name });
     }
   }
 
@@ -195,17 +195,17 @@ export class LessonRun<State> {
     return sequenceFigure(title, columns, this.#rows);
   }
 
-  #oldest(filter: MessageFilter): Parcel {
-    const [parcel] = this.inFlight(filter);
-    if (parcel) return parcel;
+  #oldest(filter: MessageFilter): Envelope {
+    const [envelope] = this.inFlight(filter);
+    if (envelope) return envelope;
     const others = this.inFlight().map(({ from, to, label }) => `${from} → ${to} ${label}`);
     throw new Error(`No message matches ${JSON.stringify(filter)}. In flight: ${others.join(', ') || 'none'}.`);
   }
 
-  #drawMessage(parcel: Parcel, isLost: boolean): void {
-    const { from, to, message, reply } = parcel;
+  #drawMessage(envelope: Envelope, isLost: boolean): void {
+    const { from, to, message, reply } = envelope;
     const { columns, label } = this.#drawing;
-    const custom = from in columns && to in columns ? label?.(parcel) : null;
+    const custom = from in columns && to in columns ? label?.(envelope) : null;
     if (custom === null) return;
     const text =
       custom ?? (reply ? replyLabelOf(message, reply.value) : labelOf(message, new ValueNames(this.events).nameOf));
@@ -222,9 +222,9 @@ export class LessonRun<State> {
   }
 }
 
-function matchingParcels(steps: readonly NextStep[], filter: MessageFilter): readonly Parcel[] {
+function matchingEnvelopes(steps: readonly NextStep[], filter: MessageFilter): readonly Envelope[] {
   return steps
-    .flatMap(({ parcel }) => parcel ?? [])
+    .flatMap(({ envelope }) => envelope ?? [])
     .filter(({ from, to, message, reply }) => {
       const facts = { from, to, type: message.type, isReply: reply !== undefined };
       const { among = [from, to], ...wanted } = filter;

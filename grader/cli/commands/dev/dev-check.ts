@@ -66,7 +66,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
       try {
-        finish(await check(session, args.tasks.map(String), { ...args, holder: args.host }, folder));
+        finish(await check(session, args.tasks.map(String), args, folder));
       } finally {
         rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
       }
@@ -94,7 +94,7 @@ type CheckFindings = Omit<CheckReport, 'wallMs'>;
 
 interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   /** The value of `--host`: where the graded code runs. */
-  readonly holder: CodeHostKind | 'both';
+  readonly host: CodeHostKind | 'both';
   readonly brief: boolean;
   readonly signals: boolean;
 }
@@ -102,7 +102,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
 async function check(
   session: Session,
   selectors: readonly string[],
-  { holder, brief, signals, ...args }: CheckArguments,
+  { host, brief, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
@@ -116,9 +116,8 @@ async function check(
   const all = await prepareCheck(root, tasks, folder, options.firstSeed);
   const prepared = brief ? { ...all, tasks: all.tasks.map(selectBriefVariants) } : all;
   const hosts = new Map<CodeHostKind, HostCommand | undefined>();
-  if (holder !== 'isolated') hosts.set('realm', undefined);
-  if (holder !== 'realm')
-    hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
+  if (host !== 'isolated') hosts.set('realm', undefined);
+  if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
   const { diagnosed = [], ...findings } = await checkVariants(session, prepared, options, hosts);
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
@@ -141,10 +140,10 @@ async function checkVariants(
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
-  for (const [holder, host] of hosts) {
-    const { judged, ...outcome } = await gradeVariants(session, prepared, variants, options, host);
+  for (const [kind, isolation] of hosts) {
+    const { judged, ...outcome } = await gradeVariants(session, prepared, variants, options, isolation);
     if (!judged) return { tasks, problems, variants: variants.length, ...outcome };
-    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, holder, judged)));
+    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, judged)));
     if (first) problems.push(...findHostDifferences(first, judged));
     first = judged;
   }
@@ -187,11 +186,11 @@ async function gradeVariants(
   return { interrupted: false, judged: await diagnoseVariants(session.root, variants, run, mistakes) };
 }
 
-function checkOf({ id, manifest }: Task, holder: CodeHostKind, judged: readonly GradedVariant[]): TaskCheck {
+function checkOf({ id, manifest }: Task, host: CodeHostKind, judged: readonly GradedVariant[]): TaskCheck {
   return checkTask({
     task: id,
     title: manifest.title,
-    holder,
+    host,
     reaches: manifest.reaches ?? [],
     graded: judged.filter(({ variant }) => variant.task.id === id),
   });

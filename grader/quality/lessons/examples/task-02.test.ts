@@ -47,8 +47,8 @@ test('a follower that always truncates loses a committed entry', async () => {
     },
     summary: ({ role, log, commitIndex }) => (role === 'leader' ? `commitIndex ${commitIndex}` : `has ${listOf(log)}`),
   });
-  for (const parcel of run.inFlight({ to: 'S2' }).toReversed()) {
-    await run.deliver(parcel);
+  for (const envelope of run.inFlight({ to: 'S2' }).toReversed()) {
+    await run.deliver(envelope);
     if (run.state('S1').commitIndex === 0) await run.deliver({ from: 'S2' });
   }
   expect(run.state('S1').commitIndex).toBe(2);

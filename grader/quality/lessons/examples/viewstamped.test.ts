@@ -43,8 +43,8 @@ test('the log from the later view beats the longer log', async () => {
 
   run.startDrawing({
     columns: { S1: 'S1', S3: 'S3, primary of view 2' },
-    label: (parcel) => {
-      const message = parcel.message as VrMessage;
+    label: (envelope) => {
+      const message = envelope.message as VrMessage;
       if (message.type === 'StartViewChange') return `StartViewChange, view ${message.view}`;
       if (message.type === 'StartView') return `StartView, log ${keysOf(message.log)}`;
       return message.type === 'DoViewChange'
@@ -84,8 +84,8 @@ test('a recovery waits for the primary of the latest view', async () => {
 
   run.startDrawing({
     columns: { S1: 'S1\nold primary', S2: 'S2\nprimary', S3: 'S3', S4: 'S4', S5: 'S5' },
-    label: (parcel) => {
-      const message = parcel.message as VrMessage;
+    label: (envelope) => {
+      const message = envelope.message as VrMessage;
       if (message.type !== 'RecoveryResponse') return message.type;
       return `view ${message.view}${message.log ? `, log ${keysOf(message.log)}` : ''}`;
     },
