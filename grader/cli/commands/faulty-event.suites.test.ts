@@ -76,7 +76,9 @@ test.each(cases)(
     const event = failure?.faultyEvent;
     expect(event).toBeDefined();
     expect(out).toMatch(new RegExp(`▶ +#${event} `));
-    expect(diagram && markedIn(diagram)).toBe(event);
+    // The report draws only the tail of a long run.
+    const firstDrawn = diagram?.moments.find(({ number }) => number !== undefined)?.number ?? 0;
+    expect(diagram && markedIn(diagram)).toBe(firstDrawn <= (event ?? 0) ? event : undefined);
     expect(diagramsIn('report.html')).toContainEqual(diagram);
 
     const replay = await grade('replay', task, '--html', 'replay.html', ...flags);
