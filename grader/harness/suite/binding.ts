@@ -1,6 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
-import type { CodeHost, Instance } from './code-host.ts';
-import type { CaseLog } from './lines/case-log.ts';
+import type { CodeHost, Instance } from '../cluster/code-host.ts';
+import type { CaseLog } from '../localize/lines/case-log.ts';
 import type { TestLine } from './outcome.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
@@ -34,7 +34,7 @@ export interface SuiteBinding {
    */
   readonly own?: Readonly<Record<string, LearnerPart>>;
   /** Executes the submission. Defaults to a host in this process. */
-  readonly holder?: CodeHost;
+  readonly submissionHost?: CodeHost;
   /** Executes the reference solutions instead of the learner's code. Defaults to a host in this process. */
   readonly reference?: CodeHost;
   /** Executes trials: reruns in which the reference solution handles selected calls, to find the faulty function. */

@@ -9,13 +9,13 @@ import { digestOf } from '../trace/trace.ts';
 import { buildScenes } from '../transcript/scenes.ts';
 import { formatTranscript } from '../transcript/transcript.ts';
 import { learnerFilesOf, type SuiteBinding, type SuiteOptions } from './binding.ts';
-import { findCause } from './cause/find-cause.ts';
-import type { Reproducer } from './cause/trials.ts';
-import type { CodeHost, Instance } from './code-host.ts';
+import { findCause } from '../localize/cause/find-cause.ts';
+import type { Reproducer } from '../localize/cause/trials.ts';
+import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
-import type { LoggedRow } from './lines/case-log.ts';
+import type { LoggedRow } from '../localize/lines/case-log.ts';
 import { MonitoredCodeHost } from './monitored-code-host.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
@@ -49,11 +49,11 @@ interface FailedOutcome {
 }
 
 /**
- * The hosts that execute the submission (`holder`), the reference solution, and trials (`onTrial`): reruns that mix the
+ * The hosts that execute the submission, the reference solution, and trials (`onTrial`): reruns that mix the
  * two to find the faulty function.
  */
 export interface SessionHosts {
-  readonly holder: CodeHost;
+  readonly submissionHost: CodeHost;
   readonly reference?: CodeHost | undefined;
   readonly onTrial?: CodeHost | undefined;
 }
@@ -111,10 +111,10 @@ export class Session {
   /** The seed of the generated case that is running. */
   #caseSeed: number | undefined;
 
-  constructor(binding: SuiteBinding, { holder, reference, onTrial }: SessionHosts) {
+  constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SessionHosts) {
     this.binding = binding;
     this.#earlyChecker = new EarlyChecker(binding);
-    this.#host = this.#monitor(holder);
+    this.#host = this.#monitor(submissionHost);
     this.#reference = reference && this.#monitor(reference);
     this.#trialHost = onTrial && this.#monitor(onTrial);
   }

@@ -1,0 +1,326 @@
+import { formatTrigger } from '../../transcript/transcript.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
+import { firstDifference, matchesReference } from './compare-steps.ts';
+import { findFaultyTurn } from '../faulty-event.ts';
+import { findHarmfulWait } from './find-wait.ts';
+import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
+import {
+  CALLS_MAX,
+  Trials,
+  WORK_MAX,
+  type Reproducer,
+  type RerunOutcome,
+  type FunctionGroup,
+  type TrialResult,
+} from './trials.ts';
+import type { TrialCall, ExtraHandlerCall } from './trial-code-host.ts';
+
+/** A whole test also repeats the suite's own work, which the budget doesn't count, so fewer of its calls are tried. */
+const WHOLE_TEST_CALLS_MAX = 4;
+
+interface CauseSearchOptions {
+  /** Groups of functions that must be replaced with the reference solution's as a whole. */
+  readonly together?: readonly FunctionGroup[] | undefined;
+  /** Other runs of the same scenario, which may show the same failure. */
+  readonly elsewhere?: readonly Reproducer[];
+}
+
+/**
+ * Finds the call that makes a run or table-test row fail, by trials: reruns with some of the submission replaced by the
+ * reference solution.
+ * 1. Find the function that causes the same failure when all others are the reference's.
+ * 2. Find the last call of that function whose replacement fixes the failure.
+ *
+ * The last is chosen because a later call can compensate for an earlier one. Returns undefined if the result is
+ * inconclusive, because a wrong hint is worse than none. Limitation: if one function writes bad private data and
+ * another reads it, either may be blamed.
+ */
+export async function findCause(
+  host: CodeHost,
+  reproduce: Reproducer,
+  options: CauseSearchOptions = {},
+): Promise<CauseSearchResult | undefined> {
+  const trials = new Trials(host, reproduce);
+  const failed = await trials.run({});
+  const found = await searchForCause(trials, new Trials(host, reproduce), failed, options);
+  const faultyEvent = found && findFaultyTurn(found.cause, failed.attempt)?.faultyEvent;
+  return found && { ...found, ...(faultyEvent !== undefined && { faultyEvent }) };
+}
+
+/** `waitTrials` gives the search for a harmful wait a budget of its own. */
+async function searchForCause(
+  trials: Trials,
+  waitTrials: Trials,
+  failed: TrialResult,
+  { together = [], elsewhere = [] }: CauseSearchOptions,
+): Promise<CauseSearchResult | undefined> {
+  const { failure } = failed.attempt;
+  if (failure === undefined) return undefined;
+  const harmfulWait = await waitTrials.withinBudget(() => findHarmfulWait(waitTrials, failed, elsewhere));
+  if (harmfulWait) return harmfulWait;
+  const called = calledGroups(failed.calls, together);
+  // Give up unless the budget allows at least one trial per group.
+  if (trials.work * (called.length + 1) > WORK_MAX) return undefined;
+  const minimal = await findMinimalFailingGroups(trials, failure, called);
+  const culprits = minimal.areSure
+    ? minimal
+    : ((await trials.withinBudget(() => isolateInOtherRuns(trials, failure, minimal, elsewhere))) ?? minimal);
+  const found = await findFaultyCall(trials, failed, culprits, together);
+  if (found && (arisesInExtraHandler(failed, found) || (await triggersExtraHandler(trials, failed, called, found))))
+    return undefined;
+  const isAlone = culprits.areSure && culprits.groups.length === 1;
+  return found && isAlone ? { ...found, cause: { ...found.cause, isAlone } } : found;
+}
+
+/**
+ * Whether replacing the suspect also stops calls to a handler that the reference lacks (`ownCalls`), such as `onTimer`.
+ * If so, the bug could equally be in that handler.
+ */
+async function triggersExtraHandler(
+  trials: Trials,
+  { ownCalls }: TrialResult,
+  called: readonly FunctionGroup[],
+  { cause }: CauseSearchResult,
+): Promise<boolean> {
+  if (ownCalls.length === 0) return false;
+  const without = await trials.runWithOnly(called.filter((group) => !group.includes(cause.function)));
+  const stillCalled = new Set(without.ownCalls.map((call) => call.function));
+  return ownCalls.some((call) => !stillCalled.has(call.function));
+}
+
+/**
+ * Whether the difference arises in a handler that the reference lacks, such as `onRequest`. Replacing the suspect may
+ * merely have disabled that handler, which can't read the reference's private data.
+ */
+function arisesInExtraHandler({ calls, ownCalls }: TrialResult, { cause }: CauseSearchResult): boolean {
+  const isAtCauseEvent = ({ during }: ExtraHandlerCall): boolean =>
+    during !== undefined && formatTrigger(during.node, during.event) === cause.event;
+  return (
+    ownCalls.some(isAtCauseEvent) && !calls.some((call) => call.function === cause.function && isAtCauseEvent(call))
+  );
+}
+
+/** Finds the faulty call among the suspected functions or, failing that, just the function. */
+async function findFaultyCall(
+  trials: Trials,
+  failed: TrialResult,
+  { groups, areSure }: Suspects,
+  together: readonly FunctionGroup[],
+): Promise<CauseSearchResult | undefined> {
+  const fromSubmission = groups.flat();
+  const alone = await trials.runWithOnly(groups);
+  const suspects = (await findInnermostGroups(trials, groups)).flat();
+  const [only, ...rest] = suspects;
+  // Several suspects share private data. In a table test, blame the first whose visible behaviour differs from the
+  // reference's.
+  const { attempt: reference } = await trials.runWithOnly([]);
+  const divergence = rest.length > 0 ? findFirstDivergentCall(failed, reference, suspects) : undefined;
+  if (divergence) return divergence;
+  const findFixIn = (among: readonly string[]): Promise<CauseSearchResult | undefined> => {
+    const functions = among.filter((name) => !together.flat().includes(name));
+    const searchInSubmission = (): Promise<CauseSearchResult | undefined> =>
+      findLastFixingCall(trials, failed, { functions, areSure, reference, failed: failed.attempt });
+    const searchInReference = (): Promise<CauseSearchResult | undefined> =>
+      findLastFixingCall(trials, alone, { functions, own: fromSubmission, areSure, reference, failed: failed.attempt });
+    // A lone suspect is best tested among reference functions. Several suspects may share data that the reference can't
+    // read.
+    const [first, second] =
+      groups.length === 1 ? [searchInReference, searchInSubmission] : [searchInSubmission, searchInReference];
+    return trials.withinBudget(async () => (await first()) ?? second());
+  };
+  // The callee may be correct and merely use a format that the reference lacks, so try its callers too.
+  const callers = fromSubmission.filter((name) => !suspects.includes(name));
+  const found =
+    (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
+  const last = failed.attempt.isError
+    ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
+    : undefined;
+  const name = areSure && rest.length === 0 ? only : last;
+  return found ?? (name === undefined ? undefined : { cause: { function: name } });
+}
+
+/** Returns the groups of the functions that were called, ordered by their last call. */
+function calledGroups(calls: readonly TrialCall[], together: readonly FunctionGroup[]): readonly FunctionGroup[] {
+  const inOrder = [...new Set(calls.toReversed().map((call) => call.function))].toReversed();
+  const groupOf = (name: string): FunctionGroup => together.find((group) => group.includes(name)) ?? [name];
+  return inOrder.filter((name, i) => !inOrder.slice(i + 1).some((later) => groupOf(name).includes(later))).map(groupOf);
+}
+
+interface Suspects {
+  readonly groups: readonly FunctionGroup[];
+  /**
+   * Whether each group causes the failure on its own. Otherwise one may be correct and only needed to read another's
+   * private data.
+   */
+  readonly areSure: boolean;
+}
+
+/**
+ * Finds the groups that cause the failure when all other functions are the reference's. If none does, some must share
+ * private data: groups are then replaced one at a time while the failure persists, the most recently called last.
+ */
+async function findMinimalFailingGroups(
+  trials: Trials,
+  failure: string,
+  groups: readonly FunctionGroup[],
+): Promise<Suspects> {
+  const failsWith = async (fromSubmission: readonly FunctionGroup[]): Promise<boolean> =>
+    (await trials.runWithOnly(fromSubmission)).attempt.failure === failure;
+  // If the reference fails too, for example on ballots in the submission's format, testing groups alone proves nothing.
+  if (await failsWith([])) return { groups, areSure: groups.length === 1 };
+  const culprits: FunctionGroup[] = [];
+  for (const group of groups) if (await failsWith([group])) culprits.push(group);
+  if (culprits.length > 0)
+    return {
+      groups: (await trials.withinBudget(() => findSoleFixingGroup(trials, groups, culprits))) ?? culprits,
+      areSure: true,
+    };
+  let remaining = groups;
+  for (const group of groups) {
+    const others = remaining.filter((other) => other !== group);
+    if (others.length > 1 && (await failsWith(others))) remaining = others;
+  }
+  return { groups: remaining, areSure: false };
+}
+
+/**
+ * Looks for a group that fails alone in other runs of the scenario, since shrinking may have removed the evidence. The
+ * submission must also pass with just that group replaced; otherwise the group may only be incompatible with the
+ * reference.
+ */
+async function isolateInOtherRuns(
+  trials: Trials,
+  failure: string,
+  { groups }: Suspects,
+  otherRuns: readonly Reproducer[],
+): Promise<Suspects | undefined> {
+  for (const reproduce of otherRuns) {
+    const failureWith = async (fromSubmission: readonly FunctionGroup[]): Promise<string | undefined> =>
+      (await trials.run({ own: fromSubmission.flat() }, reproduce)).attempt.failure;
+    if ((await failureWith([])) === failure || (await failureWith(groups)) !== failure) continue;
+    const culprits: FunctionGroup[] = [];
+    for (const group of groups) {
+      if (
+        (await failureWith([group])) === failure &&
+        (await failureWith(groups.filter((other) => other !== group))) === undefined
+      )
+        culprits.push(group);
+    }
+    if (culprits.length > 0) return { groups: culprits, areSure: true };
+  }
+  return undefined;
+}
+
+/**
+ * Returns the one group whose replacement fixes the submission. If it is not among `culprits`, the groups that fail
+ * alone, then those are merely incompatible with the reference.
+ */
+async function findSoleFixingGroup(
+  trials: Trials,
+  groups: readonly FunctionGroup[],
+  culprits: readonly FunctionGroup[],
+): Promise<readonly FunctionGroup[] | undefined> {
+  const isFixedWithout = async (group: FunctionGroup): Promise<boolean> =>
+    (await trials.runWithOnly(groups.filter((other) => other !== group))).attempt.failure === undefined;
+  for (const group of culprits) if (await isFixedWithout(group)) return [group];
+  const others: FunctionGroup[] = [];
+  for (const group of groups) if (!culprits.includes(group) && (await isFixedWithout(group))) others.push(group);
+  // If several replacements help, the failure is too fragile to be evidence.
+  return others.length === 1 ? others : undefined;
+}
+
+/**
+ * Returns the groups that call none of the others. A group counts as a caller if replacing it stops all calls to
+ * another.
+ */
+async function findInnermostGroups(
+  trials: Trials,
+  groups: readonly FunctionGroup[],
+): Promise<readonly FunctionGroup[]> {
+  if (groups.length < 2) return groups;
+  const without = new Map<FunctionGroup, TrialResult>();
+  for (const group of groups) without.set(group, await trials.runWithOnly(groups.filter((other) => other !== group)));
+  const isCalledBy = (group: FunctionGroup, caller: FunctionGroup): boolean => {
+    const result = without.get(caller);
+    // After an error, the run may simply have ended before the other group was called.
+    return (
+      caller !== group &&
+      result !== undefined &&
+      !result.attempt.isError &&
+      !result.calls.some((call) => group.includes(call.function))
+    );
+  };
+  const inner = groups.filter((caller) => !groups.some((group) => isCalledBy(group, caller)));
+  // With mutual calls there is no innermost group.
+  return inner.length > 0 ? inner : groups;
+}
+
+/** Returns the first call of a table-test row that differs from the reference's, if it is a call of a suspect. */
+function findFirstDivergentCall(
+  { attempt }: TrialResult,
+  reference: RerunOutcome,
+  suspects: readonly string[],
+): CauseSearchResult | undefined {
+  if (reference.failure !== undefined) return undefined;
+  const difference =
+    firstDifference(attempt.steps, reference.steps, { inSubstance: true }) ??
+    firstDifference(attempt.steps, reference.steps);
+  const name = suspects.find((one) => one === difference?.function);
+  return difference && name !== undefined ? { cause: { ...toCauseFields(difference), function: name } } : undefined;
+}
+
+/**
+ * Blames a sole suspect if replacing all its calls fixes the failure. Covers functions that are wrong in several calls.
+ */
+async function findFixingFunction(
+  trials: Trials,
+  groups: readonly FunctionGroup[],
+  [only, ...rest]: readonly string[],
+): Promise<CauseSearchResult | undefined> {
+  if (only === undefined || rest.length > 0) return undefined;
+  const { attempt } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
+  return attempt.failure === undefined ? { cause: { function: only } } : undefined;
+}
+
+/** Whether the run is a liveness failure that is too long to rerun for each suspect call within the budget. */
+function isLongStall({ run }: RerunOutcome): boolean {
+  return run?.broken?.isInvariant === false && run.handled * CALLS_MAX > WORK_MAX;
+}
+
+interface CallSearch {
+  readonly functions: readonly string[];
+  /** The functions that keep the submission's code. Defaults to all. */
+  readonly own?: readonly string[];
+  /** Whether each function causes the failure on its own. */
+  readonly areSure: boolean;
+  /** The outcome when the reference handles every call. */
+  readonly reference: RerunOutcome;
+  /** The outcome when the submission handles every call. */
+  readonly failed: RerunOutcome;
+}
+
+/** Finds the last call of `functions` whose replacement fixes the failure, and the difference that it makes. */
+async function findLastFixingCall(
+  trials: Trials,
+  { attempt, calls }: TrialResult,
+  { functions, own, areSure, reference, failed }: CallSearch,
+): Promise<CauseSearchResult | undefined> {
+  if (attempt.failure === undefined) return undefined;
+  if (attempt.run?.ceiling || isLongStall(attempt)) return undefined;
+  const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
+  // Only a rerun of a whole test has no steps.
+  const callsMax = attempt.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;
+  for (const call of suspicious.slice(0, callsMax)) {
+    const { attempt: patched } = await trials.run({ call, ...(own && { own }) });
+    // The trial may pass only because the reference can't read the submission's private data and so does less than
+    // usual.
+    if (patched.failure !== undefined || matchesReference(attempt.steps, patched.steps, reference.steps)) continue;
+    // Doing nothing violates no invariant, so a fix by inaction is no evidence.
+    const difference = firstDifference(attempt.steps, patched.steps, {
+      exceptOmissions: attempt.breaksInvariant === true,
+    });
+    if (!areSure && (difference?.otherDoesLess ?? true)) continue;
+    return describeFaultyCall(failed, call, await trials.run({ watched: call, ...(own && { own }) }), difference);
+  }
+  return undefined;
+}
