@@ -3,7 +3,7 @@ import { bindTo } from '../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../testing/harness/reference-parts.ts';
 import * as suite from './suite.ts';
 
-const { mismatch, raftRules, tagged } = suite;
+const { raftRules, tagged } = suite;
 const rule = raftRules.commitment;
 const bind = (): ReturnType<typeof bindTo> =>
   bindTo(() => ({ ...allReferenceParts.commitment, echo: (value: unknown) => value }), import.meta.filename);
@@ -22,9 +22,9 @@ test('failed rows carry their tags, inputs and mismatch as bounded JSON', async 
   const row: suite.Row = { name: 'row', because: '', calls: [{ call: 'echo', with: { a: { b: 1 } } }] };
   const facts = { size: 4, huge: 'x'.repeat(10_000), notJson: 1n };
   const rows = [
-    tagged('even', { ...row, inputs: facts, judge: () => mismatch('too-few', 'too few', facts) }),
+    tagged('even', { ...row, inputs: facts, check: () => ({ kind: 'too-few', message: 'too few', details: facts }) }),
     { ...row, returns: { a: { b: 2 } } },
-    { ...row, judge: () => 'plain' },
+    { ...row, check: () => 'plain' },
   ];
   const { failure } = await runTest(() => table({ rule, rows }));
   expect(failure?.got).toBe('too few');

@@ -10,7 +10,12 @@ import { Session } from '../harness/suite/session.ts';
 import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/simulate.ts';
 import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { defineTable, type Table as AnyTable } from '../harness/suite/table.ts';
-import type { CallOutcome as AnyOutcome, Row as AnyRow } from '../harness/suite/row.ts';
+import type {
+  CallOutcome as AnyOutcome,
+  Row as AnyRow,
+  RowStep as AnyStep,
+  StepOutcome as AnyStepOutcome,
+} from '../harness/suite/row.ts';
 import type { RaftState } from '../protocols/raft/state.ts';
 import '../protocols/index.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
@@ -19,7 +24,11 @@ import { withDeprecatedVerbs } from './deprecated-suite.ts';
 
 export { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 export type * from './deprecated-suite.ts';
+// oxlint-disable-next-line typescript/no-deprecated
 export { mismatch } from '../harness/suite/mismatch.ts';
+export type { CheckResult, Problem } from '../harness/suite/problem.ts';
+export { inSteps } from '../harness/suite/steps.ts';
+export { persistsBeforeReply } from '../harness/suite/persists-before-reply.ts';
 export { allOf, lookup, tagged } from '../harness/suite/row.ts';
 export type { Call } from '../harness/suite/fixture.ts';
 export type { LoneAttacked } from '../protocols/faults/lone-attack.ts';
@@ -50,13 +59,8 @@ export {
   put,
   stepsWithin,
 } from '../protocols/raft/script.ts';
-export {
-  checkedSteps,
-  findMissingWrite,
-  findWrongField,
-  type CheckedStep,
-  type StepOutcome,
-} from '../protocols/raft/checked-steps.ts';
+// oxlint-disable-next-line typescript/no-deprecated
+export { checkedSteps, findMissingWrite, findWrongField, type CheckedStep } from '../protocols/raft/checked-steps.ts';
 export {
   drawEntries,
   drawEntryCount,
@@ -81,6 +85,7 @@ export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, isBelow as isBelowBallot, orderOf } from '../protocols/paxos/ballots.ts';
 export { chosenValues, findHistoryViolations } from '../protocols/paxos/checkers/history-rules.ts';
 export { drawPromisers, drawRisingBallot, highestVote } from '../protocols/paxos/generators.ts';
+// oxlint-disable-next-line typescript/no-deprecated
 export { checkAcceptor, judgeCallByCall, type JudgedCall } from '../protocols/paxos/judges.ts';
 export { paxosSpace } from '../protocols/paxos/space.ts';
 export { multiPaxosSpace } from '../protocols/multi-paxos/space.ts';
@@ -151,6 +156,8 @@ export { checkLockResult, noLocks } from '../protocols/lock-service/specificatio
 /** One case of a table-driven test. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;
 export type CallOutcome<State extends object = RaftState> = AnyOutcome<State>;
+export type RowStep<State extends object = RaftState> = AnyStep<State>;
+export type StepOutcome<State extends object = RaftState> = AnyStepOutcome<State>;
 export type Table<State extends object = RaftState> = AnyTable<State>;
 
 /**

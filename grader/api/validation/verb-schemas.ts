@@ -12,7 +12,8 @@ import { knownCheckers } from '../../harness/protocol/registry.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import type { Explored } from '../../harness/suite/explore.ts';
 import type { ResultsQuery } from '../../harness/suite/results.ts';
-import type { Row } from '../../harness/suite/row.ts';
+import type { Row, RowStep } from '../../harness/suite/row.ts';
+import { listSteps } from '../../harness/suite/steps.ts';
 import type { Simulated } from '../../harness/suite/simulate.ts';
 import type { Table } from '../../harness/suite/table.ts';
 import type { Compared } from '../../protocols/comparison/compare.ts';
@@ -98,14 +99,24 @@ function comparesValue(expected: unknown): boolean {
   return isRecord(expected) ? Object.values(expected).some(comparesValue) : expected !== undefined;
 }
 
-/** A row must check its return value (`returns`) or final state (`leaves`), or have a custom assertion (`judge`). */
+/** A row must check its return value (`returns`) or final state (`leaves`), or have a custom assertion. */
 function expectationProblems(row: Row, { path }: Context): readonly string[] {
-  if (row.judge || comparesValue(row.returns) || comparesValue(row.leaves)) return [];
+  const steps = listSteps(row.steps ?? []);
+  if (row.steps && steps.flatMap(({ calls }) => calls).length !== row.calls.length)
+    return [`${path} has \`steps\` that don't match its \`calls\`. Set both with \`...inSteps(steps)\`.`];
+  // oxlint-disable-next-line typescript/no-deprecated
+  if (row.check || row.judge || steps.some((step) => step.check !== undefined)) return [];
+  if (comparesValue(row.returns) || comparesValue(row.leaves)) return [];
   const advice = row.calls.at(-1)?.refused
     ? "`refused` only catches the error: add `returns: 'refused'`."
-    : 'Add `returns`, `leaves` or `judge` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `judge: () => undefined`.';
+    : 'Add `returns`, `leaves` or `check` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `check: () => undefined`.';
   return [`${path} has no expectation. ${advice}`];
 }
+
+const rowStep: Schema = object<RowStep>({ calls: nonEmptyList(call), label: optional(), check: optional() });
+
+const rowSteps: Schema = (value, context) =>
+  list(rowStep)(typeof value === 'function' ? (value as () => unknown)() : value, context);
 
 const row: Schema = object<Row>(
   {
@@ -119,6 +130,9 @@ const row: Schema = object<Row>(
     calls: nonEmptyList(call),
     returns: optional(),
     leaves: optional(rowState),
+    check: optional(),
+    steps: optional(rowSteps),
+    // oxlint-disable-next-line typescript/no-deprecated
     judge: optional(),
     because: required,
     shown: optional(),

@@ -40,6 +40,8 @@ test.each<[keyof typeof verbSchemas, string, unknown]>([
   ['table', 'calls is empty', withRow({ calls: [] })],
   ['table', 'calls[0] has an unknown field `returns`', withRow({ calls: [{ call: 'echo', returns: 1 }] })],
   ['table', 'has no expectation', withRow({ returns: undefined })],
+  ['table', 'has no expectation', withRow({ returns: undefined, steps: [{ calls: [{ call: 'any' }] }] })],
+  ['table', "don't match its `calls`", withRow({ steps: () => [] })],
   ['table', 'matches anything', withRow({ returns: { term: undefined }, leaves: {} })],
   ['table', "add `returns: 'refused'`", withRow({ returns: undefined, calls: [{ call: 'echo', refused: true }] })],
   ['simulate', 'seeds must be a number', { ...simulation, seeds: 0 }],

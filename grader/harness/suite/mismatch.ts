@@ -1,69 +1,41 @@
-import type { Json } from '../kernel/codec.ts';
-import { canonicalText } from '../kernel/plain.ts';
+/* oxlint-disable typescript/no-deprecated */
+import { splitProblem, type CheckResult, type Facts, type Problem } from './problem.ts';
+import type { CallOutcome, Row } from './row.ts';
 
-/** Named values that describe a row (test case) of a table-driven test, or its failure. */
-export type Facts = Readonly<Record<string, unknown>>;
+// Supports the deprecated `Row.judge`, which must return a string, in instructors' suites and third-party protocols.
 
-/** How a row failed, as data. Diagnosis reads this, so messages can be reworded freely. */
-export interface Mismatch {
-  /**
-   * `result` for a wrong return value, `state` for a wrong final state, `error`, `not-written`, or a kind chosen by the
-   * row's custom assertion.
-   */
-  readonly kind: string;
-  /** For `result` and `state`: the path of the first difference, such as `matchIndex.S2`, and both values. */
-  readonly field?: string;
-  readonly actual?: Json;
-  readonly expected?: Json;
-  readonly details?: Facts;
-}
+export { toBoundedJson, type Facts, type Mismatch } from './problem.ts';
 
-/** Values may come from the submission and are stored in results, so their size is limited. */
-const VALUE_LENGTH_MAX = 2048;
-const FACTS_MAX = 16;
+/** @deprecated Use `splitProblem`. */
+export const splitMessage = splitProblem;
 
-/** Returns a JSON copy of `facts`, without the values that are too long or that JSON cannot represent. */
-export function toBoundedJson<T extends object>(facts: T): { readonly [Key in keyof T]?: Json } {
-  const entries = Object.entries(facts)
-    .slice(0, FACTS_MAX)
-    .flatMap(([key, value]): [string, Json][] => {
-      try {
-        const text = canonicalText(value);
-        return value === undefined || text.length > VALUE_LENGTH_MAX ? [] : [[key, JSON.parse(text) as Json]];
-      } catch {
-        return [];
-      }
-    });
-  return Object.fromEntries(entries) as { readonly [Key in keyof T]?: Json };
-}
-
-class MismatchMessage extends String {
-  readonly mismatch: Mismatch;
-
-  constructor(message: string, data: Mismatch) {
-    super(message);
-    this.mismatch = data;
-  }
+/** Converts a check's result to the return type of `judge`. */
+export function toJudgeResult(result: CheckResult): string | undefined {
+  return typeof result === 'object' ? mismatch(result.kind, result.message, result.details) : result;
 }
 
 /**
- * Attaches a kind and details to the failure message of a row's custom assertion (`judge`). The result is a String
- * object typed as `string`, because suites that combine assertions rely on that return type. Building a new string from
- * it drops the data.
+ * Returns a String object that is also a `Problem`. Building a new string from it drops the kind and details.
+ *
+ * @deprecated Return a `Problem` from the row's `check`.
  */
 export function mismatch(kind: string, message: string, details?: Facts): string {
-  return new MismatchMessage(message, {
-    kind,
-    ...(details && { details: toBoundedJson(details) }),
-  }) as unknown as string;
+  const problem: Problem = { kind, message, ...(details && { details }) };
+  return Object.assign(new String(message), problem) as unknown as string;
 }
 
-/** Splits an assertion's message into plain text and the data that `mismatch` attached, if any. */
-export function splitMessage(message: string | MismatchMessage): {
-  readonly got: string;
-  readonly mismatch?: Mismatch;
-} {
-  return message instanceof MismatchMessage
-    ? { got: message.toString(), mismatch: message.mismatch }
-    : { got: message };
+const derivedJudges = new WeakSet<object>();
+
+/** Adds a `judge` that mirrors `check`, because suites may call or replace the `judge` of a row that we build. */
+export function withJudge(row: Row & Required<Pick<Row, 'check'>>): Row {
+  const judge = (outcomes: readonly CallOutcome[]): string | undefined => toJudgeResult(row.check(outcomes));
+  derivedJudges.add(judge);
+  return { ...row, judge };
+}
+
+/** Runs the row's `check`, or its `judge` if the suite has set one. */
+export function runCheckOrJudge(row: Row, outcomes: readonly CallOutcome[]): CheckResult {
+  // oxlint-disable-next-line typescript/unbound-method
+  const hasOwnJudge = row.judge !== undefined && !derivedJudges.has(row.judge);
+  return row.check && !hasOwnJudge ? row.check(outcomes) : row.judge?.(outcomes);
 }

@@ -6,7 +6,7 @@ import type { Json } from '../kernel/codec.ts';
 import type { Stage } from '../protocol/stage.ts';
 import type { Scene } from '../transcript/scenes.ts';
 import type { Rule } from '../trace/checker.ts';
-import type { Facts, Mismatch } from './mismatch.ts';
+import type { Facts, Mismatch } from './problem.ts';
 import type { CallAction } from '../cluster/trial-data.ts';
 
 /**

@@ -5,7 +5,7 @@ import { describeMessage } from '../transcript/describe.ts';
 import type { EmittedEffect } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from './code-host.ts';
-import type { Facts } from './mismatch.ts';
+import type { CheckResult, Facts } from './problem.ts';
 
 /**
  * Represents a non-serializable argument in a row (one case of a table-driven test). The process that runs the
@@ -43,9 +43,30 @@ export interface CallOutcome<State extends object = object> {
 
 /** The outcomes of a row's calls, and what they printed. */
 export interface RowOutcome {
+  /** The state before the first call. */
+  readonly initialState: object;
   readonly calls: readonly CallOutcome[];
   readonly output: readonly string[];
 }
+
+/** The outcome of a step's last call, with the effects of all its calls. */
+export interface StepOutcome<State extends object = object> extends CallOutcome<State> {
+  /** The state before the step, including the first call's `sets`. */
+  readonly before: State;
+  /** The outcomes of the row's calls, up to the end of this step. */
+  readonly history: readonly CallOutcome<State>[];
+}
+
+/** Consecutive calls of a row, and a check of their outcome. */
+export interface RowStep<State extends object = object> {
+  readonly calls: readonly Call[];
+  /** Names the step in a failure message. Defaults to its first call, as in `call 3 (onPromise)`. */
+  readonly label?: string;
+  check?(outcome: StepOutcome<State>): CheckResult;
+}
+
+/** A row is checked several times, so steps whose checks update a shared model must come from a function. */
+export type Steps<State extends object = object> = readonly RowStep<State>[] | (() => readonly RowStep<State>[]);
 
 /** One test case of a table: an initial state, calls, and expectations. */
 export interface Row<State extends object = object> {
@@ -72,10 +93,11 @@ export interface Row<State extends object = object> {
    */
   readonly returns?: unknown;
   readonly leaves?: Partial<State>;
-  /**
-   * A custom assertion on the outcomes of all calls. Returns undefined to pass, or a failure message, to which
-   * `mismatch` can add data.
-   */
+  /** A custom assertion on the outcomes of all calls. */
+  check?(outcomes: readonly CallOutcome<State>[]): CheckResult;
+  /** Splits `calls` into steps, of which the first wrong one is reported. Set both fields with `inSteps`. */
+  readonly steps?: Steps<State>;
+  /** @deprecated Use `check`. If a row has both, `judge` replaces `check`. */
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
@@ -90,6 +112,15 @@ export function tagged<State extends object>(tags: string | readonly string[], r
 
 export function describeRow(row: Row): string[] {
   if (row.shown) return [...row.shown];
+  return describeStateAndCalls(row.steps ? withNumberedCalls(row) : row);
+}
+
+/** A wrong step is reported by the number of its first call. */
+function withNumberedCalls(row: Row): Row {
+  return { ...row, calls: row.calls.map((call, i) => ({ ...call, call: `#${i + 1} ${call.call}` })) };
+}
+
+function describeStateAndCalls(row: Row): string[] {
   const state = describeFields(row.state ?? {});
   const lines = state === '' ? [] : [`${row.self ?? 'S1'} with ${state}`];
   const callLines = row.calls.flatMap((call, i) => {
@@ -152,13 +183,19 @@ function describeField(name: string, value: unknown): string {
 // Deprecated, kept for third-party protocols.
 export { Placeholder as Stand };
 
-/** Combines judges into one that returns the first problem found. */
+/** Combines checks into one that returns the first problem found. */
 export function allOf<Outcomes>(
-  ...judges: readonly ((outcomes: Outcomes) => string | undefined)[]
-): (outcomes: Outcomes) => string | undefined {
+  ...checks: readonly ((outcomes: Outcomes) => string | undefined)[]
+): (outcomes: Outcomes) => string | undefined;
+export function allOf<Outcomes>(
+  ...checks: readonly ((outcomes: Outcomes) => CheckResult)[]
+): (outcomes: Outcomes) => CheckResult;
+export function allOf<Outcomes>(
+  ...checks: readonly ((outcomes: Outcomes) => CheckResult)[]
+): (outcomes: Outcomes) => CheckResult {
   return (outcomes) => {
-    for (const judge of judges) {
-      const problem = judge(outcomes);
+    for (const check of checks) {
+      const problem = check(outcomes);
       if (problem !== undefined) return problem;
     }
     return undefined;

@@ -206,7 +206,7 @@ describe('rows of handlers', () => {
     const row = handlerRow({
       returns: { term: 3 },
       leaves: { currentTerm: 3 },
-      judge: ([outcome]) =>
+      check: ([outcome]) =>
         outcome?.effects.map(({ kind }) => kind).join() === 'send,persist,answer' ? undefined : 'other effects',
     });
     const onEvent = (state: RaftState, _message: unknown, ctx: RaftContext): unknown => {
@@ -260,7 +260,7 @@ describe('rows of handlers', () => {
   test('fail with the message of a custom check', async () => {
     const { verdict, failure } = await runTable(
       withHandler(() => undefined),
-      [handlerRow({ judge: () => 'nothing left the server' })],
+      [handlerRow({ check: () => 'nothing left the server' })],
       'onEvent',
     );
     expect([verdict, failure?.got]).toEqual(['fail', 'nothing left the server']);
@@ -375,7 +375,7 @@ describe('rows of handlers', () => {
   test('finish awaited writes', async () => {
     const row = handlerRow({
       returns: 'written',
-      judge: ([outcome]) =>
+      check: ([outcome]) =>
         outcome?.effects.map(({ kind }) => kind).join() === 'persist,answer' ? undefined : 'other effects',
     });
     const onEvent = async (_state: RaftState, _message: unknown, ctx: RaftContext): Promise<string> => {
@@ -490,9 +490,9 @@ describe('calls on a state field', () => {
       { ...call, with: input, refused: true },
       { ...call, with: 'even' },
     ];
-    const judge: Row['judge'] = ([first]) => (first?.result === 'refused' ? undefined : 'it was not refused');
-    expect((await run(onField, refuses('odd'), { judge, returns: 1 })).verdict).toBe('pass');
-    expect((await run(onField, refuses('even'), { judge, returns: 1 })).failure?.got).toBe('it was not refused');
+    const check: Row['check'] = ([first]) => (first?.result === 'refused' ? undefined : 'it was not refused');
+    expect((await run(onField, refuses('odd'), { check, returns: 1 })).verdict).toBe('pass');
+    expect((await run(onField, refuses('even'), { check, returns: 1 })).failure?.got).toBe('it was not refused');
     expect((await run(onField, [{ ...call, with: 'odd' }], {})).verdict).toBe('learner-error');
   });
 
@@ -512,9 +512,9 @@ describe('calls on a state field', () => {
 
   test('can mutate the result to detect aliasing', async () => {
     const calls = [{ ...call, spoiled: true }, call] as const;
-    const judge: Row['judge'] = ([first]) =>
+    const check: Row['check'] = ([first]) =>
       JSON.stringify(first?.result) === '{"list":["S1"]}' ? undefined : 'it was judged too late';
-    const expectations = { judge, returns: { list: ['S1'] } };
+    const expectations = { check, returns: { list: ['S1'] } };
     expect((await run((field) => ({ list: [...field] }), calls, expectations)).verdict).toBe('pass');
     expect((await run((field) => ({ list: Object.freeze([...field]) }), calls, expectations)).verdict).toBe('pass');
     expect((await run((field) => ({ list: field }), calls, expectations)).failure?.got).toBe(
@@ -776,7 +776,7 @@ describe('misbehaving submissions', () => {
       [
         {
           ...sum,
-          judge: () => {
+          check: () => {
             throw new Error('in the suite');
           },
         },

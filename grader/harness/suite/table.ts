@@ -14,7 +14,9 @@ import { HostTerminated, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
 import type { Reproducer } from './cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
+import { runCheckOrJudge } from './mismatch.ts';
+import { splitProblem, toBoundedJson, type Mismatch } from './problem.ts';
+import { findWrongStep } from './steps.ts';
 
 /** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
 export interface Table<State extends object = object> {
@@ -145,13 +147,13 @@ function toComparable(outcome: unknown): unknown {
 class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
 
-  constructor({ mismatch, ...failure }: Failure & Problem) {
+  constructor({ mismatch, ...failure }: Failure & Difference) {
     super('fail', failure);
     this.mismatch = mismatch;
   }
 }
 
-type Problem = Pick<FailedRow, 'got' | 'expected' | 'mismatch'>;
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch'>;
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap(({ tags, inputs }, i) => {
@@ -190,8 +192,8 @@ export async function runRow(
 ): Promise<RowOutcome> {
   const details = { during: row.name, rule, schedule: describeRow(row) };
   const isPure = row.state === undefined;
-  const perform = isPure
-    ? (call: Call) => performPure(host, instance, call)
+  const { initialState, perform } = isPure
+    ? { initialState: emptyState, perform: (call: Call) => performPure(host, instance, call) }
     : await openFixture(session, host, instance, row, pace, details);
   const output: string[] = [];
   for (const call of row.calls) {
@@ -206,7 +208,7 @@ export async function runRow(
     }
     calls.push({ result: performed.result, state: performed.state, effects: performed.effects });
   }
-  return { calls, output };
+  return { initialState, calls, output };
 }
 
 /** Resolves `resultOf` by merging earlier results into the call's input. */
@@ -235,7 +237,7 @@ function resolveResultOf(
   return { ...call, with: { ...input, ...Object.fromEntries(fields) } };
 }
 
-/** Creates a single node in the row's initial state, and returns a function that performs calls on it. */
+/** Creates a single node in the row's initial state, and returns that state and a function that performs calls. */
 async function openFixture(
   session: Session,
   host: CodeHost,
@@ -262,7 +264,7 @@ async function openFixture(
       session.paceChooser.matters = true;
     },
   });
-  return (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call'));
+  return { initialState: node.born, perform: (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call')) };
 }
 
 const emptyState: StateCopy = frozenCopy({});
@@ -297,15 +299,16 @@ function withoutPlaceholders(arg: unknown): unknown {
     : arg;
 }
 
-/** Checks the row's return value (`returns`), final state (`leaves`) and custom assertion (`judge`). */
-function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
+/** Checks the row's return value (`returns`), final state (`leaves`) and custom assertions (`check`, `steps`). */
+function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
+  const { calls, output } = outcome;
   const last = calls.at(-1);
   if (!last) return;
   const call = row.calls.at(-1)?.call ?? '';
   const problem =
     compare('result', row.returns, last.result, call) ??
     compare('state', row.leaves, last.state, call) ??
-    runCustomCheck(row, calls);
+    runCustomChecks(row, outcome);
   if (!problem) return;
   throw new RowFailure({
     summary: row.because,
@@ -317,9 +320,9 @@ function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   });
 }
 
-function runCustomCheck(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {
-  const got = row.judge?.(outcomes);
-  return got === undefined ? undefined : splitMessage(got);
+function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
+  const problem = runCheckOrJudge(row, calls) ?? (row.steps && findWrongStep(row.steps, initialState, calls));
+  return problem === undefined ? undefined : splitProblem(problem);
 }
 
 /**
@@ -332,7 +335,7 @@ function compare(
   got: unknown,
   call: string,
   path: readonly string[] = [],
-): Problem | undefined {
+): Difference | undefined {
   if (expected === undefined) return undefined;
   if (isRecord(expected) && typeof got === 'object' && got !== null) {
     for (const [name, value] of Object.entries(expected)) {

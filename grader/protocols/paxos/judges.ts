@@ -1,30 +1,31 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
-import { mismatch } from '../../harness/suite/mismatch.ts';
-import type { CallOutcome, Row } from '../../harness/suite/row.ts';
+import { toJudgeResult } from '../../harness/suite/mismatch.ts';
+import type { CallOutcome, Row, RowStep } from '../../harness/suite/row.ts';
+import { findWrongStep } from '../../harness/suite/steps.ts';
 import { ballotText, isBelow, orderOf } from './ballots.ts';
 import type { Ballot } from './state.ts';
 
-/** A call, and a function that describes what is wrong with its outcome. */
+/** @deprecated Use `RowStep`. */
 export interface JudgedCall<State extends object> {
   readonly call: Call;
   readonly check?: (outcome: CallOutcome<State>, earlier: readonly CallOutcome<State>[]) => string | undefined;
 }
 
-/** Returns a row's calls, and a judge that reports the first one with a wrong outcome. */
+/** @deprecated Use `inSteps`. */
 export function judgeCallByCall<State extends object>(
-  steps: readonly JudgedCall<State>[],
+  // oxlint-disable-next-line typescript/no-deprecated
+  judgedCalls: readonly JudgedCall<State>[],
 ): Pick<Row<State>, 'calls' | 'judge'> {
+  const steps = judgedCalls.map(({ call, check }): RowStep<State> => ({
+    calls: [call],
+    check: ({ result, state, effects, history }) => check?.({ result, state, effects }, history.slice(0, -1)),
+  }));
   return {
-    calls: steps.map(({ call }) => call),
-    judge: (outcomes) => {
-      for (const [i, { call, check }] of steps.entries()) {
-        const problem = check?.(outcomes[i] as CallOutcome<State>, outcomes.slice(0, i));
-        if (problem !== undefined)
-          return mismatch('wrong-step', `in call ${i + 1} (${call.call}), ${problem}`, { call: call.call });
-      }
-      return undefined;
-    },
+    calls: judgedCalls.map(({ call }) => call),
+    // These checks don't receive `before`, so the initial state is unused.
+    // oxlint-disable-next-line typescript/no-deprecated
+    judge: (outcomes) => toJudgeResult(findWrongStep(steps, {} as State, outcomes)),
   };
 }
 

@@ -1,43 +1,32 @@
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
-import { describeRow, type CallOutcome, type Row } from '../../harness/suite/row.ts';
+import { toJudgeResult } from '../../harness/suite/mismatch.ts';
+import { describeRow, type Row, type StepOutcome as AnyStepOutcome } from '../../harness/suite/row.ts';
+import { findWrongStep, inSteps } from '../../harness/suite/steps.ts';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
 
-/** The outcome of a step's last call, with the effects of all its calls. */
-export interface StepOutcome extends CallOutcome<RaftState> {
-  readonly before: RaftState;
-  /** The outcomes of the row's calls, up to the end of this step. */
-  readonly history: readonly CallOutcome<RaftState>[];
-}
+export type StepOutcome = AnyStepOutcome<RaftState>;
 
-/** Some calls of a row, and a judge of their outcome. */
+/** @deprecated Use `RowStep`. */
 export interface CheckedStep {
   readonly calls: readonly Call[];
   readonly check: (outcome: StepOutcome) => string | undefined;
 }
 
-/** Builds the part of a row that performs the steps and reports the first one that fails. */
+/** @deprecated Use `inSteps`. */
 export function checkedSteps(
   state: Partial<RaftState>,
+  // oxlint-disable-next-line typescript/no-deprecated
   steps: readonly CheckedStep[],
 ): Required<Pick<Row<RaftState>, 'state' | 'calls' | 'judge' | 'shown'>> {
-  const judge = (outcomes: readonly CallOutcome<RaftState>[]): string | undefined => {
-    let start = 0;
-    for (const { calls, check } of steps) {
-      const history = outcomes.slice(0, start + calls.length);
-      const before = { ...(outcomes[start - 1]?.state ?? { ...freshRaftState(), ...state }), ...calls[0]?.sets };
-      const effects = history.slice(start).flatMap((outcome) => outcome.effects);
-      const problem = check({ ...(history.at(-1) as CallOutcome<RaftState>), effects, before, history });
-      if (problem !== undefined) return `#${start + 1} ${calls[0]?.call}: ${problem}`;
-      start = history.length;
-    }
-    return undefined;
+  const { calls } = inSteps(steps);
+  return {
+    state,
+    calls,
+    // oxlint-disable-next-line typescript/no-deprecated
+    judge: (outcomes) => toJudgeResult(findWrongStep(steps, { ...freshRaftState(), ...state }, outcomes)),
+    shown: describeRow({ name: '', because: '', self: 'the server starts', state, calls, steps }),
   };
-  const calls = steps.flatMap((step) => step.calls);
-  // Failures and replies refer to calls by number.
-  const numbered = calls.map((call, i) => ({ ...call, call: `#${i + 1} ${call.call}` }));
-  const shown = describeRow({ name: '', because: '', self: 'the server starts', state, calls: numbered });
-  return { state, calls, judge, shown };
 }
 
 /** Describes the first of the expected fields that has another value in a state or message. */

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { inSteps, persistsBeforeReply, raftRules, type CallOutcome, type Row, type RowStep } from '../../api/suite.ts';
+import { bindTo } from '../../testing/harness/fake-binding.ts';
+import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
+
+async function run(fields: Pick<Row, 'calls'> & Partial<Row>) {
+  const raiseTerm = (state: { currentTerm: number }, by: number, ctx: { persist(): unknown }) => {
+    state.currentTerm += by;
+    void ctx.persist();
+    return state.currentTerm;
+  };
+  const { table, runTest } = bindTo(() => ({ ...allReferenceParts.commitment, raiseTerm }), import.meta.filename);
+  const row = { name: 'row', because: '', state: { currentTerm: 1 }, ...fields };
+  return runTest(() => table({ rule: raftRules.commitment, rows: [row] }));
+}
+
+const raise = (by: number) => ({ call: 'raiseTerm', with: by });
+
+test('reports the first wrong step with its kind, details and position', async () => {
+  const { failure } = await run(
+    inSteps([
+      { calls: [raise(1), raise(2)] },
+      { calls: [raise(3)], check: () => ({ kind: 'too-high', message: 'too high', details: { term: 7 } }) },
+      { calls: [raise(4)], check: () => 'also wrong' },
+    ]),
+  );
+  expect(failure?.got).toBe('call 3 (raiseTerm): too high');
+  expect(failure?.rows?.[0]?.mismatch).toEqual({ kind: 'too-high', details: { step: 2, call: 'raiseTerm', term: 7 } });
+  expect(failure?.schedule).toContain('#3 raiseTerm(3)');
+});
+
+test('uses a step’s label, and gives a bare message the kind wrong-step', async () => {
+  const { failure } = await run(inSteps([{ calls: [raise(1)], label: 'the election', check: () => 'wrong' }]));
+  expect(failure?.rows).toMatchObject([{ got: 'the election: wrong', mismatch: { kind: 'wrong-step' } }]);
+});
+
+test('gives each step the state before it, all its effects and the outcomes so far', async () => {
+  const seen: unknown[] = [];
+  const check: RowStep['check'] = ({ before, result, effects, history }) => {
+    const writes = effects.filter(({ kind }) => kind === 'persist').length;
+    seen.push([before.currentTerm, before.role, result, writes, history.length]);
+    return undefined;
+  };
+  await run(
+    inSteps([
+      { calls: [raise(1), raise(2)], check },
+      { calls: [{ ...raise(3), sets: { role: 'leader' } }], check },
+    ]),
+  );
+  expect(seen.slice(0, 2)).toEqual([
+    [1, 'follower', 4, 2, 2],
+    [4, 'leader', 7, 1, 3],
+  ]);
+});
+
+test('creates the steps of a function anew for each pass', async () => {
+  const createSteps = (): RowStep[] => {
+    let term = 1;
+    return [1, 2].map((by) => ({
+      calls: [raise(by)],
+      check: ({ result }) => (result === (term += by) ? undefined : 'wrong term'),
+    }));
+  };
+  expect(await run(inSteps(createSteps))).toMatchObject({ verdict: 'pass' });
+});
+
+test('runs the row’s check before its steps', async () => {
+  const { failure } = await run({ ...inSteps([{ calls: [raise(1)], check: () => 'step' }]), check: () => 'row' });
+  expect(failure?.got).toBe('row');
+});
+
+test.each([
+  [['persist', 'answer', 'persist'], undefined],
+  [['answer', 'persist'], 'reply-before-write'],
+  [['answer'], 'reply-before-write'],
+])('persistsBeforeReply with the effects %j reports %s', (kinds, kind) => {
+  const outcome = { effects: kinds.map((one) => ({ kind: one })) } as unknown as CallOutcome;
+  expect(persistsBeforeReply([outcome])?.kind).toBe(kind);
+});

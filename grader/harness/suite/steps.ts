@@ -1,0 +1,43 @@
+import type { Call } from './fixture.ts';
+import type { Problem } from './problem.ts';
+import type { CallOutcome, RowStep, Steps } from './row.ts';
+
+/** Returns the `calls` and `steps` of a row that is checked step by step. */
+export function inSteps<State extends object>(
+  steps: Steps<State>,
+): { readonly calls: readonly Call[]; readonly steps: Steps<State> } {
+  return { calls: listSteps(steps).flatMap(({ calls }) => calls), steps };
+}
+
+export function listSteps<State extends object>(steps: Steps<State>): readonly RowStep<State>[] {
+  return typeof steps === 'function' ? steps() : steps;
+}
+
+/** Returns the problem of the first step whose check fails, with the step's position added. */
+export function findWrongStep<State extends object>(
+  steps: Steps<State>,
+  initialState: State,
+  outcomes: readonly CallOutcome<State>[],
+): Problem | undefined {
+  let start = 0;
+  for (const [i, step] of listSteps(steps).entries()) {
+    const [first] = step.calls;
+    const history = outcomes.slice(0, start + step.calls.length);
+    const result = step.check?.({
+      ...(history.at(-1) as CallOutcome<State>),
+      effects: history.slice(start).flatMap(({ effects }) => effects),
+      before: { ...(outcomes[start - 1]?.state ?? initialState), ...first?.sets },
+      history,
+    });
+    if (result !== undefined) {
+      const problem: Problem = typeof result === 'string' ? { kind: 'wrong-step', message: result } : result;
+      return {
+        kind: problem.kind,
+        message: `${step.label ?? `call ${start + 1} (${first?.call})`}: ${problem.message}`,
+        details: { step: i + 1, call: first?.call, ...problem.details },
+      };
+    }
+    start = history.length;
+  }
+  return undefined;
+}
