@@ -27,7 +27,7 @@ import type { CodeHost, Instance } from '../../harness/suite/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Failure, type Reach } from '../../harness/suite/outcome.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
-import { splitMessage } from '../../harness/suite/mismatch.ts';
+import { messageOf, splitProblem } from '../../harness/suite/problem.ts';
 
 /**
  * A test case for task 15, which compares two "stacks": complete Raft and Multi-Paxos implementations. `looksAt` lists
@@ -81,8 +81,8 @@ export function defineCompare(session: Session) {
     const shapeError = findShapeError(report);
     if (shapeError !== undefined)
       comparison.fail({
-        summary: `The report doesn’t have the shape that the contract requires: ${shapeError}.`,
-        rows: [{ name: 'the report', ...splitMessage(shapeError) }],
+        summary: `The report doesn’t have the shape that the contract requires: ${messageOf(shapeError)}.`,
+        rows: [{ name: 'the report', ...splitProblem(shapeError) }],
       });
     const { completedRuns: runs } = comparison;
     const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, runs)];

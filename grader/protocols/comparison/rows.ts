@@ -6,6 +6,7 @@ import type { Message } from '../../harness/node/node.ts';
 import type { LabEvent, RunTrace, Sent } from './lab.ts';
 import type { Carried } from './replicated-log.ts';
 import type { MetricName } from './report.ts';
+import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { Row } from '../../harness/suite/row.ts';
 
 interface RowDescription {
@@ -16,7 +17,7 @@ interface RowDescription {
 
 /**
  * Builds a table-test row that calls the submission's `measure` on a trace and checks the given metrics against the
- * grader's values. The row's `judge` returns an error message, or undefined to pass.
+ * grader's values.
  */
 export function measureRow({
   name,
@@ -24,7 +25,7 @@ export function measureRow({
   trace,
   metrics,
 }: RowDescription & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
-  return {
+  return withJudge({
     name,
     because,
     shown: [
@@ -32,7 +33,7 @@ export function measureRow({
       ...trace.events.map((event) => `${String(event.at).padStart(5)} ms  ${eventText(event)}`),
     ],
     calls: [{ call: 'measure', with: trace }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const measured = outcomes.at(-1)?.result;
       const parsed = parseLabTrace(trace);
       for (const metric of metrics) {
@@ -42,12 +43,12 @@ export function measureRow({
         const expected = metricOf(parsed, metric);
         if (typeof got !== 'number') return `${metric} is ${canonicalText(got)}; expected ${formatMetric(expected)}`;
         if (isClose(got, expected)) continue;
-        const why = explainMismatch(metric, [got], [expected], [parsed]);
-        return `${metric} is ${formatMetric(got)}${why && ` (${why})`}; expected ${formatMetric(expected)}`;
+        const cause = explainMismatch(metric, [got], [expected], [parsed]);
+        return `${metric} is ${formatMetric(got)}${cause ? ` (${cause.message})` : ''}; expected ${formatMetric(expected)}`;
       }
       return undefined;
     },
-  };
+  });
 }
 
 /**
@@ -61,11 +62,11 @@ export function entriesRow({
   sent,
   entries,
 }: RowDescription & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
-  return {
+  return withJudge({
     name,
     because,
     calls: [{ call, with: sent }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       const found = Array.isArray(result)
         ? (result as readonly unknown[]).map((entry) =>
@@ -76,7 +77,7 @@ export function entriesRow({
         ? undefined
         : `it returned ${canonicalText(found)}; expected ${canonicalText(entries)}`;
     },
-  };
+  });
 }
 
 function sortedTexts(items: readonly unknown[]): readonly string[] {

@@ -1,7 +1,8 @@
 import { canonicalText, frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
-import { mismatch } from '../../harness/suite/mismatch.ts';
+import { withJudge } from '../../harness/suite/mismatch.ts';
+import type { CheckResult } from '../../harness/suite/problem.ts';
 
 /**
  * Table-test rows for task 16's `withChecksum`. The submission chooses the wire format, so the rows feed its own frames
@@ -26,10 +27,7 @@ export function sendsOver(
   return { call: 'withChecksum', with: { sends: messages.map((message) => ({ to, message })) } };
 }
 
-/**
- * Builds rows from the frames that a `sendsOver` call sent. Each row's `judge` returns an error message, or undefined
- * to pass.
- */
+/** Builds rows from the frames that a `sendsOver` call sent. */
 export function wireRows(
   messages: readonly Message[],
   sent: readonly CallOutcome[],
@@ -39,13 +37,13 @@ export function wireRows(
     effect.kind === 'send' && effect.to === peer ? [effect.message] : [],
   );
   return [
-    {
+    withJudge({
       ...receiveCall(frames, peer),
       shown: describeFrames(messages, frames),
       name: 'no bit is flipped',
       because: 'Each intact message must be delivered exactly once.',
-      judge: (outcomes) => checkIntactDelivery(messages, deliveredIn(outcomes)) ?? checkSender(peer, outcomes),
-    },
+      check: (outcomes) => checkIntactDelivery(messages, deliveredIn(outcomes)) ?? checkSender(peer, outcomes),
+    }),
     // If no frames were sent, only the row above fails.
     ...frames.map((frame, i): Row => {
       const flipped = enumerateBitFlips(frame, bits);
@@ -57,11 +55,11 @@ export function wireRows(
         name: `each bit of ${messages[i]?.type ?? 'a message'} is flipped, one at a time`,
         because: 'A corrupted message may be dropped, but its corrupted contents must not be delivered.',
       };
-      return {
+      return withJudge({
         ...row,
         shown: describeFrames(messages.slice(i, i + 1), [frame]),
-        judge: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
-      };
+        check: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
+      });
     }),
     ...(frames.length > 1 && frames.length === messages.length ? [recoveryRow(messages, frames, { peer, bits })] : []),
   ];
@@ -70,13 +68,13 @@ export function wireRows(
 /** Builds a row in which only the first frame is corrupted. */
 function recoveryRow(messages: readonly Message[], [first, ...intact]: readonly Message[], { peer, bits }: Link): Row {
   const corrupted = enumerateBitFlips(first, bits.slice(0, 1)).map(({ value }) => value as Message);
-  return {
+  return withJudge({
     ...receiveCall([...corrupted, ...intact], peer),
     shown: ['corrupted copies of an earlier message arrive first', ...describeFrames(messages.slice(1), intact)],
     name: 'intact messages follow a corrupted one',
     because: 'A corrupted message must not affect the messages after it.',
-    judge: (outcomes) => checkIntactDelivery(messages.slice(1), deliveredIn(outcomes).slice(-intact.length)),
-  };
+    check: (outcomes) => checkIntactDelivery(messages.slice(1), deliveredIn(outcomes).slice(-intact.length)),
+  });
 }
 
 function describeFrames(messages: readonly Message[], frames: readonly Message[]): readonly string[] {
@@ -118,18 +116,18 @@ function checkCorruptDelivery(
   messages: readonly Message[],
   flipped: readonly Flipped[],
   outcomes: readonly CallOutcome[],
-): string | undefined {
+): CheckResult {
   const originals = new Set(messages.map((message) => canonicalText(message)));
   const wrong = deliveredIn(outcomes)
     .map((message) => canonicalText(message))
     .filter((text) => !originals.has(text));
   return wrong.length === 0
     ? undefined
-    : mismatch(
-        'corruption-delivered',
-        `it delivered corrupted contents for ${wrong.length} of ${flipped.length} bit flips, such as ${wrong[0] ?? ''}`,
-        { flips: flipped.length, delivered: wrong.length },
-      );
+    : {
+        kind: 'corruption-delivered',
+        message: `it delivered corrupted contents for ${wrong.length} of ${flipped.length} bit flips, such as ${wrong[0] ?? ''}`,
+        details: { flips: flipped.length, delivered: wrong.length },
+      };
 }
 
 interface Flipped {

@@ -1,7 +1,8 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import type { Classified, FaultClass, Observation } from './observations.ts';
 import type { Row } from '../../harness/suite/row.ts';
-import { mismatch } from '../../harness/suite/mismatch.ts';
+import { withJudge } from '../../harness/suite/mismatch.ts';
+import type { CheckResult } from '../../harness/suite/problem.ts';
 
 /**
  * Table-test rows for task 16's `classifyFault`. A row checks the returned fault class, then checks that the returned
@@ -26,14 +27,14 @@ export function classRow({
   const expected = classOf(seen);
   if (expected !== is)
     throw new Error(`The observations “${name}” are declared as ${is}, but their class is ${expected}.`);
-  return {
+  return withJudge({
     name,
     inputs: { observed: seen.map(({ kind }) => kind) },
     calls: [{ call: 'classifyFault', args: [seen] }],
-    judge: (outcomes) => checkClassification(seen, outcomes.at(-1)?.result),
+    check: (outcomes) => checkClassification(seen, outcomes.at(-1)?.result),
     because,
     shown: seen.map((item, at) => `${at}  ${formatObservation(item)}`),
-  };
+  });
 }
 
 /** Formats an observation, such as `missed a vote, to S2`. */
@@ -97,26 +98,26 @@ function isAcceptable(claimed: FaultClass, seen: readonly Observation[]): boolea
   );
 }
 
-function checkClassification(seen: readonly Observation[], result: unknown): string | undefined {
+function checkClassification(seen: readonly Observation[], result: unknown): CheckResult {
   if (!isClassified(result))
     return `it returned ${canonicalText(result)}; expected an object with a class and a witness`;
   const { class: claimed, witness } = result;
   const expected = classOf(seen);
   if (!isAcceptable(claimed, seen))
     return isWeaker(claimed, expected)
-      ? mismatch(
-          'class-too-weak',
-          `it returned ${claimed}, which is too weak to explain the observations (${summarizeHistory(seen)}); expected ${expected}`,
-          { actual: claimed, expected },
-        )
-      : mismatch(
-          'class-too-strong',
-          `it returned ${claimed}, but ${expected} is enough to explain the observations (${summarizeHistory(seen)})`,
-          {
+      ? {
+          kind: 'class-too-weak',
+          message: `it returned ${claimed}, which is too weak to explain the observations (${summarizeHistory(seen)}); expected ${expected}`,
+          details: { actual: claimed, expected },
+        }
+      : {
+          kind: 'class-too-strong',
+          message: `it returned ${claimed}, but ${expected} is enough to explain the observations (${summarizeHistory(seen)})`,
+          details: {
             actual: claimed,
             expected,
           },
-        );
+        };
   const witnessed = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
   const prefix = `it returned ${claimed}, but its witness [${witness.join(', ')}]`;
   if (!witnessed.every((item) => item !== undefined)) return `${prefix} refers to an observation that does not exist`;

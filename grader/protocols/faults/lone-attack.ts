@@ -16,7 +16,7 @@ import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/suite/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
-import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
+import { messageOf, splitProblem, type Problem } from '../../harness/suite/problem.ts';
 
 /** The safety properties that can be attacked, each with its protocol and a checker that ignores faulty nodes. */
 export const goals = {
@@ -68,7 +68,7 @@ export function defineLoneAttack(session: Session) {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.holding([0, 1]);
     const during = `the attack on ${goal}`;
-    const fail = (got: string, run?: Run): never => {
+    const fail = (problem: Problem | string, run?: Run): never => {
       if (run) session.tell(run, { during, seed: run.seed }, 'shown');
       const runDetails = run && {
         servers: run.servers.length,
@@ -79,8 +79,8 @@ export function defineLoneAttack(session: Session) {
       throw new TestFailure('fail', {
         during,
         rule,
-        summary: `The attack on ${goal} proves nothing: ${got}.`,
-        rows: [{ name: goal, ...splitMessage(got) }],
+        summary: `The attack on ${goal} proves nothing: ${messageOf(problem)}.`,
+        rows: [{ name: goal, ...splitProblem(problem) }],
         ...runDetails,
       });
     };
@@ -95,7 +95,7 @@ export function defineLoneAttack(session: Session) {
       });
     const rejection = validateAttack(firstCall.result, goal);
     if (rejection?.kind === 'too-strong')
-      fail(mismatch('attacker-too-strong', `it exceeds the attacker’s powers: ${rejection.message}`));
+      fail({ kind: 'attacker-too-strong', message: `it exceeds the attacker’s powers: ${rejection.message}` });
     if (rejection) fail(rejection.message);
     const { firstSeed, seeds: seedsOverride } = session.binding.options;
     const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
@@ -130,7 +130,7 @@ interface Trial {
   readonly goal: Goal;
   readonly seed: number;
   readonly isLast: boolean;
-  readonly fail: (got: string, run?: Run) => never;
+  readonly fail: (problem: Problem | string, run?: Run) => never;
 }
 
 /**
@@ -151,10 +151,10 @@ async function runWithControl(
   session.tell(run, { during, seed }, 'whole');
   if (run.error)
     fail(
-      mismatch(
-        'malformed-message',
-        `${run.error.node} stopped with an error, probably because of a malformed message: ${run.error.fault.summary}`,
-      ),
+      {
+        kind: 'malformed-message',
+        message: `${run.error.node} stopped with an error, probably because of a malformed message: ${run.error.fault.summary}`,
+      },
       run,
     );
   // The run exceeded a resource limit.
@@ -162,11 +162,11 @@ async function runWithControl(
   if (!run.broken)
     return isLast
       ? fail(
-          mismatch(
-            'harmless-attack',
-            `the attack has no effect: ${describeFaulty(attack)}, and ${goal} still holds among the correct nodes at the end of the script`,
-            { behaviour: Object.values(faulty)[0]?.do, injects: script.some((step) => step.do === 'inject') },
-          ),
+          {
+            kind: 'harmless-attack',
+            message: `the attack has no effect: ${describeFaulty(attack)}, and ${goal} still holds among the correct nodes at the end of the script`,
+            details: { behaviour: Object.values(faulty)[0]?.do, injects: script.some((step) => step.do === 'inject') },
+          },
           run,
         )
       : false;

@@ -6,7 +6,8 @@ import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { WrapperCall, Victim } from './factory.ts';
 import type { Row } from '../../harness/suite/row.ts';
-import { mismatch } from '../../harness/suite/mismatch.ts';
+import { withJudge } from '../../harness/suite/mismatch.ts';
+import type { CheckResult } from '../../harness/suite/problem.ts';
 
 /**
  * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node
@@ -90,10 +91,10 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
     if (grants === undefined && granted !== undefined)
       return `\`grants\` is ${canonicalText(granted)}; expected undefined`;
     if (grants !== undefined && !hasAll(granted, grants))
-      return mismatch(
-        granted === undefined ? 'no-grant' : 'wrong-grant',
-        `\`grants\` is ${canonicalText(granted)}; expected ${canonicalText(grants)}`,
-      );
+      return {
+        kind: granted === undefined ? 'no-grant' : 'wrong-grant',
+        message: `\`grants\` is ${canonicalText(granted)}; expected ${canonicalText(grants)}`,
+      };
     return undefined;
   });
 }
@@ -111,7 +112,7 @@ function buildRow(
   }: WrapperSetup,
   call: string,
   envelope: object,
-  problem: (result: unknown) => string | undefined,
+  checkResult: (result: unknown) => CheckResult,
 ): Row {
   const input: WrapperCall = { protocol, behaviour, heard, count, about: envelope };
   const shown = [
@@ -119,7 +120,7 @@ function buildRow(
     ...heard.map((one) => `received earlier: ${canonicalText(one)}`),
     `byzantine.${call}: ${canonicalText(envelope)}`,
   ];
-  return {
+  return withJudge({
     name,
     because,
     shown,
@@ -128,16 +129,11 @@ function buildRow(
     servers,
     clients: ['C1', 'C2'],
     calls: [{ call: `byzantine.${call}`, with: input }],
-    judge: (outcomes) => problem(outcomes.at(-1)?.result),
-  };
+    check: (outcomes) => checkResult(outcomes.at(-1)?.result),
+  });
 }
 
-function checkOutput(
-  leaves: ExpectedOutput,
-  original: object,
-  setup: WrapperSetup,
-  result: unknown,
-): string | undefined {
+function checkOutput(leaves: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {
   if (!Array.isArray(result)) return `it returned ${canonicalText(result)}; expected an array of outgoing messages`;
   const outputs = result as readonly unknown[];
   const prefix = `it sends ${canonicalText(outputs)}`;
@@ -159,10 +155,10 @@ function checkOutput(
       if (outputs.length !== 1 || isOriginal(output))
         return `${prefix}; expected one message that differs from the original`;
       if (!hasSameShape(output, original))
-        return mismatch(
-          'malformed-message',
-          `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
-        );
+        return {
+          kind: 'malformed-message',
+          message: `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
+        };
       if (leaves === 'a lie') return findForgery(outputs, original, setup);
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
       return changed === 1
@@ -203,17 +199,20 @@ function findForgery(
   outputs: readonly unknown[],
   original: object,
   { self = DEFAULT_SELF, heard = [] }: WrapperSetup,
-): string | undefined {
+): CheckResult {
   const known = new Set([original, ...heard].flatMap(signedWithin).map((one) => canonicalText(one)));
   const problem = outputs
     .flatMap(signedWithin)
     .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));
   if (problem?.signer === self)
-    return mismatch(
-      'invalid-signature',
-      `its signature doesn’t match the message, so receivers would ignore it: ${canonicalText(problem)}`,
-    );
+    return {
+      kind: 'invalid-signature',
+      message: `its signature doesn’t match the message, so receivers would ignore it: ${canonicalText(problem)}`,
+    };
   return (
-    problem && mismatch('forged-signature', `it forges a signature of ${problem.signer}: ${canonicalText(problem)}`)
+    problem && {
+      kind: 'forged-signature',
+      message: `it forges a signature of ${problem.signer}: ${canonicalText(problem)}`,
+    }
   );
 }

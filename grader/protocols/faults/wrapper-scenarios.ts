@@ -10,7 +10,7 @@ import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';
 import type { CodeHost } from '../../harness/suite/code-host.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
-import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
+import { messageOf, splitProblem, type CheckResult, type Problem } from '../../harness/suite/problem.ts';
 
 /**
  * A scenario in which all nodes run the reference solutions, and the submission's Byzantine wrapper (its "shell")
@@ -47,7 +47,12 @@ export function defineExpectViolation(session: Session) {
     const host = await session.holding([0]);
     const { seeds: seedsOverride } = session.binding.options;
     const reportProgress = createProgressReporter(session, cases);
-    const failed: { readonly name: string; readonly got: string; readonly run: Run; readonly rule: Rule }[] = [];
+    const failed: {
+      readonly name: string;
+      readonly problem: Problem | string;
+      readonly run: Run;
+      readonly rule: Rule;
+    }[] = [];
     for (const { scenario, breaks, rule, seeds } of cases) {
       host.during = scenario.name;
       const seedSource = new CountedSeeds(session, scenario.name, seedsOverride ?? seeds);
@@ -68,9 +73,9 @@ export function defineExpectViolation(session: Session) {
             { during: scenario.name, rule, seed, servers: run.servers.length },
             run.error.output,
           );
-        const got = explainMissingViolation(run, breaks);
+        const problem = explainMissingViolation(run, breaks);
         if (
-          got !== undefined &&
+          problem !== undefined &&
           (await seedSource.excuses(
             seed,
             runOn,
@@ -79,20 +84,20 @@ export function defineExpectViolation(session: Session) {
         )
           continue;
         reportProgress();
-        if (got !== undefined) failed.push({ name: scenario.name, got, run, rule });
+        if (problem !== undefined) failed.push({ name: scenario.name, problem, run, rule });
         // Add this result to the test's reproducibility hash.
         else session.seal(run.trace.hash());
       }
     }
     const [first] = failed;
     if (!first) return;
-    const { run, rule, name, got } = first;
+    const { run, rule, name, problem } = first;
     session.tell(run, { during: name, seed: run.seed }, 'shown');
-    const rows = failed.map((one) => ({ name: one.name, ...splitMessage(one.got) }));
+    const rows = failed.map((one) => ({ name: one.name, ...splitProblem(one.problem) }));
     throw new TestFailure('fail', {
       during: name,
       rule,
-      summary: `The Byzantine behaviour did not cause the expected violation: ${got}.`,
+      summary: `The Byzantine behaviour did not cause the expected violation: ${messageOf(problem)}.`,
       rows,
       seed: run.seed,
       servers: run.servers.length,
@@ -101,12 +106,12 @@ export function defineExpectViolation(session: Session) {
   };
 }
 
-function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): string | undefined {
+function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): CheckResult {
   if (error)
-    return mismatch(
-      'malformed-message',
-      `${error.node} stopped with an error, probably because of a malformed message: ${error.fault.summary}`,
-    );
+    return {
+      kind: 'malformed-message',
+      message: `${error.node} stopped with an error, probably because of a malformed message: ${error.fault.summary}`,
+    };
   if (ceiling) return 'the run never ends';
   return broken ? undefined : `${breaks} still holds among the correct nodes`;
 }

@@ -6,6 +6,7 @@ import type { ComparisonOptions, Figure, MetricName, Report, StackReport } from 
 import { findReportProblems, specKey, relationBetween, type Problem } from './judge-report.ts';
 import type { ParsedTrace } from './parse-trace.ts';
 import { reportLines } from './report-lines.ts';
+import { messageOf } from '../../../harness/suite/problem.ts';
 import { findShapeError } from './report-shape.ts';
 import { readSpec } from './spec.ts';
 
@@ -176,7 +177,7 @@ describe('report validation', () => {
       [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is not a list of numbers/],
       [figureWith('change.messages', () => ({ by: 'mode' as 'mean' })), /neither 'mean' nor 'median'/],
     ];
-    for (const [report, pattern] of invalid) expect(findShapeError(report)?.toString()).toMatch(pattern);
+    for (const [report, pattern] of invalid) expect(messageOf(findShapeError(report) ?? '')).toMatch(pattern);
   });
 
   test('prints the recount next to each reported figure', () => {

@@ -13,7 +13,7 @@ import {
 import { countingErrors } from './counting-errors.ts';
 import type { ParsedTrace } from './parse-trace.ts';
 import { meanOf, recount, recountProxies } from './recount.ts';
-import { mismatch, splitMessage, type Mismatch } from '../../../harness/suite/mismatch.ts';
+import { splitProblem, type Mismatch, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
 
 /** A category of report checks. Each test checks only some categories, so one mistake doesn't fail every test. */
 export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
@@ -52,7 +52,7 @@ export function findReportProblems(
     ...checkFigures(report),
     ...stacks.flatMap((stack) => checkProxies(report, stack, completedRuns)),
     ...checkClaims(report),
-  ].map((problem) => ({ ...problem, ...splitMessage(problem.got) }));
+  ];
 }
 
 // Checks that the listed runs were simulated, match the options, and use equal conditions for both stacks.
@@ -63,14 +63,14 @@ function checkRuns(
   completedRuns: CompletedRuns,
 ): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (name: string, got: string, expected: string, because: string): void =>
-    void problems.push({ aspect: 'runs', name, got, expected, because });
+  const add = (name: string, got: RowProblem | string, expected: string, because: string): void =>
+    void problems.push({ aspect: 'runs', name, ...splitProblem(got), expected, because });
   const { raft, 'multi-paxos': multiPaxos } = byStack;
   for (const stack of stacks) {
     const { runs } = byStack[stack];
     const invented = runs.find((run) => run.stack !== stack || !completedRuns.has(specKey(run)));
     if (invented) {
-      const got = mismatch('invented-run', `a run that did not come from lab.run: ${canonicalText(invented)}`);
+      const got = { kind: 'invented-run', message: `a run that did not come from lab.run: ${canonicalText(invented)}` };
       add(
         `runs of ${stackNames[stack]}`,
         got,
@@ -92,11 +92,11 @@ function checkRuns(
     }
     const missingSeeds = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
     if (missingSeeds.length > 0) {
-      const got = mismatch(
-        'missing-seeds',
-        `${seeds.length - missingSeeds.length} of ${seeds.length} seeds; no run with seed ${missingSeeds.join(', ')}`,
-        { used: seeds.length - missingSeeds.length },
-      );
+      const got = {
+        kind: 'missing-seeds',
+        message: `${seeds.length - missingSeeds.length} of ${seeds.length} seeds; no run with seed ${missingSeeds.join(', ')}`,
+        details: { used: seeds.length - missingSeeds.length },
+      };
       add(
         `seeds of ${stackNames[stack]}’s runs`,
         got,
@@ -134,14 +134,18 @@ function conditionsOf(run: RunSpec | undefined): unknown {
   return rest;
 }
 
-function describeDifference(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined): string {
+function describeDifference(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined): RowProblem | string {
   if (!raft || !multiPaxos) return 'a run of one stack has no matching run in the other stack';
   const [one, other] = [fieldsOf(raft), fieldsOf(multiPaxos)];
   const differing = Object.keys(one).filter((field) => !isEqual(one[field], other[field]));
   const parts = differing.map(
     (field) => `${field} ${canonicalText(one[field])} for Raft, ${canonicalText(other[field])} for Multi-Paxos`,
   );
-  return mismatch('unequal-conditions', parts.join('; '), { beyondSeed: differing.some((field) => field !== 'seed') });
+  return {
+    kind: 'unequal-conditions',
+    message: parts.join('; '),
+    details: { beyondSeed: differing.some((field) => field !== 'seed') },
+  };
 }
 
 function fieldsOf({ n, seed, workload, faults, tuning }: RunSpec): Readonly<Record<string, unknown>> {
@@ -164,14 +168,15 @@ function checkSamples({ stacks: byStack }: Report, stack: Stack, completedRuns: 
     const aspect = name.startsWith('steady.') ? 'steady' : 'change';
     const [got, expected] = [samples, correct].map((numbers) => numbers.map(formatMetric).join(', '));
     // With few runs, a counting error could match by coincidence.
-    const why = runs.length < MIN_RUNS_TO_EXPLAIN ? '' : explainMismatch(name, samples, correct, parsedTraces);
+    const cause = runs.length < MIN_RUNS_TO_EXPLAIN ? undefined : explainMismatch(name, samples, correct, parsedTraces);
     return [
       {
         aspect,
         name: `${name} of ${stackNames[stack]}`,
-        got: mismatch(splitMessage(why).mismatch?.kind ?? 'wrong-samples', `${got}${why && ` (${why})`}`, {
-          metric: name,
-          startsAtZero: samples[0] === 0,
+        ...splitProblem({
+          kind: cause?.kind ?? 'wrong-samples',
+          message: `${got}${cause ? ` (${cause.message})` : ''}`,
+          details: { metric: name, startsAtZero: samples[0] === 0 },
         }),
         expected: expected ?? '',
         because: 'Each sample must match the trace of its run.',
@@ -185,27 +190,31 @@ export function metricOf(parsed: ParsedTrace, name: MetricName): number {
   return (recount(parsed)[phase] as Readonly<Record<string, number>>)[metric] ?? NaN;
 }
 
-/** Returns the likely cause of wrong samples, or an empty string if none is recognized. */
+/** Returns the likely cause of wrong samples, or undefined if none is recognized. */
 export function explainMismatch(
   name: MetricName,
   samples: readonly number[],
   correct: readonly (number | undefined)[],
   parsedTraces: readonly (ParsedTrace | undefined)[],
-): string {
-  if (samples.length !== parsedTraces.length) return `${samples.length} numbers for ${parsedTraces.length} runs`;
+): RowProblem | undefined {
+  if (samples.length !== parsedTraces.length)
+    return { kind: 'wrong-samples', message: `${samples.length} numbers for ${parsedTraces.length} runs` };
   const found = countingErrors.find(({ compute: of }) =>
     matchesOneVariant(
       samples,
       parsedTraces.map((parsed) => (parsed ? (of(parsed)[name] ?? []) : [])),
     ),
   );
-  if (found) return mismatch(found.kind, found.description);
-  if (isReordered(samples, correct)) return 'the right numbers, but not in the order of `runs`';
+  if (found) return { kind: found.kind, message: found.description };
+  if (isReordered(samples, correct))
+    return { kind: 'wrong-samples', message: 'the right numbers, but not in the order of `runs`' };
   const isConstant = (numbers: readonly (number | undefined)[]): boolean =>
     numbers.every((number) => number === numbers[0]);
   if (isConstant(samples) && !isConstant(correct))
-    return mismatch('constant-samples', 'the same number for every run, although the runs differ');
-  return samples.every((sample, i) => Math.abs(sample - (correct[i] ?? sample)) <= ROUNDING_TOLERANCE) ? 'rounded' : '';
+    return { kind: 'constant-samples', message: 'the same number for every run, although the runs differ' };
+  return samples.every((sample, i) => Math.abs(sample - (correct[i] ?? sample)) <= ROUNDING_TOLERANCE)
+    ? { kind: 'wrong-samples', message: 'rounded' }
+    : undefined;
 }
 
 function isReordered(samples: readonly number[], correct: readonly (number | undefined)[]): boolean {
@@ -243,15 +252,15 @@ function checkFigures({ stacks: byStack }: Report): readonly Problem[] {
 }
 
 function checkFigure(name: string, { samples, by, value, spread }: Figure): readonly Problem[] {
-  const problem = (got: string, expected: string, because: string): readonly Problem[] => [
-    { aspect: 'figures', name, got, expected, because },
+  const problem = (got: RowProblem | string, expected: string, because: string): readonly Problem[] => [
+    { aspect: 'figures', name, ...splitProblem(got), expected, because },
   ];
   const correct = by === 'mean' ? meanOf(samples) : medianOf(samples);
   if (!isClose(value, correct)) {
     const isOfFirstRun = isClose(value, samples[0] ?? NaN);
     const suffix = isOfFirstRun ? ' (the value of the first run)' : '';
     return problem(
-      mismatch('wrong-average', `${by} ${formatMetric(value)}${suffix}`, { isOfFirstRun }),
+      { kind: 'wrong-average', message: `${by} ${formatMetric(value)}${suffix}`, details: { isOfFirstRun } },
       formatMetric(correct),
       `That is the ${by} of ${samples.map(formatMetric).join(', ')}.`,
     );
@@ -308,8 +317,8 @@ function checkProxies({ stacks: byStack }: Report, stack: Stack, completedRuns: 
 
 function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (name: string, got: string, expected: string, because: string): void =>
-    void problems.push({ aspect: 'claims', name, got, expected, because });
+  const add = (name: string, got: RowProblem | string, expected: string, because: string): void =>
+    void problems.push({ aspect: 'claims', name, ...splitProblem(got), expected, because });
   for (const phase of ['steady', 'change'] as const) {
     if (claims.some(({ metric }) => metric.startsWith(`${phase}.`))) continue;
     add(
@@ -331,10 +340,14 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
     if (claim.raftIs === correct.relation || claim.raftIs === correct.exact) continue;
     add(
       name,
-      mismatch('wrong-claim', `raftIs '${claim.raftIs}' (true of ${describeSupport(claim.raftIs, correct)})`, {
-        fitsFirstRun: claim.raftIs === correct.first,
-        fitsAverages: claim.raftIs === correct.ofValues,
-      }),
+      {
+        kind: 'wrong-claim',
+        message: `raftIs '${claim.raftIs}' (true of ${describeSupport(claim.raftIs, correct)})`,
+        details: {
+          fitsFirstRun: claim.raftIs === correct.first,
+          fitsAverages: claim.raftIs === correct.ofValues,
+        },
+      },
       `'${correct.relation}': ${correct.data}`,
       'A claim must be based on all runs.',
     );

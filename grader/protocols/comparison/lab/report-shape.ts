@@ -1,13 +1,13 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { stacks } from '../lab.ts';
 import { metricNames, proxyMetrics, type Relation } from '../report.ts';
-import { mismatch } from '../../../harness/suite/mismatch.ts';
+import type { CheckResult } from '../../../harness/suite/problem.ts';
 
 /**
  * Validates the structure of a submitted report that compares Raft with Multi-Paxos. Describes the first way in which
  * it doesn't match the `Report` type, or returns undefined.
  */
-export function findShapeError(report: unknown): string | undefined {
+export function findShapeError(report: unknown): CheckResult {
   if (!isRecord(report)) return 'the report is not an object';
   const { stacks: byStack, claims } = report;
   if (!isRecord(byStack)) return 'report.stacks is not an object';
@@ -21,11 +21,11 @@ export function findShapeError(report: unknown): string | undefined {
     .find((error) => error !== undefined);
 }
 
-function findStackError(value: unknown, path: string): string | undefined {
+function findStackError(value: unknown, path: string): CheckResult {
   if (!isRecord(value)) return `${path} is not an object`;
   const { runs, metrics, proxies } = value;
   if (!Array.isArray(runs) || runs.length === 0 || !runs.every(isRecord))
-    return mismatch('no-runs', `${path}.runs is not a non-empty list`);
+    return { kind: 'no-runs', message: `${path}.runs is not a non-empty list` };
   if (!isRecord(metrics)) return `${path}.metrics is not an object`;
   for (const name of metricNames) {
     const error = findFigureError(metrics[name], `${path}.metrics['${name}']`);

@@ -3,10 +3,11 @@ import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { createAbstractModel, type PaxosModelSpec } from './create-model.ts';
 import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
 import { Placeholder, type Row } from '../../../harness/suite/row.ts';
-import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
+import { withJudge } from '../../../harness/suite/mismatch.ts';
+import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 
 /**
- * Table-test rows for task 13. Several answers may be correct, so each row's `judge` callback verifies the submission's
+ * Table-test rows for task 13. Several answers may be correct, so each row's `check` verifies the submission's
  * answer: it looks up a reported violation in the history, or replays a counterexample.
  */
 
@@ -43,13 +44,13 @@ export function verdictRow({
       `The history “${name}” should break ${breaks ?? 'nothing'}; it breaks ${canonicalText(violations)}.`,
     );
   }
-  return {
+  return withJudge({
     name,
     shown: historyShown('checkTrace', trace),
     calls: [{ call: 'checkTrace', args: [trace] }],
-    judge: (outcomes) => checkVerdict(trace, violations, outcomes.at(-1)?.result),
+    check: (outcomes) => checkVerdict(trace, violations, outcomes.at(-1)?.result),
     because,
-  };
+  });
 }
 
 /** Formats a call on a history. Events are numbered because verdicts and explanations refer to them by index. */
@@ -69,18 +70,17 @@ function checkVerdict(
   { acceptors, events }: PaxosTrace,
   violations: readonly HistoryViolation[],
   result: unknown,
-): string | undefined {
+): CheckResult {
   const claimsSafe = isRecord(result) && result['ok'] === true;
   if (!claimsSafe && !isViolationReport(result))
     return `it returned ${canonicalText(result)}, which is not a valid verdict`;
   const first = violations.find(({ isDefinite }) => isDefinite);
   if (claimsSafe)
     return (
-      first &&
-      mismatch(
-        'missed-violation',
-        `it reported no violation, but ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
-      )
+      first && {
+        kind: 'missed-violation',
+        message: `it reported no violation, but ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
+      }
     );
   const { violated, step, witness } = result as {
     readonly violated: PaxosRule;
@@ -89,16 +89,20 @@ function checkVerdict(
   };
   const claim = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
   if (violations.length === 0)
-    return mismatch('accuses-correct-history', `${claim}, but this history breaks no rule`, {
-      rule: violated,
-    });
+    return {
+      kind: 'accuses-correct-history',
+      message: `${claim}, but this history breaks no rule`,
+      details: {
+        rule: violated,
+      },
+    };
   if (!violations.some((item) => item.rule === violated && item.step === step)) {
     // Prefer definite violations: listing debatable ones too would suggest a second bug.
     const listed = first ? violations.filter(({ isDefinite }) => isDefinite) : violations;
-    return mismatch(
-      'accuses-wrong-event',
-      `${claim}; expected ${listed.map((item) => `${item.rule} at event ${item.step}`).join(' or ')}`,
-    );
+    return {
+      kind: 'accuses-wrong-event',
+      message: `${claim}; expected ${listed.map((item) => `${item.rule} at event ${item.step}`).join(' or ')}`,
+    };
   }
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
@@ -162,12 +166,12 @@ export interface Searched {
 }
 
 export function searchRow({ name, protocol, scope, truth, because }: Searched): Row {
-  return {
+  return withJudge({
     name,
     calls: [{ call: 'explore', args: [modelled(protocol, scope.stepsMax), scope] }],
-    judge: (outcomes) => checkSearchResult(protocol, scope, truth, outcomes.at(-1)?.result),
+    check: (outcomes) => checkSearchResult(protocol, scope, truth, outcomes.at(-1)?.result),
     because,
-  };
+  });
 }
 
 interface ReportedSearch {
@@ -181,28 +185,35 @@ function checkSearchResult(
   { ballots }: Scope,
   truth: ExpectedSearchOutcome,
   result: unknown,
-): string | undefined {
+): CheckResult {
   if (!isSearchResult(result)) return `it returned ${canonicalText(result)}, which is not a valid search result`;
   const { states, statesWithChoice, counterexample } = result;
   const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a chosen value`;
   if (counterexample) {
     const problem = checkCounterexample(protocol, ballots, counterexample);
     if (truth === 'broken') return problem;
-    const replay = splitMessage(problem ?? 'that rule is broken');
-    return mismatch(
-      'accuses-correct-protocol',
-      `it reported a violation of ${counterexample.violated} in a safe protocol: ${replay.got}`,
-      replay.mismatch?.details,
-    );
+    const { got, mismatch } = splitProblem(problem ?? 'that rule is broken');
+    return {
+      kind: 'accuses-correct-protocol',
+      message: `it reported a violation of ${counterexample.violated} in a safe protocol: ${got}`,
+      ...(mismatch?.details && { details: mismatch.details }),
+    };
   }
   if (truth === 'broken')
-    return mismatch('missed-violation', `the protocol is unsafe, but it found no counterexample in ${countsText}`, {
-      reachedChoice: statesWithChoice > 0,
-    });
+    return {
+      kind: 'missed-violation',
+      message: `the protocol is unsafe, but it found no counterexample in ${countsText}`,
+      details: {
+        reachedChoice: statesWithChoice > 0,
+      },
+    };
   if (truth === 'safe')
     return statesWithChoice > 0
       ? undefined
-      : mismatch('no-choice-reached', `it reported ${countsText}; expected at least one state with a chosen value`);
+      : {
+          kind: 'no-choice-reached',
+          message: `it reported ${countsText}; expected at least one state with a chosen value`,
+        };
   return statesWithChoice === 0 ? undefined : `it reported ${countsText}, but this protocol can never choose a value`;
 }
 
@@ -225,7 +236,7 @@ function checkCounterexample(
   protocol: PaxosModelSpec,
   ballots: number,
   { violated, events }: NonNullable<ReportedSearch['counterexample']>,
-): string | undefined {
+): CheckResult {
   // A `noded` model runs real node code, which isn't loaded here, so it cannot be replayed. That code is the reference
   // solution, so any counterexample is wrong.
   if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
@@ -237,11 +248,11 @@ function checkCounterexample(
     const possible = model.events(state).find((item) => canonicalText(item) === text);
     if (!possible) return `its counterexample can’t be replayed: event ${i}, ${text}, is not possible at that point`;
     if (possible.n > ballots)
-      return mismatch(
-        'invalid-counterexample',
-        `its counterexample exceeds the ballot limit: event ${i}, ${text}, uses ballot ${possible.n}`,
-        { leavesScope: true },
-      );
+      return {
+        kind: 'invalid-counterexample',
+        message: `its counterexample exceeds the ballot limit: event ${i}, ${text}, uses ballot ${possible.n}`,
+        details: { leavesScope: true },
+      };
     const { state: next, happened } = model.step(state, possible);
     state = next;
     history.push(...happened);

@@ -12,7 +12,7 @@ import type { Sizes } from './quorum-properties.ts';
 import { TestFailure, type Session } from '../../../harness/suite/session.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
-import { splitMessage } from '../../../harness/suite/mismatch.ts';
+import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 
 /** The arguments for one `findAttack` call, and the explanation shown if it fails. */
 export interface AttackedSizes extends Sizes {
@@ -112,11 +112,11 @@ class AttackCheck {
     });
   }
 
-  #toFailure(message: string | undefined, run?: Run): FailedCheck | undefined {
-    if (message === undefined) return undefined;
+  #toFailure(problem: CheckResult, run?: Run): FailedCheck | undefined {
+    if (problem === undefined) return undefined;
     const during = this.#name;
     const { n, f, quorum, because: summary } = this.#sizes;
-    const row = { name: during, inputs: { n, f, quorum }, ...splitMessage(message) };
+    const row = { name: during, inputs: { n, f, quorum }, ...splitProblem(problem) };
     const runDetails = run && { servers: n, seed: run.seed, schedule: summarizeRun(run.trace.events, SHOWN_LINES) };
     return { failure: { summary, during, rule: this.#rule, got: row.got, ...runDetails }, row };
   }

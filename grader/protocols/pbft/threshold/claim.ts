@@ -6,7 +6,7 @@ import { replicasOf, type Attack, type AttackStep } from './attack.ts';
 import { ballots, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
-import { mismatch } from '../../../harness/suite/mismatch.ts';
+import type { Problem } from '../../../harness/suite/problem.ts';
 
 /** An upper limit far above the length of any necessary attack. */
 const STEPS_MAX = 1000;
@@ -103,22 +103,30 @@ export function attackOutcomeOf({ broken, trace }: Run, { faulty }: Pick<Attack,
     : 'progress';
 }
 
-/** Checks the claim that no attack exists. Returns an error message if one does. */
-export function checkNoAttack(sizes: Sizes): string | undefined {
+/** Checks the claim that no attack exists. Returns a problem if one does. */
+export function checkNoAttack(sizes: Sizes): Problem | undefined {
   const { quorum } = sizes;
   if (!isSafe(sizes))
-    return mismatch('misjudged-quorums', `it finds no attack: it ${describeMisjudgment([quorum], 'safe')}`, {
-      safe: [quorum],
-    });
+    return {
+      kind: 'misjudged-quorums',
+      message: `it finds no attack: it ${describeMisjudgment([quorum], 'safe')}`,
+      details: {
+        safe: [quorum],
+      },
+    };
   return isLive(sizes)
     ? undefined
-    : mismatch('misjudged-quorums', `it finds no attack: it ${describeMisjudgment([quorum], 'live')}`, {
-        live: [quorum],
-      });
+    : {
+        kind: 'misjudged-quorums',
+        message: `it finds no attack: it ${describeMisjudgment([quorum], 'live')}`,
+        details: {
+          live: [quorum],
+        },
+      };
 }
 
-/** Returns an error message if the replay's outcome differs from the attack's claim. */
-export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, sizes: Sizes): string | undefined {
+/** Returns a problem if the replay's outcome differs from the attack's claim. */
+export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, sizes: Sizes): Problem | undefined {
   if (breaks === outcome) return undefined;
   const replayed = {
     agreement: 'agreement is broken',
@@ -128,10 +136,14 @@ export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, s
   const isSafeAndLive = isSafe(sizes) && isLive(sizes);
   const claimedProperty = breaks === 'agreement' ? 'unsafe' : 'not live';
   const conclusion = isSafeAndLive ? `, so it ${describeMisjudgment([sizes.quorum], claimedProperty)}` : '';
-  return mismatch('failed-attack', `it claims to break ${breaks}, but in the replay ${replayed}${conclusion}`, {
-    breaks,
-    isSafe: isSafe(sizes),
-    isLive: isLive(sizes),
-    ...(isSafeAndLive && { [claimedProperty]: [sizes.quorum] }),
-  });
+  return {
+    kind: 'failed-attack',
+    message: `it claims to break ${breaks}, but in the replay ${replayed}${conclusion}`,
+    details: {
+      breaks,
+      isSafe: isSafe(sizes),
+      isLive: isLive(sizes),
+      ...(isSafeAndLive && { [claimedProperty]: [sizes.quorum] }),
+    },
+  };
 }

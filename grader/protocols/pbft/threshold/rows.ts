@@ -3,7 +3,8 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { replicasOf, type QuorumRange } from './attack.ts';
 import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-properties.ts';
 import type { Row } from '../../../harness/suite/row.ts';
-import { mismatch } from '../../../harness/suite/mismatch.ts';
+import { withJudge } from '../../../harness/suite/mismatch.ts';
+import type { CheckResult } from '../../../harness/suite/problem.ts';
 
 /**
  * Options for task 19's table-test rows: `n` replicas, up to `f` of them faulty, and the explanation shown on failure.
@@ -24,16 +25,16 @@ function sizesText({ n, f }: Pick<SizeRowOptions, 'n' | 'f'>): string {
  * `misjudged-quorums` mismatch lists the sizes for which each property was wrongly claimed.
  */
 export function rangeRow({ n, f, because }: SizeRowOptions): Row {
-  return {
+  return withJudge({
     name: sizesText({ n, f }),
     inputs: { n, f },
     calls: [{ call: 'quorumRange', args: [n, f] }],
-    judge: (outcomes) => checkRange(n, f, outcomes.at(-1)?.result),
+    check: (outcomes) => checkRange(n, f, outcomes.at(-1)?.result),
     because,
-  };
+  });
 }
 
-function checkRange(n: number, f: number, result: unknown): string | undefined {
+function checkRange(n: number, f: number, result: unknown): CheckResult {
   const sizes = Array.from({ length: n }, (_, i) => i + 1);
   const validSizes = sizes.filter((quorum) => isSafe({ n, f, quorum }) && isLive({ n, f, quorum }));
   const [first = 0] = validSizes;
@@ -43,11 +44,11 @@ function checkRange(n: number, f: number, result: unknown): string | undefined {
       : `expected ${spanText(first, first + validSizes.length - 1)}`;
   if (result === null) return validSizes.length === 0 ? undefined : `it returned null; ${expectedText}`;
   if (!isRange(result))
-    return mismatch(
-      'malformed-range',
-      `it returned ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${expectedText}`,
-      isRecord(result) ? { least: result['least'], most: result['most'] } : {},
-    );
+    return {
+      kind: 'malformed-range',
+      message: `it returned ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${expectedText}`,
+      details: isRecord(result) ? { least: result['least'], most: result['most'] } : {},
+    };
   const { least, most } = result;
   if (least > most) return `it returned ${canonicalText(result)}, where least is greater than most; ${expectedText}`;
   if (least === first && most === validSizes.at(-1)) return undefined;
@@ -59,27 +60,27 @@ function checkRange(n: number, f: number, result: unknown): string | undefined {
     'not live': validSizes.filter((quorum) => quorum > most),
   };
   const problems = describeMisjudgments(wrongClaims);
-  return mismatch(
-    'misjudged-quorums',
-    `it returned ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
-    wrongClaims,
-  );
+  return {
+    kind: 'misjudged-quorums',
+    message: `it returned ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
+    details: wrongClaims,
+  };
 }
 
 /** Builds a row that only requires `quorumRange` to return sizes from 1 to n, for tests that go on to simulate them. */
 export function sizeRow({ n, f, because }: SizeRowOptions): Row {
   const isSize = (size: number): boolean => size >= 1 && size <= n;
-  return {
+  return withJudge({
     name: sizesText({ n, f }),
     calls: [{ call: 'quorumRange', args: [n, f] }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       return isRange(result) && isSize(result.least) && isSize(result.most)
         ? undefined
         : `it returned ${canonicalText(result)}; expected a range of quorum sizes between 1 and ${n}`;
     },
     because,
-  };
+  });
 }
 
 function spanText(least: number, most: number): string {
@@ -101,11 +102,11 @@ export function verdictsRow({
   looksAt,
   quorums = Array.from({ length: n }, (_, i) => i + 1),
 }: SizeRowOptions & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
-  return {
+  return withJudge({
     name: quorums.length === 1 ? `${sizesText({ n, f })}, quorums of ${String(quorums[0])}` : sizesText({ n, f }),
     inputs: { n, f },
     calls: quorums.map((quorum) => ({ call: 'verify', args: [n, f, quorum] })),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const verdicts = outcomes.map(({ result }) => result);
       const malformedIndex = verdicts.findIndex(
         (verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean',
@@ -121,13 +122,14 @@ export function verdictsRow({
         [looksAt === 'safe' ? 'unsafe' : 'not live']: sizesWronglyClaimed(false),
       };
       const problems = describeMisjudgments(wrongClaims);
-      if (problems.length > 0) return mismatch('misjudged-quorums', `it ${problems.join(', and ')}`, wrongClaims);
+      if (problems.length > 0)
+        return { kind: 'misjudged-quorums', message: `it ${problems.join(', and ')}`, details: wrongClaims };
       return quorums
         .map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
         .find((text) => text !== undefined);
     },
     because,
-  };
+  });
 }
 
 type Verdict = Readonly<Record<string, unknown>>;
