@@ -1,5 +1,4 @@
 import {
-  checkedSteps,
   drawCluster,
   drawEntries,
   drawFollowerLog,
@@ -8,16 +7,17 @@ import {
   drawList,
   drawLogCommand,
   findWrongField,
+  inSteps,
   property,
   raftCoreSpace,
   raftRules,
   swarm,
   type Call,
-  type CheckedStep,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
   type Row,
+  type RowStep,
 } from '#harness/suite';
 import type { AppendEntriesReply, LogEntry, NodeId, Term } from '#tasks/task-01-log-replication';
 import {
@@ -30,7 +30,7 @@ import {
   sendsNewEntry,
 } from './leader-checks.ts';
 
-type Check = CheckedStep['check'];
+type Check = NonNullable<RowStep['check']>;
 
 /** The reply to the request that call `sentAt` returned. It may arrive at any later time, any number of times. */
 interface Reply {
@@ -50,7 +50,7 @@ const deliver = ({ from, sentAt, reply }: Reply): Call => ({
  * request in order, so their replies are the same for every correct leader. The cluster runs cover the other cases.
  */
 class LeaderScript {
-  readonly steps: CheckedStep[] = [];
+  readonly steps: RowStep[] = [];
   readonly #replies: Reply[] = [];
   readonly #random: Random;
   readonly #self: NodeId;
@@ -175,7 +175,8 @@ function leaderRow(random: Random): Row {
     name: `${self} leads a cluster of ${servers.length}`,
     self,
     servers,
-    ...checkedSteps({ commitIndex }, script.steps),
+    state: { commitIndex },
+    ...inSteps(script.steps),
     because:
       'The leader must follow its rules after every command, heartbeat and reply, even if a reply is late or duplicated.',
   };

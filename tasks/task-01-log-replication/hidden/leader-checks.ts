@@ -1,8 +1,8 @@
-import { findMissingWrite, findWrongField, type CheckedStep, type StepOutcome } from '#harness/suite';
+import { findMissingWrite, findWrongField, type RowStep, type StepOutcome } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
 import { findMessageProblem, messagesOf } from './messages.ts';
 
-type Check = CheckedStep['check'];
+type Check = NonNullable<RowStep['check']>;
 
 const matchOf = (state: Partial<RaftState>, peer: NodeId): Index => state.matchIndex?.[peer] ?? 0;
 const nextIndicesOf = (state: Partial<RaftState>): RaftState['nextIndex'] => state.nextIndex ?? {};

@@ -1,4 +1,4 @@
-import { canonicalText, mismatch, type CallOutcome } from '#harness/suite';
+import { canonicalText, type CallOutcome, type CheckResult } from '#harness/suite';
 import type { AppendEntries, LogEntry, RaftState } from '#tasks/task-01-log-replication';
 
 /** Returns the AppendEntries messages that a call sent or returned. */
@@ -13,27 +13,31 @@ export function findMessageProblem(
   message: AppendEntries,
   { log, currentTerm, commitIndex }: RaftState,
   self = 'S1',
-): string | undefined {
+): CheckResult {
   const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
   if (term !== currentTerm) return `it sent a message with term ${term}; expected currentTerm, ${currentTerm}`;
   if (leaderId !== self) return `it sent leaderId ${leaderId}; expected its own id, ${self}`;
   if (!Array.isArray(entries)) return 'it sent a message whose entries field is not an array';
   const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
   if (expected === undefined)
-    return mismatch('prev-index-outside-log', `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`, {
-      prevLogIndex,
-    });
+    return {
+      kind: 'prev-index-outside-log',
+      message: `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`,
+      details: {
+        prevLogIndex,
+      },
+    };
   if (prevLogTerm !== expected)
-    return mismatch(
-      'wrong-prev-term',
-      `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
-    );
+    return {
+      kind: 'wrong-prev-term',
+      message: `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
+    };
   const wrong = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
   if (wrong >= 0)
-    return mismatch(
-      'wrong-entries',
-      `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
-    );
+    return {
+      kind: 'wrong-entries',
+      message: `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
+    };
   if (leaderCommit > commitIndex)
     return `it sent leaderCommit ${leaderCommit}; expected at most its commitIndex, ${commitIndex}`;
   return undefined;

@@ -1,4 +1,4 @@
-import { figure7, logOf, mismatch, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
+import { allOf, figure7, logOf, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -15,7 +15,7 @@ import { findMessageProblem, isSameEntry, messagesOf } from './messages.ts';
 
 type Log = readonly LogEntry[];
 type Call = Row['calls'][number];
-type Judge = NonNullable<Row['judge']>;
+type Check = NonNullable<Row['check']>;
 type Outcomes = readonly CallOutcome[];
 
 const put = (key: string): object => ({ op: 'put', key, value: key });
@@ -58,7 +58,7 @@ interface Example {
   /** The calls that follow `becomeLeader`. */
   readonly calls: readonly Call[];
   readonly leaves?: Partial<RaftState>;
-  readonly judges?: readonly Judge[];
+  readonly checks?: readonly Check[];
   readonly because: string;
 }
 
@@ -71,7 +71,7 @@ function row({
   servers = ['S1', 'S2', 'S3'],
   calls,
   leaves,
-  judges = [],
+  checks = [],
   because,
 }: Example): Row {
   return {
@@ -81,20 +81,12 @@ function row({
     state: { role: 'leader', currentTerm: term, votedFor: 'S1', log: [...log], ...also },
     calls: [start, ...calls],
     ...(leaves && { leaves }),
-    judge: (outcomes) => firstProblem(judges, outcomes),
+    check: allOf(...checks),
     because,
   };
 }
 
-function firstProblem(judges: readonly Judge[], outcomes: Outcomes): string | undefined {
-  for (const judge of judges) {
-    const problem = judge(outcomes);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-}
-
-const wellFormed: Judge = (outcomes) => {
+const wellFormed: Check = (outcomes) => {
   for (const outcome of outcomes) {
     for (const message of messagesOf(outcome)) {
       const problem = findMessageProblem(message, outcome.state);
@@ -109,39 +101,47 @@ const finalMatchIndex = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(
 const finalNextIndex = (outcomes: Outcomes, peer = 'S2'): Index | undefined => outcomes.at(-1)?.state.nextIndex?.[peer];
 
 const matchIs =
-  (index: Index): Judge =>
+  (index: Index): Check =>
   (outcomes) => {
     const got = finalMatchIndex(outcomes);
     return got === index
       ? undefined
-      : mismatch('match-index', `matchIndex[S2] = ${got}; expected ${index}`, { actual: got, expected: index });
+      : {
+          kind: 'match-index',
+          message: `matchIndex[S2] = ${got}; expected ${index}`,
+          details: { actual: got, expected: index },
+        };
   };
 
 /** Requires the last call to leave the peer's matchIndex unchanged. */
 const matchStays =
-  (peer = 'S2'): Judge =>
+  (peer = 'S2'): Check =>
   (outcomes) => {
     const before = finalMatchIndex(outcomes.slice(0, -1), peer);
     const after = finalMatchIndex(outcomes, peer);
     return before === after
       ? undefined
-      : mismatch('match-index-changed', `matchIndex[${peer}] ${before} → ${after}; expected no change`, {
-          before,
-          after,
-        });
+      : {
+          kind: 'match-index-changed',
+          message: `matchIndex[${peer}] ${before} → ${after}; expected no change`,
+          details: {
+            before,
+            after,
+          },
+        };
   };
 
 /** Requires the heartbeat that the last call returned to have a prevLogIndex in the inclusive range. */
 const prevIndexBetween =
-  (min: Index, max: Index): Judge =>
+  (min: Index, max: Index): Check =>
   (outcomes) => {
     const prevLogIndex = (outcomes.at(-1)?.result as AppendEntries | undefined)?.prevLogIndex ?? NaN;
     if (prevLogIndex >= min && prevLogIndex <= max) return undefined;
-    return mismatch(
-      'prev-index',
-      `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${min === max ? min : `${min} to ${max}`}`,
-      { actual: prevLogIndex },
-    );
+    return {
+      kind: 'prev-index',
+      message: `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${min === max ? min : `${min} to ${max}`}`,
+      details: { actual: prevLogIndex },
+    };
   };
 
 /**
@@ -149,7 +149,7 @@ const prevIndexBetween =
  * range. It need not be the last: a pipelining leader continues after its in-flight entries (thesis §10.2.2).
  */
 const probesBetween =
-  (min: Index, max: Index, calls = 2): Judge =>
+  (min: Index, max: Index, calls = 2): Check =>
   (outcomes) => {
     const tries = outcomes.slice(-calls).flatMap(messagesOf);
     return tries.some(({ prevLogIndex }) => prevLogIndex >= min && prevLogIndex <= max)
@@ -160,7 +160,7 @@ const probesBetween =
 const LONG_TEXT = 100_000;
 
 const sendsEntry =
-  (index: Index): Judge =>
+  (index: Index): Check =>
   (outcomes) => {
     const carries = ({ prevLogIndex, entries }: AppendEntries): boolean =>
       prevLogIndex < index && index <= prevLogIndex + entries.length;
@@ -168,14 +168,19 @@ const sendsEntry =
   };
 
 /** Requires matchIndex 0 for every peer, and nextIndex (if set) just past the end of the log. */
-const progressIsReset: Judge = (outcomes) => {
+const progressIsReset: Check = (outcomes) => {
   const expected = (outcomes.at(-1)?.state.log.length ?? 0) + 1;
   for (const peer of ['S2', 'S3']) {
     const match = finalMatchIndex(outcomes, peer);
     if (match !== 0)
-      return mismatch('match-index', `matchIndex[${peer}] = ${match}; expected 0`, { actual: match, expected: 0 });
+      return {
+        kind: 'match-index',
+        message: `matchIndex[${peer}] = ${match}; expected 0`,
+        details: { actual: match, expected: 0 },
+      };
     const first = finalNextIndex(outcomes, peer) ?? expected;
-    if (first !== expected) return mismatch('next-index', `nextIndex[${peer}] = ${first}; expected ${expected}`);
+    if (first !== expected)
+      return { kind: 'next-index', message: `nextIndex[${peer}] = ${first}; expected ${expected}` };
   }
   return undefined;
 };
@@ -187,7 +192,7 @@ const logInTerm4 = logOf(1, 3);
  * Builds a row in which S1 leads for the second time, to expose stale bookkeeping in any field. The first time, S2
  * acknowledged five entries and was sent a sixth.
  */
-function reelectedRow(example: Pick<Example, 'name' | 'calls' | 'judges' | 'because'>): Row {
+function reelectedRow(example: Pick<Example, 'name' | 'calls' | 'checks' | 'because'>): Row {
   const earlier = [heartbeat, replyTo(appendEntries(2, logInTerm2, 5), true), clientPut('w'), heartbeat];
   const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...logInTerm4] } };
   return row({
@@ -208,7 +213,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [],
-        judges: [progressIsReset],
+        checks: [progressIsReset],
         because:
           'A new leader sets nextIndex to its last index + 1, and matchIndex to 0 because no follower has confirmed anything yet.',
       }),
@@ -217,7 +222,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         log: [],
         term: 1,
         calls: [],
-        judges: [progressIsReset],
+        checks: [progressIsReset],
         because: 'The first entry to send will be entry 1.',
       }),
       row({
@@ -226,7 +231,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         term: 5,
         also: { nextIndex: { S2: 9, S3: 2 }, matchIndex: { S2: 8, S3: 1 } },
         calls: [],
-        judges: [progressIsReset],
+        checks: [progressIsReset],
         because:
           'Reset nextIndex and matchIndex after every election: another leader may have truncated the followers’ logs.',
       }),
@@ -236,7 +241,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         term: 3,
         also: { commitIndex: 2 },
         calls: [],
-        judges: [progressIsReset],
+        checks: [progressIsReset],
         because:
           'A committed entry is on a majority, but not necessarily on every follower, so matchIndex still starts at 0.',
       }),
@@ -245,14 +250,14 @@ test('resets nextIndex and matchIndex after every election', () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [heartbeat],
-        judges: [prevIndexBetween(3, 3)],
+        checks: [prevIndexBetween(3, 3)],
         because:
           'A new leader assumes that a follower has all of the leader’s entries, until that follower rejects an AppendEntries.',
       }),
       reelectedRow({
         name: 'S2 confirms entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
-        judges: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
+        checks: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
         because:
           'S2’s confirmations from term 2 don’t hold in term 4. Reset any per-follower data of your own along with matchIndex.',
       }),
@@ -261,7 +266,7 @@ test('resets nextIndex and matchIndex after every election', () =>
 
 /** Requires the final log to be `before`, followed by one put of `term` for each key. */
 const appended =
-  (before: Log, term: Term, ...keys: readonly string[]): Judge =>
+  (before: Log, term: Term, ...keys: readonly string[]): Check =>
   (outcomes) => {
     const log = outcomes.at(-1)?.state.log ?? [];
     if (log.length !== before.length + keys.length)
@@ -272,9 +277,13 @@ const appended =
       const index = before.length + 1 + i;
       const entry = log[index - 1];
       if (entry?.term !== term)
-        return mismatch('entry-term', `entry ${index} has term ${String(entry?.term)}; expected ${term}`, {
-          actual: entry?.term,
-        });
+        return {
+          kind: 'entry-term',
+          message: `entry ${index} has term ${String(entry?.term)}; expected ${term}`,
+          details: {
+            actual: entry?.term,
+          },
+        };
       if (!isSameEntry(entry, { term, command: put(key) as LogEntry['command'] }))
         return `entry ${index} does not hold the client’s command`;
     }
@@ -291,7 +300,7 @@ test("appends a client's command with the leader's current term", () =>
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x')],
-          judges: [appended(logOf(1, 2), 4, 'x')],
+          checks: [appended(logOf(1, 2), 4, 'x')],
           because: 'A new entry gets the leader’s current term, regardless of the previous entry’s term.',
         }),
         inputs: { foreignTerms: [null, 2] },
@@ -302,7 +311,7 @@ test("appends a client's command with the leader's current term", () =>
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x', { term: 2 })],
-          judges: [appended(logOf(1, 2), 4, 'x')],
+          checks: [appended(logOf(1, 2), 4, 'x')],
           because:
             'The entry’s term must come from the leader, not from the client. Otherwise two leaders could create entries with the same term and break Log Matching.',
         }),
@@ -314,7 +323,7 @@ test("appends a client's command with the leader's current term", () =>
           log: logOf(1, 2),
           term: 4,
           calls: [clientPut('x', { term: 99 })],
-          judges: [appended(logOf(1, 2), 4, 'x')],
+          checks: [appended(logOf(1, 2), 4, 'x')],
           because:
             'A new entry gets the leader’s current term. A higher term would wrongly make this log the most up-to-date in elections.',
         }),
@@ -326,7 +335,7 @@ test("appends a client's command with the leader's current term", () =>
           log: [],
           term: 1,
           calls: [clientPut('x', { term: 0, clientId: 'C1', seq: 1 })],
-          judges: [appended([], 1, 'x')],
+          checks: [appended([], 1, 'x')],
           because: 'The client chooses only the command.',
         }),
         inputs: { foreignTerms: [0] },
@@ -337,7 +346,7 @@ test("appends a client's command with the leader's current term", () =>
           log: logOf(1),
           term: 2,
           calls: [clientPut('x', { term: 1 }), clientPut('y', { term: 7 })],
-          judges: [appended(logOf(1), 2, 'x', 'y')],
+          checks: [appended(logOf(1), 2, 'x', 'y')],
           because: 'Each command becomes a separate entry, in order of arrival.',
         }),
         inputs: { foreignTerms: [1, 7] },
@@ -359,7 +368,7 @@ const backlog = longLog.slice(0, 130);
 /**
  * Checks the last heartbeat first, since it starts at the same index whichever backtracking strategy the leader uses.
  */
-const heartbeatsAreWellFormed: Judge = (outcomes) =>
+const heartbeatsAreWellFormed: Check = (outcomes) =>
   wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
 
 const confirmedLong = replyTo(appendEntries(2, longLog, longLog.length), true);
@@ -369,7 +378,7 @@ const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) =>
 ).flat();
 
 /** Requires a message that carries the lost entry, or has it as prevLogIndex so that S2 can reject it. */
-const resendsLostEntry: Judge = (outcomes) => {
+const resendsLostEntry: Check = (outcomes) => {
   const messages = outcomes.slice(-heartbeatsFor2s.length).flatMap(messagesOf);
   return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > longLog.length)
     ? undefined
@@ -383,7 +392,7 @@ const backlogRows: readonly Row[] = [
       log: longLog,
       term: 2,
       calls: [heartbeat, confirmedLong, clientPut('x'), ...heartbeatsFor2s],
-      judges: [wellFormed, resendsLostEntry],
+      checks: [wellFormed, resendsLostEntry],
       because:
         'S2 is missing one entry. The leader must resend that entry as heartbeats continue, even when the log is long.',
     }),
@@ -405,7 +414,7 @@ const backlogRows: readonly Row[] = [
           heartbeat,
         ]),
       ],
-      judges: [heartbeatsAreWellFormed],
+      checks: [heartbeatsAreWellFormed],
       because:
         'A message may carry only some of the missing entries, but its first entry must come right after prevLogIndex.',
     }),
@@ -427,7 +436,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
           log: [],
           term: 1,
           calls: [heartbeat],
-          judges: [wellFormed, prevIndexBetween(0, 0)],
+          checks: [wellFormed, prevIndexBetween(0, 0)],
           because: 'The message that carries entry 1 has prevLogIndex 0 and prevLogTerm 0.',
         }),
       ),
@@ -436,7 +445,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         log: logOf(1),
         term: 2,
         calls: [...confirmEntry1, clientPut('x'), heartbeat],
-        judges: [wellFormed, sendsEntry(2)],
+        checks: [wellFormed, sendsEntry(2)],
         because:
           'In the message that carries entry 2, prevLogIndex and prevLogTerm describe entry 1, not the leader’s last entry.',
       }),
@@ -450,7 +459,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
             { ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), hasLargeInput: true },
             { ...heartbeat, hasLargeInput: true },
           ],
-          judges: [sendsEntry(2)],
+          checks: [sendsEntry(2)],
           because:
             'You may limit the message size, but must send at least one entry. Otherwise a large entry blocks all later ones.',
         }),
@@ -465,7 +474,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         log: logOf(1),
         term: 2,
         calls: [...confirmEntry1, clientPut('x'), heartbeat, clientPut('y'), heartbeat, clientPut('z'), heartbeat],
-        judges: [wellFormed, sendsEntry(2)],
+        checks: [wellFormed, sendsEntry(2)],
         because: 'prevLogIndex and prevLogTerm must describe the entry just before the first entry in the message.',
       }),
       row({
@@ -480,7 +489,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
           replyTo(appendEntries(2, nineEntries, 9, [putXInTerm2]), true),
           heartbeat,
         ],
-        judges: [wellFormed, prevIndexBetween(10, 10)],
+        checks: [wellFormed, prevIndexBetween(10, 10)],
         because:
           'S2 has every entry, so the next message is a heartbeat whose prevLogIndex is the leader’s last index.',
       }),
@@ -490,7 +499,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         term: 3,
         also: { commitIndex: 2 },
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
-        judges: [wellFormed, sendsEntry(4)],
+        checks: [wellFormed, sendsEntry(4)],
         because: 'leaderCommit is the leader’s commitIndex, even if the log has entries after that index.',
       }),
       tagged(
@@ -500,7 +509,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
           log: logOf(1),
           term: 2,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
-          judges: [wellFormed, probesBetween(0, 0)],
+          checks: [wellFormed, probesBetween(0, 0)],
           because: 'The next attempt starts at entry 1, so prevLogIndex and prevLogTerm are both 0.',
         }),
       ),
@@ -509,7 +518,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), false), clientPut('x'), heartbeat],
-        judges: [wellFormed, probesBetween(0, 2, 3)],
+        checks: [wellFormed, probesBetween(0, 2, 3)],
         because:
           'After a rejection, the next message needs a lower prevLogIndex. The follower would reject the same prevLogIndex again.',
       }),
@@ -536,7 +545,7 @@ function figure7Row(letter: keyof typeof figure7AgreesTo): Row {
     log: figure7.leader,
     term: 8,
     calls: refusing ? refusals(agreesTo) : [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), true), heartbeat],
-    judges: refusing ? [probesBetween(0, agreesTo)] : [prevIndexBetween(10, 10), matchIs(10)],
+    checks: refusing ? [probesBetween(0, agreesTo)] : [prevIndexBetween(10, 10), matchIs(10)],
     because: refusing
       ? `Log (${letter}) matches the leader’s log up to entry ${agreesTo}. Each rejection must move prevLogIndex back towards that index.`
       : `Log (${letter}) has all ten of the leader’s entries. Its extra entries don’t matter until the leader has an entry 11.`,
@@ -565,7 +574,7 @@ test('lowers nextIndex after a rejection', () =>
           log: figure7.leader,
           term: 8,
           calls: [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), false, hint), heartbeat],
-          judges: [probesBetween(0, 9)],
+          checks: [probesBetween(0, 9)],
           because:
             'prevLogIndex 10 was rejected, so the next attempt needs a lower one, whether or not the leader uses the hint.',
         }),
@@ -573,7 +582,7 @@ test('lowers nextIndex after a rejection', () =>
       reelectedRow({
         name: 'S2 rejects prevLogIndex 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
-        judges: [probesBetween(0, 1)],
+        checks: [probesBetween(0, 1)],
         because:
           'This rejection is not stale. S2 confirmed index 2 in term 2, but the leader now has a different entry at that index.',
       }),
@@ -589,7 +598,7 @@ test('lowers nextIndex after a rejection', () =>
           replyTo(appendEntries(4, logInTerm2, 5), false),
           heartbeat,
         ],
-        judges: [probesBetween(0, 4)],
+        checks: [probesBetween(0, 4)],
         because:
           'This rejection belongs to a new term, so it is not a duplicate. Reset any per-follower data of your own after every election.',
       }),
@@ -607,7 +616,7 @@ test('sets matchIndex from the request that succeeded', () =>
           log: logOf(1, 1),
           term: 2,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1), 2), true)],
-          judges: [matchIs(2), matchStays('S3')],
+          checks: [matchIs(2), matchStays('S3')],
           because:
             'A successful reply from S2 confirms S2’s log up to prevLogIndex. The reply confirms nothing about S3.',
         }),
@@ -624,7 +633,7 @@ test('sets matchIndex from the request that succeeded', () =>
             heartbeat,
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          judges: [matchIs(2)],
+          checks: [matchIs(2)],
           because: 'The reply confirms S2’s log up to prevLogIndex, plus the one entry in the request.',
         }),
       ),
@@ -635,7 +644,7 @@ test('sets matchIndex from the request that succeeded', () =>
           log: logOf(1),
           term: 2,
           calls: [heartbeat, clientPut('x'), clientPut('y'), replyTo(appendEntries(2, logOf(1), 1), true)],
-          judges: [matchIs(1)],
+          checks: [matchIs(1)],
           because: 'The heartbeat was sent when the log ended at entry 1, so its reply confirms only entry 1.',
         }),
       ),
@@ -652,7 +661,7 @@ test('sets matchIndex from the request that succeeded', () =>
             clientPut('y'),
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          judges: [matchIs(2)],
+          checks: [matchIs(2)],
           because: 'The request carried only entry 2. Entry 3 was appended while the request was in flight.',
         }),
       ),
@@ -669,7 +678,7 @@ test('sets matchIndex from the request that succeeded', () =>
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          judges: [matchIs(2)],
+          checks: [matchIs(2)],
           because: 'A duplicate reply confirms nothing new: the request still carried one entry after entry 1.',
         }),
       ),
@@ -685,19 +694,19 @@ const emptyFollowerCatchesUp: readonly Call[] = [
   replyTo(appendEntries(2, logOf(1), 0, logOf(1)), true),
 ];
 
-const nextIsAboveMatch: Judge = (outcomes) => {
+const nextIsAboveMatch: Check = (outcomes) => {
   const match = finalMatchIndex(outcomes);
   const first = finalNextIndex(outcomes) ?? match + 1;
   return first > match
     ? undefined
-    : mismatch(
-        'next-not-above-match',
-        `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
-        {
+    : {
+        kind: 'next-not-above-match',
+        message: `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
+        details: {
           next: first,
           match,
         },
-      );
+      };
 };
 
 test('keeps its progress when a reply is late or duplicated', () =>
@@ -718,7 +727,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
             replyTo(appendEntries(2, logOf(1), 1), true),
             heartbeat,
           ],
-          judges: [matchIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
+          checks: [matchIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
           because: 'Replies may arrive out of order. S2 still holds entry 2, so matchIndex must not decrease.',
         }),
       ),
@@ -729,7 +738,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
           log: logOf(1),
           term: 2,
           calls: [...emptyFollowerCatchesUp, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
-          judges: [matchIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
+          checks: [matchIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
           because:
             'S2 sent this rejection while its log was empty. S2 has confirmed entry 1 since then, so the rejection is stale.',
         }),
@@ -747,7 +756,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
             clientPut('x'),
             heartbeat,
           ],
-          judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
+          checks: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
           because: 'nextIndex must never go back to an entry that the follower has already confirmed.',
         }),
       ),
@@ -765,14 +774,14 @@ test('keeps its progress when a reply is late or duplicated', () =>
             ...Array<Call>(4).fill(replyTo(appendEntries(2, logOf(1), 1), false)),
             heartbeat,
           ],
-          judges: [nextIsAboveMatch, probesBetween(0, 0, 5)],
+          checks: [nextIsAboveMatch, probesBetween(0, 0, 5)],
           because: 'Four rejections of the same prevLogIndex count as one, and prevLogIndex never goes below 0.',
         }),
       ),
     ],
   }));
 
-const persistsTerm: Judge = (outcomes) =>
+const persistsTerm: Check = (outcomes) =>
   outcomes.at(-1)?.effects.some((effect) => effect.kind === 'persist')
     ? undefined
     : 'the higher term was not written to disk';
@@ -787,7 +796,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
         term: 9,
         calls: [heartbeat, replyTo(appendEntries(9, logOf(1), 1), false, { term: 10 })],
         leaves: { currentTerm: 10, role: 'follower', votedFor: null },
-        judges: [persistsTerm],
+        checks: [persistsTerm],
         because: 'On seeing term 10, the leader must step down, clear votedFor and persist the new term.',
       }),
       row({
@@ -796,7 +805,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
         term: 3,
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1), 1), true, { term: 4 })],
         leaves: { currentTerm: 4, role: 'follower', votedFor: null },
-        judges: [persistsTerm],
+        checks: [persistsTerm],
         because: 'A reply with a higher term makes the leader step down, even if it reports success.',
       }),
       row({
@@ -805,7 +814,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
         term: 4,
         calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 2), false, { term: 5 })],
         leaves: { currentTerm: 5, role: 'follower', votedFor: null },
-        judges: [persistsTerm],
+        checks: [persistsTerm],
         because: 'The request is old, but the reply has a higher term, so the leader must adopt term 5.',
       }),
       tagged(
@@ -837,7 +846,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
-          judges: [matchStays()],
+          checks: [matchStays()],
           because:
             'S2 confirmed entry 2 of term 2. The leader’s entry 2 now has term 3, so the reply must not change matchIndex.',
         }),
@@ -850,7 +859,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
-          judges: [matchStays()],
+          checks: [matchStays()],
           because:
             'A reply to a request from term 2 proves nothing in term 4: the leader of term 3 may have deleted S2’s entry 2.',
         }),

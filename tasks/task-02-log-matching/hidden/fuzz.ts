@@ -1,5 +1,4 @@
 import {
-  checkedSteps,
   drawCluster,
   drawEntryCount,
   drawIndex,
@@ -7,16 +6,17 @@ import {
   drawList,
   findMissingWrite,
   findWrongField,
+  inSteps,
   property,
   raftCoreSpace,
   raftRules,
   swarm,
-  type CheckedStep,
   type ConfigurationSpace,
   type FuzzTarget,
   type Leadership,
   type Random,
   type Row,
+  type RowStep,
   type StepOutcome,
 } from '#harness/suite';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
@@ -134,7 +134,7 @@ function receiverRow(random: Random): Row {
   const state = drawState(random, self, random.pick(leaders.slice(0, 2)), leaders);
   let term = state.currentTerm;
   let sets: Partial<RaftState> | undefined;
-  const steps = drawMessages(random, leaders, state.log).map((message, i): CheckedStep => {
+  const steps = drawMessages(random, leaders, state.log).map((message, i): RowStep => {
     // An election may come before the message.
     if (random.chance(message.term > term ? 0.4 : 0.03)) {
       term = random.pick([Math.max(term + 1, message.term), term + 1]);
@@ -151,7 +151,8 @@ function receiverRow(random: Random): Row {
     name: `${self} receives AppendEntries in a cluster of ${servers.length}`,
     self,
     servers,
-    ...checkedSteps(state, steps),
+    state,
+    ...inSteps(steps),
     because: 'The follower must run the same steps for every AppendEntries, regardless of earlier messages.',
   };
 }

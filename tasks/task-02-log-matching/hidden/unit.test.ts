@@ -1,9 +1,9 @@
-import { figure7, logOf, mismatch, raftRules, table, tagged, test, type Row } from '#harness/suite';
+import { figure7, logOf, persistsBeforeReply, raftRules, table, tagged, test, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 
 type Log = readonly LogEntry[];
-type Judge = NonNullable<Row['judge']>;
+type Check = NonNullable<Row['check']>;
 
 interface Example {
   readonly name: string;
@@ -16,7 +16,7 @@ interface Example {
   /** The expected term of the reply. Defaults to the message's term. */
   readonly term?: Term;
   readonly leaves?: Partial<RaftState>;
-  readonly judge?: Judge;
+  readonly check?: Check;
   readonly because: string;
 }
 
@@ -28,7 +28,7 @@ function row({
   success,
   term = message.term,
   leaves,
-  judge,
+  check,
   because,
 }: Example): Row {
   return {
@@ -38,7 +38,7 @@ function row({
     calls: [...earlier, message].map((one) => ({ call: 'onAppendEntries', with: one })),
     returns: { term, success },
     ...(leaves && { leaves }),
-    ...(judge && { judge }),
+    ...(check && { check }),
     because,
   };
 }
@@ -48,7 +48,7 @@ type MaybeLog = readonly (LogEntry | undefined)[];
 const formatTerms = (log: MaybeLog): string => `[${log.map((entry) => entry?.term ?? '?').join(' ')}]`;
 
 /** Requires `log` to be unchanged, except that entries from index `conflict` on may be truncated. */
-function preservesLog(log: Log, conflict: Index | undefined): Judge {
+function preservesLog(log: Log, conflict: Index | undefined): Check {
   return (outcomes) => {
     const after: MaybeLog = outcomes.at(-1)?.state.log ?? [];
     const minLength = conflict === undefined ? log.length : conflict - 1;
@@ -193,7 +193,7 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
       success,
       ...(success
         ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
-        : { judge: preservesLog(log, followerTerm === undefined ? undefined : prevLogIndex) }),
+        : { check: preservesLog(log, followerTerm === undefined ? undefined : prevLogIndex) }),
       because:
         explanation +
         (count === 0 && success && log.length > prevLogIndex
@@ -229,7 +229,7 @@ test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: false,
-        judge: preservesLog(logOf(1, 3, 3), 2),
+        check: preservesLog(logOf(1, 3, 3), 2),
         because: 'Two entries at the same index match only if their terms are equal. A higher term is also a mismatch.',
       }),
       tagged(
@@ -239,7 +239,7 @@ test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
           name: 'S1 sent entries with terms [1 2 2] in term 2, and now leads term 4 with log [1 3 3 4]',
           message: appendFromLog(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
           success: false,
-          judge: preservesLog(logOf(1, 2, 2), 3),
+          check: preservesLog(logOf(1, 2, 2), 3),
           because:
             'A match found in term 2 doesn’t hold in term 4, even with the same leader: its log may have changed in between.',
         }),
@@ -265,7 +265,7 @@ test('runs the consistency check on heartbeats too', () =>
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
         success: false,
-        judge: preservesLog(logOf(1, 3, 3), 2),
+        check: preservesLog(logOf(1, 3, 3), 2),
         because: 'This server’s entry 2 has term 3 and differs from the leader’s, so it must not reply with success.',
       }),
     ],
@@ -545,19 +545,6 @@ test('never raises commitIndex past the last entry that a message verifies', () 
     ],
   }));
 
-const writesFirst: Judge = (outcomes) => {
-  const effects = outcomes.at(-1)?.effects ?? [];
-  const kinds = effects.map((effect) => effect.kind);
-  const write = kinds.indexOf('persist');
-  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return mismatch(
-    'reply-before-write',
-    write < 0
-      ? 'it did not write to disk; it must persist its state before replying'
-      : 'it did not write to disk before replying',
-  );
-};
-
 interface WriteExample {
   readonly name: string;
   readonly holds: Partial<RaftState>;
@@ -567,7 +554,7 @@ interface WriteExample {
 }
 
 const writeRow = ({ success = true, ...example }: WriteExample): Row =>
-  row({ ...example, success, judge: writesFirst });
+  row({ ...example, success, check: persistsBeforeReply });
 
 test('persists its state before it replies', () =>
   table({

@@ -1,23 +1,23 @@
 import {
   canonicalText,
-  checkedSteps,
   connect,
   drawCluster,
   drawCounter,
   drawIndex,
   drawList,
   findWrongField,
+  inSteps,
   property,
   raftCoreSpace,
   raftRules,
   simulate,
   stepsWithin,
   swarm,
-  type CheckedStep,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
   type Row,
+  type RowStep,
   type Simulated,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
@@ -29,14 +29,14 @@ function checkResult(index: Index, [command, wanted]: Step, result: unknown): st
 }
 
 /** Applies a command, and then changes its result as a caller may. */
-function commandStep(index: Index, step: Step): CheckedStep {
+function commandStep(index: Index, step: Step): RowStep {
   return {
     calls: [{ ...apply(index, step[0]), spoiled: true }],
     check: ({ result }) => checkResult(index, step, result),
   };
 }
 
-function outOfOrderStep(random: Random, due: Index, command: Command): CheckedStep {
+function outOfOrderStep(random: Random, due: Index, command: Command): RowStep {
   const index = random.pick([due + 1, due - 1, random.between(0, due - 1), due + drawCounter(random, 1)]);
   return {
     calls: [{ ...apply(index, command), refused: true }],
@@ -48,7 +48,7 @@ function outOfOrderStep(random: Random, due: Index, command: Command): CheckedSt
 }
 
 /** `contentsAt` has the expected contents at each call of `digest`, by the call's position. */
-function digestStep(contentsAt: ReadonlyMap<number, string>): CheckedStep {
+function digestStep(contentsAt: ReadonlyMap<number, string>): RowStep {
   return {
     calls: [{ call: 'digest', on: 'machine', hasLargeInput: true }],
     check: ({ result, history }) => {
@@ -68,7 +68,7 @@ function digestStep(contentsAt: ReadonlyMap<number, string>): CheckedStep {
 /** Starts by filling the machine with `keyCount` keys. */
 function machineRow(random: Random, keyCount: number): Row {
   const model = new ModelStore(random);
-  const steps: CheckedStep[] = [];
+  const steps: RowStep[] = [];
   const contentsAt = new Map<number, string>();
   let due = 1;
   const addCommands = (commands: readonly Command[]): void => {
@@ -88,7 +88,8 @@ function machineRow(random: Random, keyCount: number): Row {
   if (random.chance(0.8)) addCommands([...model.contents.keys()].slice(0, 5).map(get));
   return {
     name: 'a mix of commands and digests; the caller mutates every result',
-    ...checkedSteps({}, steps),
+    state: {},
+    ...inSteps(steps),
     because: 'Results and digests must depend only on the keys and values that the state machine currently holds.',
   };
 }
@@ -97,7 +98,7 @@ function machineRow(random: Random, keyCount: number): Row {
 function commitStep(
   batch: readonly Step[],
   sets: Pick<RaftState, 'log' | 'commitIndex' | 'currentTerm' | 'role'>,
-): CheckedStep {
+): RowStep {
   const { log, commitIndex } = sets;
   const indices = batch.map((_, i) => commitIndex - batch.length + 1 + i);
   return {
@@ -131,7 +132,7 @@ function logRow(random: Random): Row {
   const model = new ModelStore(random);
   const committed: LogEntry[] = [];
   let term = drawCounter(random);
-  const drawRound = (): CheckedStep[] => {
+  const drawRound = (): RowStep[] => {
     term += 2;
     const batch = drawList(random, 8, () => model.execute(model.drawCommand()));
     committed.push(...batch.map(([command]) => ({ term, command })));
@@ -148,7 +149,8 @@ function logRow(random: Random): Row {
     name: `${self} applies its log; the caller of applyCommand mutates every result`,
     self,
     servers,
-    ...checkedSteps({}, [...rounds, ...reads]),
+    state: {},
+    ...inSteps([...rounds, ...reads]),
     because: `Each committed entry is applied once, and only commands change the state machine. The committed commands are ${canonicalText(committed.map(({ command }) => command))}.`,
   };
 }

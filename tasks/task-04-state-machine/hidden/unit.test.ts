@@ -1,6 +1,5 @@
 import {
   canonicalText,
-  mismatch,
   raftRules,
   results,
   table,
@@ -27,7 +26,7 @@ import {
   type Step,
 } from './commands.ts';
 
-type Judge = NonNullable<Row['judge']>;
+type Check = NonNullable<Row['check']>;
 
 // Rows that call applyCommand directly.
 
@@ -41,7 +40,7 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
   name,
   state: {},
   calls: steps.map(([command], i) => apply(i + 1, command)),
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const at = steps.findIndex(([, wanted], i) => !matchesExpected(outcomes[i]?.result, wanted));
     const [command, wanted] = steps[at] ?? [];
     return command && wanted && describeMismatch(at + 1, command, outcomes[at]?.result, wanted);
@@ -218,30 +217,30 @@ const logRow = ({ name, steps, commits = [steps.length], more = [], holds, becau
     state: { currentTerm: 1, log: logWith(commands), ...holds },
     calls: commits.map((commitIndex) => ({ call: 'applyCommitted', sets: { commitIndex } })),
     leaves: { lastApplied: steps.length, commitIndex: commits.at(-1) ?? 0, log: logWith(commands) },
-    judge: reports(steps),
+    check: reports(steps),
     because,
   };
 };
 
 const reports =
-  (steps: readonly Step[]): Judge =>
+  (steps: readonly Step[]): Check =>
   (outcomes) => {
     const applied = appliedIn(outcomes);
     const indices = applied.map(({ index }) => index);
     const expectedIndices = steps.map((_, i) => i + 1);
     if (indices.join(' ') !== expectedIndices.join(' '))
-      return mismatch(
-        'applied-indices',
-        `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${expectedIndices.join(' ') || 'nothing'}`,
-        { actual: indices, expected: expectedIndices },
-      );
+      return {
+        kind: 'applied-indices',
+        message: `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${expectedIndices.join(' ') || 'nothing'}`,
+        details: { actual: indices, expected: expectedIndices },
+      };
     for (const [i, [command, wanted]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
       if (canonicalText(entry) !== canonicalText({ term: 1, command }))
-        return mismatch(
-          'wrong-entry-reported',
-          `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
-        );
+        return {
+          kind: 'wrong-entry-reported',
+          message: `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
+        };
       if (!matchesExpected(result, wanted)) return describeMismatch(i + 1, command, result, wanted);
     }
     return undefined;
@@ -330,7 +329,7 @@ const outOfOrderRow = (name: string, index: Index, command: Command, because: st
     { call: 'digest', on: 'machine' },
     apply(3, get('k')),
   ],
-  judge: ([, , before, , after, third]) => {
+  check: ([, , before, , after, third]) => {
     if (!isSameDigest(before, after))
       return `the digest changed from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`;
     return matchesExpected(third?.result, found(1))
@@ -463,21 +462,21 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
     name,
     state: {},
     calls,
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const digests = outcomes.map(({ result }) => result);
       const first = digests[digestSteps.indexOf('=')];
       const at = digestSteps.findIndex(
         (step, i) => typeof step === 'string' && (step === '=') !== (digests[i] === first),
       );
       if (typeof first !== 'string')
-        return mismatch('digest-not-a-string', `digest returned ${canonicalText(first)}; expected a string`);
+        return { kind: 'digest-not-a-string', message: `digest returned ${canonicalText(first)}; expected a string` };
       if (at < 0) return undefined;
       const problem =
         digestSteps[at] === '=' ? 'different digests for the same contents' : 'the same digest for different contents';
-      return mismatch(
-        digestSteps[at] === '=' ? 'digests-differ' : 'digests-collide',
-        `${problem}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
-      );
+      return {
+        kind: digestSteps[at] === '=' ? 'digests-differ' : 'digests-collide',
+        message: `${problem}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
+      };
     },
     because,
   };
@@ -675,15 +674,15 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
     apply(commands.length + 3, get('k')),
   ],
   leaves: { log: logWith(commands) },
-  judge: ([, before, , after]) => {
+  check: ([, before, , after]) => {
     if (!matchesExpected(before?.result, found(value)))
       return describeMismatch(commands.length + 1, get('k'), before?.result, found(value));
     return matchesExpected(after?.result, found(value))
       ? undefined
-      : mismatch(
-          'machine-value-changed',
-          `after the caller modified an earlier result, get returned ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
-        );
+      : {
+          kind: 'machine-value-changed',
+          message: `after the caller modified an earlier result, get returned ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
+        };
   },
   because: 'The caller mutated a result in place. That must not change the state machine or the log.',
 });
@@ -739,23 +738,23 @@ test('shares no mutable objects between the store, the log and callers', () =>
   }));
 
 /** Detects per-entry replies: more than one reply, or a reply before the last entry is applied. */
-const sendsNoReplies: Judge = (outcomes) => {
+const sendsNoReplies: Check = (outcomes) => {
   const effects = outcomes.at(-1)?.effects ?? [];
   const answers = effects.filter(({ kind }) => kind === 'answer');
   const early =
     effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
   if (answers.length === 0 || (answers.length === 1 && !early)) return undefined;
-  return mismatch(
-    'replied-while-applying',
-    `it sent replies while applying entries: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}; expected none`,
-  );
+  return {
+    kind: 'replied-while-applying',
+    message: `it sent replies while applying entries: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}; expected none`,
+  };
 };
 
 const noReplyRow = (name: string, holds: Partial<RaftState>, because: string): Row => ({
   name,
   state: { currentTerm: 1, log: logWith(threePuts.map(([command]) => command)), commitIndex: 3, ...holds },
   calls: [{ call: 'applyCommitted' }],
-  judge: sendsNoReplies,
+  check: sendsNoReplies,
   because,
 });
 

@@ -8,8 +8,8 @@ import {
   findWrongField,
   shuffled,
   type Call,
-  type CheckedStep,
   type Random,
+  type RowStep,
   type StepOutcome,
 } from '#harness/suite';
 import type {
@@ -61,7 +61,7 @@ function checkRequests({ effects }: StepOutcome, peers: readonly NodeId[], reque
 
 /** Builds calls for one server and tracks its expected state. Skips events on which correct designs may disagree. */
 export class ElectionScript {
-  readonly steps: CheckedStep[] = [];
+  readonly steps: RowStep[] = [];
   readonly #random: Random;
   readonly #setup: Setup;
   readonly #state: ModelState;
@@ -192,7 +192,7 @@ export class ElectionScript {
     return true;
   }
 
-  #add(calls: readonly Call[], reason: string, check?: CheckedStep['check']): void {
+  #add(calls: readonly Call[], reason: string, check?: NonNullable<RowStep['check']>): void {
     const [{ leaderId, log, commitIndex, ...expected }, sets] = [this.#state, this.#sets];
     const knowsNoLeader = leaderId === null && expected.role !== 'leader';
     this.#sets = undefined;

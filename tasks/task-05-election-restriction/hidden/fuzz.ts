@@ -1,9 +1,9 @@
 import {
-  checkedSteps,
   drawCluster,
   drawCounter,
   drawFollowerLog,
   drawList,
+  inSteps,
   property,
   raftCoreSpace,
   raftRules,
@@ -57,7 +57,8 @@ function electionRow(random: Random, hasPreVote: boolean, mayCampaign: boolean):
     name: `${self} takes part in elections in a cluster of ${servers.length}`,
     self,
     servers,
-    ...checkedSteps(state, script.steps),
+    state,
+    ...inSteps(script.steps),
     because: 'The rules for terms and votes must hold after every request, timeout and reply, in any order.',
   };
   const campaigns = peers.length > 0 && row.calls.some(({ call }) => call === campaign.call);

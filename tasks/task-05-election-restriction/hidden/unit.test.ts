@@ -1,7 +1,7 @@
 import {
   figure7,
   logOf,
-  mismatch,
+  persistsBeforeReply,
   raftRules,
   results,
   sample,
@@ -9,6 +9,7 @@ import {
   tagged,
   test,
   type CallOutcome,
+  type CheckResult,
   type Row,
 } from '#harness/suite';
 import type {
@@ -124,11 +125,11 @@ interface VoteExample {
   readonly message: RequestVote;
   readonly voteGranted: boolean;
   readonly leaves?: Partial<RaftState>;
-  readonly judge?: NonNullable<Row['judge']>;
+  readonly check?: NonNullable<Row['check']>;
   readonly because: string;
 }
 
-function row({ name, holds, message, voteGranted, leaves, judge, because }: VoteExample): Row {
+function row({ name, holds, message, voteGranted, leaves, check, because }: VoteExample): Row {
   return {
     name,
     self: 'S2',
@@ -136,7 +137,7 @@ function row({ name, holds, message, voteGranted, leaves, judge, because }: Vote
     calls: [deliverRequest(message)],
     returns: { voteGranted },
     ...(leaves && { leaves }),
-    ...(judge && { judge }),
+    ...(check && { check }),
     because,
   };
 }
@@ -306,7 +307,7 @@ const votedDuringPreVote: Row = {
     atMs: AFTER_STICKINESS_MS,
     mayWait: true,
   })),
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const { currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
     const hasVoted = outcomes[1]?.state.votedFor === 'S4';
     return hasVoted && currentTerm === 5 && votedFor !== 'S4'
@@ -452,7 +453,7 @@ function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Lo
     message: voteRequest('S1', term, log),
     voteGranted: false,
     leaves: { currentTerm: term, role: 'follower', votedFor: null },
-    judge: repliesWithTerm(term),
+    check: repliesWithTerm(term),
     because,
   });
 }
@@ -460,10 +461,13 @@ function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Lo
 /** A follower of S3 in term 3. Rows call it late enough for leader stickiness to have expired. */
 const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: commonLog };
 
-function clearsOldLeader(outcomes: readonly CallOutcome[]): string | undefined {
+function clearsOldLeader(outcomes: readonly CallOutcome[]): CheckResult {
   const state = outcomes.at(-1)?.state;
   return state?.currentTerm !== 3 && state?.leaderId === 'S3'
-    ? mismatch('stale-leader', `leaderId is still S3 in term ${state.currentTerm}, but S3 was the leader of term 3`)
+    ? {
+        kind: 'stale-leader',
+        message: `leaderId is still S3 in term ${state.currentTerm}, but S3 was the leader of term 3`,
+      }
     : undefined;
 }
 
@@ -474,7 +478,7 @@ function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
 }
 
 /** Requires the last call's reply to carry `term`. */
-function repliesWithTerm(term: Term): NonNullable<Row['judge']> {
+function repliesWithTerm(term: Term): NonNullable<Row['check']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
     return reply?.term === term ? undefined : `the reply has term ${String(reply?.term)}; expected ${term}`;
@@ -518,7 +522,7 @@ function leaderAskedRow(mayStay: boolean): Row {
     holds,
     message: voteRequest('S1', 5, logOf(1)),
     voteGranted: false,
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
       const stays = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
       const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
@@ -563,7 +567,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         message: voteRequest('S1', 5, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
-        judge: repliesWithTerm(5),
+        check: repliesWithTerm(5),
         because: 'The server adopts term 5 before voting, so its reply carries term 5.',
       }),
       row({
@@ -572,7 +576,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         message: voteRequest('S1', 4, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
-        judge: repliesWithTerm(4),
+        check: repliesWithTerm(4),
         because: 'The candidate voted for itself in term 3. In a higher term, the same server may vote again.',
       }),
       row({
@@ -581,7 +585,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         message: voteRequest('S1', 9, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 10 },
-        judge: repliesWithTerm(10),
+        check: repliesWithTerm(10),
         because: 'Term 9 is stale. The rejection must carry the current term, so that the candidate can adopt it.',
       }),
       {
@@ -610,7 +614,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         self: 'S2',
         state: ledByS3,
         calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
-        judge: clearsOldLeader,
+        check: clearsOldLeader,
         because:
           'S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren’t redirected to S3.',
       },
@@ -627,14 +631,14 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         name: 'S3 led term 3; a reply carries term 7',
         state: ledByS3,
         calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
-        judge: clearsOldLeader,
+        check: clearsOldLeader,
         because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
       },
       {
         name: 'S3 led term 3; this server starts an election',
         state: ledByS3,
         calls: [{ call: 'startElection', atMs: AFTER_STICKINESS_MS, mayWait: true }],
-        judge: clearsOldLeader,
+        check: clearsOldLeader,
         because: 'An election starts a new term that has no leader yet, so leaderId must be cleared.',
       },
     ],
@@ -647,25 +651,13 @@ test('adopts a higher term even when it rejects the candidate', async () =>
           deliverPreVoteReply('S4', voteRequest('S1', 5, commonLog), { term: 7, voteGranted: false }),
           ...preVotesForTerm5('S2', 'S3'),
         ],
-        judge: termNeverFalls,
+        check: termNeverFalls,
         because: 'currentTerm never decreases. After adopting term 7, ignore pre-votes for term 5.',
       },
     ],
   }));
 
 // Persistence.
-
-function writesFirst(outcomes: readonly CallOutcome[]): string | undefined {
-  const kinds = (outcomes.at(-1)?.effects ?? []).map(({ kind }) => kind);
-  const write = kinds.indexOf('persist');
-  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return mismatch(
-    'reply-before-write',
-    write < 0
-      ? 'it did not write to disk; it must persist its state before replying'
-      : 'it did not write to disk before replying',
-  );
-}
 
 test('persists its vote before it replies', () =>
   table({
@@ -678,7 +670,7 @@ test('persists its vote before it replies', () =>
           holds: { currentTerm: 3, votedFor: 'S3', log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
-          judge: writesFirst,
+          check: persistsBeforeReply,
           because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
         }),
       ),
@@ -689,7 +681,7 @@ test('persists its vote before it replies', () =>
           holds: { currentTerm: 4, log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
-          judge: writesFirst,
+          check: persistsBeforeReply,
           because: 'currentTerm is unchanged, but votedFor has changed, so the server must persist its state.',
         }),
       ),
@@ -700,7 +692,7 @@ test('persists its vote before it replies', () =>
           holds: { currentTerm: 3, log: commonLog },
           message: voteRequest('S1', 4, logOf(1)),
           voteGranted: false,
-          judge: writesFirst,
+          check: persistsBeforeReply,
           because:
             'The server rejects the candidate, but currentTerm has changed and must be persisted before the reply.',
         }),
@@ -710,10 +702,10 @@ test('persists its vote before it replies', () =>
 
 // Vote counting.
 
-function doesNotLead(outcomes: readonly CallOutcome[]): string | undefined {
+function doesNotLead(outcomes: readonly CallOutcome[]): CheckResult {
   const state = outcomes.at(-1)?.state;
   return state?.role === 'leader'
-    ? mismatch('leads-without-majority', `it leads term ${state.currentTerm} without votes from a majority`)
+    ? { kind: 'leads-without-majority', message: `it leads term ${state.currentTerm} without votes from a majority` }
     : undefined;
 }
 
@@ -724,7 +716,7 @@ function countRow(name: string, answers: readonly Call[], because: string, serve
     ...(servers && { servers }),
     state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
     calls: answers,
-    judge: doesNotLead,
+    check: doesNotLead,
     because,
   };
 }
@@ -839,7 +831,7 @@ test("counts each server's vote once, and only in the current term", () =>
         tags: ['five-servers'],
         state: { currentTerm: 4, log: commonLog },
         calls: [campaign, ...preVotesForTerm5('S2', 'S3', 'S4', 'S5')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because:
           'A pre-vote is not a vote, even if it arrives after the election has started. The server that granted the pre-vote may still vote for another candidate.',
       },

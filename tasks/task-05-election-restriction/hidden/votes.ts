@@ -40,9 +40,9 @@ export const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): bool
  */
 export const requirePreVotes = (baseRow: Row): Row => ({
   ...baseRow,
-  judge: (outcomes) =>
+  check: (outcomes) =>
     outcomes.some(asksForPreVotes)
-      ? baseRow.judge?.(outcomes)
+      ? baseRow.check?.(outcomes)
       : 'it requested no pre-votes, although it does in other elections',
 });
 

@@ -107,7 +107,7 @@ function leadershipRow(random: Random): Row {
     REQUEST_ID_BASE + index,
     i < appliedCount ? result : unknownOutcome,
   ]);
-  const judge = allOf(
+  const check = allOf(
     expectReplies(replies),
     expectWaiting(
       [],
@@ -134,7 +134,7 @@ function leadershipRow(random: Random): Row {
         sets: { ...(i === 0 && appended), ...call.sets },
       })),
     ],
-    judge: (outcomes) => judge(outcomes.map(withoutCallResults)),
+    check: (outcomes) => check(outcomes.map(withoutCallResults)),
     because:
       'Each client gets one reply: the unchanged result when its entry is applied, or "unknown" if the leader steps down first.',
   };
@@ -176,7 +176,7 @@ function proposalsRow(random: Random): Row {
       })),
     ],
     leaves: { commitIndex: 0 },
-    judge: (outcomes) => expectReplies([])(outcomes.slice(1)),
+    check: (outcomes) => expectReplies([])(outcomes.slice(1)),
     because:
       'Only the leader holds these entries, and the leader has not stepped down. Nothing is committed, so every client keeps waiting.',
   };

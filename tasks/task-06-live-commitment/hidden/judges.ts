@@ -1,7 +1,7 @@
-import { canonicalText, mismatch, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, type CallOutcome, type Row } from '#harness/suite';
 import type { Waiter } from '#tasks/task-06-live-commitment';
 
-export type Judge = NonNullable<Row['judge']>;
+export type Check = NonNullable<Row['check']>;
 
 export const unknownOutcome = { ok: false, error: 'unknown' } as const;
 
@@ -40,18 +40,18 @@ function describeExpectedReply(
 /**
  * Requires every reply in `required`, in any order, and allows those in `optional`. No request may be answered twice.
  */
-export function expectReplies(required: readonly ClientReply[], optional: readonly ClientReply[] = []): Judge {
+export function expectReplies(required: readonly ClientReply[], optional: readonly ClientReply[] = []): Check {
   return (outcomes) => {
     const replies = clientReplies(outcomes);
     const wrong = replies.find((answer) => ![...required, ...optional].some((one) => matchesReply(answer, one)));
     if (wrong)
-      return mismatch(
-        'wrong-reply',
-        `request ${wrong[0]} got the reply ${JSON.stringify(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
-        {
+      return {
+        kind: 'wrong-reply',
+        message: `request ${wrong[0]} got the reply ${JSON.stringify(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
+        details: {
           ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
         },
-      );
+      };
     const twice = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
     if (twice) return `request ${twice[0]} got two replies`;
     const missing = required.find(([request]) => !replies.some((answer) => answer[0] === request));
@@ -60,7 +60,7 @@ export function expectReplies(required: readonly ClientReply[], optional: readon
 }
 
 /** Requires `state.waiting` to contain all of `requests` and none of `answered`. */
-export function expectWaiting(requests: readonly number[], answered: readonly number[]): Judge {
+export function expectWaiting(requests: readonly number[], answered: readonly number[]): Check {
   return (outcomes) => {
     const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
     const lost = requests.find((request) => !waiting.includes(request));

@@ -1,7 +1,7 @@
 import { allOf, logOf, raftRules, sample, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { Applied, ApplyResult, RaftState } from '#tasks/task-06-live-commitment';
 import { oneReplyEach } from './fuzz.ts';
-import { expectReplies, expectWaiting, unknownOutcome, waiter, type Judge } from './judges.ts';
+import { expectReplies, expectWaiting, unknownOutcome, waiter, type Check } from './judges.ts';
 
 const ok = (value: string | null = null): ApplyResult => ({ ok: true, value });
 
@@ -10,11 +10,11 @@ interface Example {
   readonly state: Partial<RaftState>;
   /** The entries that are applied, each with its index, term and result. */
   readonly applied: readonly (readonly [index: number, term: number, result: ApplyResult])[];
-  readonly judge: Judge;
+  readonly check: Check;
   readonly because: string;
 }
 
-function appliedRow({ name, state, applied, judge, because }: Example): Row {
+function appliedRow({ name, state, applied, check, because }: Example): Row {
   return {
     name,
     state: { log: logOf(1, 2, 2, 2), currentTerm: 2, role: 'leader', commitIndex: 4, lastApplied: 4, ...state },
@@ -22,7 +22,7 @@ function appliedRow({ name, state, applied, judge, because }: Example): Row {
       const entry: Applied['entry'] = { term, command: { op: 'get', key: `k${index}` } };
       return { call: 'onApplied', with: { index, entry, result } satisfies Applied };
     }),
-    judge,
+    check,
     because,
   };
 }
@@ -35,28 +35,28 @@ test("replies to a client when the client's entry is applied", () =>
         name: 'one client waits, and its entry is applied',
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, ok('a')]],
-        judge: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
+        check: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
         because: 'The client’s entry (index 2, term 2) has been applied, so the client gets the result unchanged.',
       }),
       appliedRow({
         name: 'the command fails in the state machine',
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, { ok: false, error: 'no such key' }]],
-        judge: expectReplies([[7, { ok: false, error: 'no such key' }]]),
+        check: expectReplies([[7, { ok: false, error: 'no such key' }]]),
         because: 'A failure from the state machine is sent to the client like any other result.',
       }),
       appliedRow({
         name: 'no client is waiting',
         state: { waiting: [] },
         applied: [[2, 2, ok()]],
-        judge: expectReplies([]),
+        check: expectReplies([]),
         because: 'No client is waiting for this entry on this server, so there is no reply to send.',
       }),
       appliedRow({
         name: 'another client’s entry is applied first',
         state: { log: logOf(1, 2, 2, 2, 2, 2, 2, 2, 2, 2), waiting: [waiter(3, 2, 8), waiter(10, 2, 9)] },
         applied: [[2, 2, ok('a')]],
-        judge: allOf(expectReplies([]), expectWaiting([8, 9], [])),
+        check: allOf(expectReplies([]), expectWaiting([8, 9], [])),
         because: 'Entries 3 and 10 are not applied yet, so their clients keep waiting.',
       }),
       appliedRow({
@@ -66,7 +66,7 @@ test("replies to a client when the client's entry is applied", () =>
           [2, 2, ok('a')],
           [3, 2, ok('b')],
         ],
-        judge: allOf(
+        check: allOf(
           expectReplies([
             [7, ok('a')],
             [8, ok('b')],
@@ -83,7 +83,7 @@ test("replies to a client when the client's entry is applied", () =>
           [3, 2, ok('b')],
           [4, 2, ok('c')],
         ],
-        judge: allOf(
+        check: allOf(
           expectReplies([
             [7, ok('a')],
             [8, ok('b')],
@@ -104,7 +104,7 @@ test('never sends a client the result of a different entry', () =>
         name: 'entry 3 of term 2 was overwritten by entry 3 of term 3',
         state: { currentTerm: 3, role: 'follower', log: logOf(1, 2, 3), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 3, ok('b')]],
-        judge: expectReplies([], [[8, unknownOutcome]]),
+        check: expectReplies([], [[8, unknownOutcome]]),
         because:
           'A different entry replaced this client’s entry at the same index, so the client must not get the new entry’s result.',
       }),
@@ -112,14 +112,14 @@ test('never sends a client the result of a different entry', () =>
         name: 'entry 3 of term 2 was overwritten by an entry of an earlier term',
         state: { currentTerm: 4, role: 'follower', log: logOf(1, 1, 1), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 1, ok('b')]],
-        judge: expectReplies([], [[8, unknownOutcome]]),
+        check: expectReplies([], [[8, unknownOutcome]]),
         because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       }),
       appliedRow({
         name: 'two clients wait for index 3; the second client’s entry has replaced the first client’s entry',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 2, 8), waiter(3, 4, 9)] },
         applied: [[3, 4, ok('c')]],
-        judge: expectReplies(
+        check: expectReplies(
           [],
           [
             [9, ok('c')],
@@ -134,7 +134,7 @@ test('never sends a client the result of a different entry', () =>
         name: 'two clients wait for index 3, and the newer client comes first in state.waiting',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 4, 9), waiter(3, 2, 8)] },
         applied: [[3, 4, ok('c')]],
-        judge: expectReplies(
+        check: expectReplies(
           [],
           [
             [9, ok('c')],
@@ -148,7 +148,7 @@ test('never sends a client the result of a different entry', () =>
         name: 'the applied entry has the client’s term, but a different index',
         state: { log: logOf(1, 2, 2, 2), waiting: [waiter(3, 2, 8)] },
         applied: [[2, 2, ok('a')]],
-        judge: allOf(expectReplies([]), expectWaiting([8], [])),
+        check: allOf(expectReplies([]), expectWaiting([8], [])),
         because: 'The client waits for entry 3, so it must not get the result of entry 2, even though the terms match.',
       }),
     ],
@@ -158,7 +158,7 @@ interface StepDownExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly afterwards?: Row['calls'];
-  readonly judge: Judge;
+  readonly check: Check;
   readonly because: string;
 }
 
@@ -171,7 +171,7 @@ const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({
 });
 
 /** Calls `replicate` before stepping down, as in a real leadership, because it may initialize `state.own`. */
-const deposedRow = ({ name, state, afterwards = [], judge, because }: StepDownExample): Row => ({
+const deposedRow = ({ name, state, afterwards = [], check, because }: StepDownExample): Row => ({
   name,
   state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: indexPerPeer(2), matchIndex: indexPerPeer(0) },
   calls: [
@@ -183,7 +183,7 @@ const deposedRow = ({ name, state, afterwards = [], judge, because }: StepDownEx
     },
     ...afterwards,
   ],
-  judge: (outcomes) => judge(outcomes.map(withoutFirstResult)),
+  check: (outcomes) => check(outcomes.map(withoutFirstResult)),
   because,
 });
 
@@ -194,13 +194,13 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       deposedRow({
         name: 'one client waits',
         state: { waiting: [waiter(3, 2, 8)] },
-        judge: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
+        check: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
         because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
       }),
       deposedRow({
         name: 'three clients wait',
         state: { waiting: [waiter(2, 2, 7), waiter(3, 2, 8), waiter(4, 2, 9)] },
-        judge: allOf(
+        check: allOf(
           expectReplies([
             [7, unknownOutcome],
             [8, unknownOutcome],
@@ -213,7 +213,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       deposedRow({
         name: 'no client is waiting',
         state: { waiting: [] },
-        judge: expectReplies([]),
+        check: expectReplies([]),
         because: 'No client is waiting.',
       }),
       deposedRow({
@@ -226,7 +226,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
             with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied,
           },
         ],
-        judge: expectReplies([[8, unknownOutcome]]),
+        check: expectReplies([[8, unknownOutcome]]),
         because:
           'The new leader committed the entry, but this request already has a reply. Each request gets one reply.',
       }),

@@ -35,7 +35,7 @@ import {
   unknownOutcome,
   type ExpectedReply,
   type ExpectedResult,
-  type Judge,
+  type Check,
 } from './judges.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];
@@ -107,7 +107,7 @@ function describeLog(log: readonly LogEntry[]): string[] {
 
 /** Requires the replies of `required` and allows those of `optional`, ignoring the return values of the row's calls. */
 const answers =
-  (required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Judge =>
+  (required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Check =>
   (outcomes) =>
     allOf(
       expectReplies(required, optional),
@@ -144,7 +144,7 @@ function commitsRow(random: Random): Row {
       ...commits.map((commitIndex, i) => commitCall(random, { commitIndex }, i * gapMs)),
       ...timeToApply(last, commits.length * gapMs),
     ],
-    judge: allOf(
+    check: allOf(
       applies(log, wanted),
       repeatsResults,
       answers(waiting.slice(0, last).map(({ request }, i) => [request, wanted[i] as ExpectedResult])),
@@ -165,7 +165,7 @@ function backlogRow(random: Random): Row {
     shown: [...describeLog(log), `onCommitAdvanced with commitIndex ${log.length}`],
     state: { currentTerm: 2, log },
     calls: [commitCall(random, { commitIndex: log.length }), ...timeToApply(log.length, 0)],
-    judge: applies(log, expectedResults(log)),
+    check: applies(log, expectedResults(log)),
     because: whyTheseResults,
   };
 }
@@ -212,7 +212,7 @@ function stepDownRow(random: Random): Row {
       commitCall(random, { log, commitIndex: log.length }),
       ...timeToApply(log.length, 0),
     ],
-    judge: allOf(
+    check: allOf(
       applies(log, wanted),
       answers(
         waiting.map(({ request }) => [request, unknownOutcome]),
@@ -250,7 +250,7 @@ async function snapshotRow(random: Random): Promise<Row> {
       commitCall(random, { machine, sessions, lastApplied, commitIndex: log.length }),
       ...timeToApply(log.length, 0),
     ],
-    judge: (outcomes) => applies(log, expectedResults(log), lastApplied)(outcomes.slice(1)),
+    check: (outcomes) => applies(log, expectedResults(log), lastApplied)(outcomes.slice(1)),
     because:
       'After a snapshot (task 9), continue with the entry after lastApplied, using the new state.machine and state.sessions.',
   };

@@ -1,7 +1,7 @@
-import { canonicalText, mismatch, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, type CallOutcome, type Row } from '#harness/suite';
 import type { ApplyResult, Command, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
-export type Judge = NonNullable<Row['judge']>;
+export type Check = NonNullable<Row['check']>;
 
 /** Matches a result with `ok: false` and any error message. */
 export const refused = Symbol('refused');
@@ -45,7 +45,7 @@ export const appliedIn = (outcomes: readonly CallOutcome[]) =>
   outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
 
 /** Requires the entries after `skipped` to be applied in order with these results, and lastApplied to match. */
-export function applies(log: readonly LogEntry[], results: readonly ExpectedResult[], skipped = 0): Judge {
+export function applies(log: readonly LogEntry[], results: readonly ExpectedResult[], skipped = 0): Check {
   return (outcomes) => {
     const applied = appliedIn(outcomes);
     for (const [i, wanted] of [...results.entries()].slice(skipped)) {
@@ -56,14 +56,14 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
       if (canonicalText(entry) !== canonicalText(log[i]))
         return `${entryLabel}, was reported as ${canonicalText(entry)}`;
       if (!matchesExpected(result, wanted))
-        return mismatch(
-          'wrong-result',
-          `${entryLabel}, had the result ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
-          {
+        return {
+          kind: 'wrong-result',
+          message: `${entryLabel}, had the result ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
+          details: {
             op: log[i]?.command.op,
             result,
           },
-        );
+        };
     }
     const more = applied[results.length - skipped];
     if (more)
@@ -87,7 +87,7 @@ function describeExpectedReply(
 }
 
 /** Requires every reply in `required` and allows those in `optional`. No request may be answered twice. */
-export function expectReplies(required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Judge {
+export function expectReplies(required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Check {
   return (outcomes) => {
     const replies = clientReplies(outcomes);
     const wrong = replies.find(
@@ -95,23 +95,23 @@ export function expectReplies(required: readonly ExpectedReply[], optional: read
         ![...required, ...optional].some(([id, wanted]) => id === request && matchesExpected(reply, wanted)),
     );
     if (wrong)
-      return mismatch(
-        'wrong-reply',
-        `request ${wrong[0]} got the reply ${canonicalText(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
-        {
+      return {
+        kind: 'wrong-reply',
+        message: `request ${wrong[0]} got the reply ${canonicalText(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
+        details: {
           ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
         },
-      );
+      };
     const twice = replies.find(([request], i) => replies.findIndex(([other]) => other === request) !== i);
     if (twice) return `request ${twice[0]} got two replies`;
     const missing = required.find(([request]) => !replies.some(([id]) => id === request));
-    return missing && mismatch('no-reply', `request ${missing[0]} got no reply`);
+    return missing && { kind: 'no-reply', message: `request ${missing[0]} got no reply` };
   };
 }
 
 /** Requires each request to be either answered or still waiting. */
 export const dropsNoRequest =
-  (requests: readonly number[]): Judge =>
+  (requests: readonly number[]): Check =>
   (outcomes) => {
     const known = [
       ...clientReplies(outcomes).map(([request]) => request),
@@ -122,7 +122,7 @@ export const dropsNoRequest =
   };
 
 /** Requires answered requests to be removed from `state.waiting`. */
-export const removesAnswered: Judge = (outcomes) => {
+export const removesAnswered: Check = (outcomes) => {
   const waiting = outcomes.at(-1)?.state.waiting ?? [];
   const left = clientReplies(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
   return left && `request ${left[0]} got a reply but is still in state.waiting`;

@@ -27,7 +27,7 @@ import {
   removesAnswered,
   unknownOutcome,
   type ExpectedResult,
-  type Judge,
+  type Check,
 } from './judges.ts';
 
 // Commands.
@@ -69,7 +69,7 @@ const followerRow = ({ name, tags = [], log, commits = [log.length], results, be
   tags: [...tags, 'at-follower'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf(log) },
   calls: commits.map(commitTo),
-  judge: allOf(applies(logOf(log), results), expectReplies([])),
+  check: allOf(applies(logOf(log), results), expectReplies([])),
   because,
 });
 
@@ -85,7 +85,7 @@ const leaderRow = ({ name, tags = [], log, commits = [log.length], results, beca
     waiting: log.map((_, i) => waiter(i + 1, 2, REQUEST_ID_BASE + i + 1)),
   },
   calls: commits.map(commitTo),
-  judge: allOf(
+  check: allOf(
     applies(logOf(log), results),
     expectReplies(results.map((wanted, i) => [REQUEST_ID_BASE + i + 1, wanted])),
     removesAnswered,
@@ -124,7 +124,7 @@ const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, time
     { ...commitTo(index), mayWait: true, timers },
     { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
   ],
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const { state } = outcomes.at(-1) as CallOutcome;
     const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
@@ -201,7 +201,7 @@ test('applies committed entries and replies to their waiting clients', async () 
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
         },
         calls: [commitTo(2)],
-        judge: allOf(
+        check: allOf(
           applies(logOf([get('x'), get('x')]), [done, done]),
           expectReplies([[101, done]]),
           dropsNoRequest([103]),
@@ -419,7 +419,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
   await sample(anyBacklog, 1);
 });
 
-const hasSessions: Judge = (outcomes) => {
+const hasSessions: Check = (outcomes) => {
   const sessions = outcomes.at(-1)?.state.sessions ?? {};
   return canonicalText(sessions) === canonicalText({})
     ? 'state.sessions is still empty; expected a session for client c1'
@@ -477,7 +477,7 @@ const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftSt
     { ...commitTo(1), mayWait: true, timers },
     { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } },
   ],
-  judge: (outcomes) =>
+  check: (outcomes) =>
     matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale))
       ? `entry ${log.length}, get "x", returned ${stale}, so the retry was executed again`
       : undefined,
@@ -493,7 +493,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
         tags: ['sessions-in-state'],
         state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([fromClient('c1', 1, set('x', 1))]) },
         calls: [commitTo(1)],
-        judge: hasSessions,
+        check: hasSessions,
         because:
           'Sessions are replicated state. Keep them in state.sessions, so that they are copied along with the state machine.',
       },
@@ -508,7 +508,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           waiting: [waiter(1, 2, 101)],
         },
         calls: [commitTo(1)],
-        judge: hasSessions,
+        check: hasSessions,
         because:
           'Sessions are replicated state. Keep them in state.sessions, so that they are copied along with the state machine.',
       },
@@ -522,7 +522,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           waiting: [waiter(1, 2, 101)],
         },
         calls: [commitTo(1), deposed, commitTo(2), commitTo(4)],
-        judge: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
+        check: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
         because: 'Sessions survive a change of leader, so the request must not be executed again.',
       },
       {
@@ -533,7 +533,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           commitTo(1),
           { ...commitTo(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } },
         ],
-        judge: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, done]])),
+        check: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, done]])),
         because: 'This server already executed the request as a follower, so it must reply with the stored result.',
       },
     ],
@@ -560,7 +560,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
-        judge: expectReplies([], [[102, refused]]),
+        check: expectReplies([], [[102, refused]]),
         because:
           'A different entry replaced this client’s entry at the same index, so the client must not get the new entry’s result.',
       },
@@ -573,7 +573,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 3, 102)],
         },
         calls: [commitTo(2)],
-        judge: expectReplies([], [[102, refused]]),
+        check: expectReplies([], [[102, refused]]),
         because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       },
       {
@@ -585,7 +585,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 2, 102), waiter(2, 4, 104)],
         },
         calls: [commitTo(2)],
-        judge: expectReplies([[104, found('a')]], [[102, refused]]),
+        check: expectReplies([[104, found('a')]], [[102, refused]]),
         because: 'Entry 2 of term 4 belongs to the second client, so only that client gets the result.',
       },
       {
@@ -597,7 +597,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 4, 104), waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
-        judge: expectReplies([[104, found('a')]], [[102, refused]]),
+        check: expectReplies([[104, found('a')]], [[102, refused]]),
         because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
       },
       {
@@ -609,7 +609,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101), waiter(2, 2, 102)],
         },
         calls: [commitTo(3)],
-        judge: allOf(
+        check: allOf(
           expectReplies([
             [101, done],
             [102, found('a')],
@@ -623,7 +623,7 @@ test('never sends a client the result of a different entry', () =>
         name: 'the applied entry has the client’s term, but a different index',
         state: { currentTerm: 2, role: 'leader', log: logOf([set('x', 'a'), get('x')]), waiting: [waiter(2, 2, 102)] },
         calls: [commitTo(1)],
-        judge: allOf(expectReplies([]), dropsNoRequest([102])),
+        check: allOf(expectReplies([]), dropsNoRequest([102])),
         because: 'The client waits for entry 2, so it must not get the result of entry 1, even though the terms match.',
       },
     ],
@@ -633,17 +633,17 @@ interface StepDownExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly calls?: readonly Call[];
-  readonly judge: Judge;
+  readonly check: Check;
   readonly because: string;
 }
 
 const threeEntries = logOf([set('x', 1), set('x', 2), get('x')]);
 
-const deposedRow = ({ name, state, calls = [deposed], judge, because }: StepDownExample): Row => ({
+const deposedRow = ({ name, state, calls = [deposed], check, because }: StepDownExample): Row => ({
   name,
   state: { currentTerm: 2, role: 'leader', log: threeEntries, ...state },
   calls,
-  judge,
+  check,
   because,
 });
 
@@ -662,7 +662,7 @@ const deposedWhileApplying = (timers: number): Row =>
     name: `the leader starts to apply three entries, and steps down after ${timers} ${timers === 1 ? 'turn' : 'turns'} of the event loop`,
     state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
     calls: [{ ...commitTo(3), mayWait: true, timers }, deposed],
-    judge: allOf(
+    check: allOf(
       applies(threeEntries, [done, done, found(2)]),
       expectReplies(
         [],
@@ -693,7 +693,7 @@ const snapshotAfterStepDown = (snapshot: Partial<RaftState>): Row =>
         { ...deposed, mayWait: true, timers: 0 },
         { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
       ],
-      judge: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
+      check: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
       because:
         'From task 9 on, a snapshot can replace a committed entry before this server applies it. So when the leader steps down, also reply "unknown" to clients whose entries are committed.',
     }),
@@ -713,7 +713,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
             lastApplied: 9,
             waiting: [waiter(10, 2, 110)],
           },
-          judge: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
+          check: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
           because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
         }),
       ),
@@ -722,7 +722,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         deposedRow({
           name: 'three clients wait for entries that are not committed',
           state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-          judge: allOf(
+          check: allOf(
             expectReplies([
               [101, unknownOutcome],
               [102, unknownOutcome],
@@ -737,7 +737,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         name: 'one client already has its reply, and another is still waiting',
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
         calls: [commitTo(2), deposed],
-        judge: allOf(
+        check: allOf(
           expectReplies([
             [101, done],
             [103, unknownOutcome],
@@ -749,14 +749,14 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       deposedRow({
         name: 'no client is waiting',
         state: { waiting: [] },
-        judge: expectReplies([]),
+        check: expectReplies([]),
         because: 'No client is waiting.',
       }),
       deposedRow({
         name: 'the entry is committed after its client was told that the outcome is unknown',
         state: { waiting: [waiter(3, 2, 103)] },
         calls: [deposed, commitTo(3)],
-        judge: allOf(applies(threeEntries, [done, done, found(2)]), expectReplies([[103, unknownOutcome]])),
+        check: allOf(applies(threeEntries, [done, done, found(2)]), expectReplies([[103, unknownOutcome]])),
         because:
           'The new leader committed the entry, but this request already has a reply. Each request gets one reply.',
       }),

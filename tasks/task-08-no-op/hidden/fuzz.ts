@@ -4,7 +4,6 @@ import {
   drawCounter,
   drawList,
   logOf,
-  mismatch,
   property,
   put,
   raftRules,
@@ -19,7 +18,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
-import { appendsOneEntry, both, doesNothing, isWritten, noopOf, type Judge } from './judges.ts';
+import { appendsOneEntry, both, doesNothing, isWritten, noopOf, type Check } from './judges.ts';
 
 const checkers = [
   'ROLES',
@@ -54,7 +53,7 @@ export const space: ConfigurationSpace = {
 };
 
 /** A call, and a check of its outcome alone. */
-type Step = readonly [call: Call, judge: Judge];
+type Step = readonly [call: Call, check: Check];
 type Cluster = ReturnType<typeof drawCluster>;
 
 /** What a server carries from one leadership to the next. */
@@ -76,7 +75,7 @@ function lateVote(length: number): Step {
     ([outcome]) =>
       outcome?.state.log.length === length
         ? undefined
-        : mismatch('several-entries', 'another vote in the same term changed the log'),
+        : { kind: 'several-entries', message: 'another vote in the same term changed the log' },
   ];
 }
 
@@ -98,7 +97,7 @@ function win({ self, peers }: Cluster, progress: Progress): Step {
     nextIndex: perPeer(peers, log.length + 1),
     matchIndex: perPeer(peers, 0),
   };
-  const commitsNothing: Judge = ([outcome]) =>
+  const commitsNothing: Check = ([outcome]) =>
     outcome?.state.commitIndex === commitIndex && outcome.state.lastApplied === lastApplied
       ? undefined
       : 'onElected changed commitIndex or lastApplied; winning commits nothing';
@@ -173,8 +172,8 @@ function leadershipsRow(random: Random): Row {
     self,
     state: {},
     calls: steps.map(([call], i) => ({ ...call, atMs: i * gapMs })),
-    judge: (outcomes) =>
-      steps.map(([, judge], i) => judge(outcomes.slice(i, i + 1))).find((problem) => problem !== undefined),
+    check: (outcomes) =>
+      steps.map(([, check], i) => check(outcomes.slice(i, i + 1))).find((problem) => problem !== undefined),
     because:
       'A leader appends and persists one no-op in each of its terms, and serves reads once an entry of that term is committed.',
   };

@@ -1,8 +1,8 @@
-import { mismatch, type CallOutcome, type Row } from '#harness/suite';
+import type { CallOutcome, Row } from '#harness/suite';
 import type { LogEntry, Term } from '#tasks/task-08-no-op';
 
 export type Log = readonly LogEntry[];
-export type Judge = NonNullable<Row['judge']>;
+export type Check = NonNullable<Row['check']>;
 
 export const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
 
@@ -14,35 +14,35 @@ export function addedTo(log: Log, outcomes: readonly CallOutcome[]): readonly Pa
 const formatTerms = (log: readonly Partial<LogEntry>[]): string => `[${log.map(({ term }) => term ?? '?').join(' ')}]`;
 
 /** Requires exactly one new entry, of `term`, and no change to the existing entries. */
-export function appendsOneEntry(term: Term, log: Log): Judge {
+export function appendsOneEntry(term: Term, log: Log): Check {
   return (outcomes) => {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = addedTo(log, outcomes);
     if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
-      return mismatch('log-rewritten', `the log ${formatTerms(log)} became ${formatTerms(after)}`);
-    if (added.length === 0) return mismatch('no-entry', 'no entry was added');
+      return { kind: 'log-rewritten', message: `the log ${formatTerms(log)} became ${formatTerms(after)}` };
+    if (added.length === 0) return { kind: 'no-entry', message: 'no entry was added' };
     if (added.length > 1)
-      return mismatch('several-entries', `${added.length} entries were added: ${formatTerms(added)}`);
+      return { kind: 'several-entries', message: `${added.length} entries were added: ${formatTerms(added)}` };
     return added[0]?.term === term
       ? undefined
-      : mismatch(
-          'entry-term',
-          `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
-        );
+      : {
+          kind: 'entry-term',
+          message: `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
+        };
   };
 }
 
-export const isWritten: Judge = (outcomes) =>
+export const isWritten: Check = (outcomes) =>
   outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
     ? undefined
     : 'nothing was written to disk';
 
-export function both(one: Judge, other: Judge): Judge {
+export function both(one: Check, other: Check): Check {
   return (outcomes) => one(outcomes) ?? other(outcomes);
 }
 
 /** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
-export function doesNothing(log: Log): Judge {
+export function doesNothing(log: Log): Check {
   return (outcomes) => {
     for (const entry of addedTo(log, outcomes)) {
       const { op, clientId, seq } = (entry.command ?? {}) as {
@@ -51,15 +51,15 @@ export function doesNothing(log: Log): Judge {
         readonly seq?: unknown;
       };
       if (op !== 'noop')
-        return mismatch(
-          'not-a-no-op',
-          `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
-        );
+        return {
+          kind: 'not-a-no-op',
+          message: `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
+        };
       if (clientId !== undefined && seq !== undefined)
-        return mismatch(
-          'not-a-no-op',
-          `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
-        );
+        return {
+          kind: 'not-a-no-op',
+          message: `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
+        };
     }
     return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
   };

@@ -27,7 +27,7 @@ function winRow(name: string, term: Term, log: Log, because: string, more: Parti
     name,
     state: elected(term, log, more),
     calls: [callOnElected],
-    judge: both(appendsOneEntry(term, log), isWritten),
+    check: both(appendsOneEntry(term, log), isWritten),
     because,
   };
 }
@@ -73,7 +73,7 @@ test("appends and persists one entry with the leader's current term", () =>
         name: 'S1 wins term 3, and later wins term 6',
         state: elected(3, logOf(1, 2)),
         calls: [callOnElected, { call: 'onElected', sets: elected(6, logOf(1, 2, 4)) }],
-        judge: appendsOneEntry(6, logOf(1, 2, 4)),
+        check: appendsOneEntry(6, logOf(1, 2, 4)),
         because: 'A server appends a no-op every time it wins an election, not only the first time.',
       },
       {
@@ -83,7 +83,7 @@ test("appends and persists one entry with the leader's current term", () =>
           { ...callOnElected, mayWait: true, timers: 0 },
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
         ],
-        judge: (outcomes) =>
+        check: (outcomes) =>
           addedTo(outcomes[0]?.state.log ?? [], outcomes).length === 0
             ? undefined
             : 'it appended an entry as a follower in term 4',
@@ -98,7 +98,7 @@ test("appends and persists one entry with the leader's current term", () =>
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
           { ...callOnElected, sets: elected(5, logOf(1, 2, 4)) },
         ],
-        judge: appendsOneEntry(5, logOf(1, 2, 4)),
+        check: appendsOneEntry(5, logOf(1, 2, 4)),
         because: 'An abandoned no-op for term 3 must not prevent the no-op for term 5.',
       },
       {
@@ -106,7 +106,7 @@ test("appends and persists one entry with the leader's current term", () =>
         servers: ['S1'],
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },
         calls: [callOnElected],
-        judge: both(appendsOneEntry(2, logOf(1)), isWritten),
+        check: both(appendsOneEntry(2, logOf(1)), isWritten),
         because: 'A single-server cluster also needs a no-op to commit entries from earlier terms.',
       },
     ],
@@ -119,7 +119,7 @@ test('appends a no-op that changes no key and opens no session', () =>
       name: `S1 wins term ${term} with ${log.length} entries`,
       state: elected(term, log),
       calls: [callOnElected],
-      judge: doesNothing(log),
+      check: doesNothing(log),
       because: 'The no-op’s command has op "noop". It changes no key and opens no session.',
     })),
   }));
@@ -132,21 +132,21 @@ test('appends only one no-op per term when more votes arrive', () =>
         name: 'the fourth and fifth votes arrive after S1 has become leader',
         state: elected(3, logOf(1, 2, 2)),
         calls: [callOnElected, callOnElected, callOnElected],
-        judge: appendsOneEntry(3, logOf(1, 2, 2)),
+        check: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'the log is empty, and two more votes arrive after the win',
         state: elected(1, []),
         calls: [callOnElected, callOnElected, callOnElected],
-        judge: appendsOneEntry(1, []),
+        check: appendsOneEntry(1, []),
         because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'another vote arrives after the no-op is committed',
         state: elected(3, logOf(1, 2, 2), { commitIndex: 1 }),
         calls: [callOnElected, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
-        judge: appendsOneEntry(3, logOf(1, 2, 2)),
+        check: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A leader appends only one no-op per term, even if that no-op is not committed yet.',
       },
       {
@@ -159,7 +159,7 @@ test('appends only one no-op per term when more votes arrive', () =>
             sets: { log: [...logOf(1, 2), noopOf(3), { term: 3, command: { op: 'put', key: 'x', value: 1 } }] },
           },
         ],
-        judge: appendsOneEntry(3, [...logOf(1, 2), noopOf(3)]),
+        check: appendsOneEntry(3, [...logOf(1, 2), noopOf(3)]),
         because:
           'The no-op of term 3 is no longer the last entry, but it is still in the log. Don’t append a second no-op.',
       },
@@ -172,7 +172,7 @@ function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: num
     state: elected(term, log, { commitIndex, lastApplied: commitIndex }),
     calls: [callOnElected, { call: 'canServeRead' }],
     leaves: { commitIndex, lastApplied: commitIndex },
-    judge: (outcomes) =>
+    check: (outcomes) =>
       outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'))
         ? 'it applied an entry, although nothing new is committed'
         : undefined,

@@ -13,7 +13,7 @@ import {
   stringify,
   trimsTo,
   type History,
-  type Judge,
+  type Check,
 } from './judges.ts';
 
 const describeResult = (result: unknown): string =>
@@ -23,7 +23,7 @@ const describeResult = (result: unknown): string =>
 
 /** Requires call number `at` to return `expected`. */
 const returnsAt =
-  (at: number, description: string, expected: unknown): Judge =>
+  (at: number, description: string, expected: unknown): Check =>
   (outcomes) =>
     isEqual(outcomes[at]?.result, expected)
       ? undefined
@@ -36,9 +36,9 @@ export function accessorsRow(random: Random): Row {
   let log = history.entries(base + 1, base + random.pick([0, 1, 3, 12, 130]));
   const state = { ...storedState(history, base + log.length), commitIndex: base, lastApplied: base };
   const calls: Call[] = [];
-  const judges: Judge[] = [];
+  const checks: Check[] = [];
   const expectResult = (call: string, args: readonly Index[], expected: unknown): void => {
-    judges.push(returnsAt(calls.length, `${call}(${args.join()})`, expected));
+    checks.push(returnsAt(calls.length, `${call}(${args.join()})`, expected));
     calls.push({ call, args });
   };
   for (let round = 0; round === 0 || random.chance(0.6); round++) {
@@ -63,7 +63,7 @@ export function accessorsRow(random: Random): Row {
     state,
     calls,
     leaves: { log, lastDiscardedIndex: base },
-    judge: allOf(...judges),
+    check: allOf(...checks),
     because:
       'state.log[0] is the entry after lastDiscardedIndex. The server keeps only the term of the last discarded entry, not the terms of earlier entries.',
   };
@@ -97,14 +97,14 @@ export function trimmedRow(random: Random): Row {
     },
     calls: [{ call: 'trim', with: message }],
     returns: prevLogIndex >= base ? message : { leaderId: 'S2', ...(hasConflict && { prevLogIndex: base }) },
-    judge: trimsTo(history, message, Math.max(base, prevLogIndex)),
+    check: trimsTo(history, message, Math.max(base, prevLogIndex)),
     because: 'trim removes only the entries that this server has discarded. The rest of the message stays unchanged.',
   };
 }
 
 /** Requires a restart to bring back the state at the end of the snapshot, wherever the solution took it. */
 const restoresSnapshot =
-  (history: History): Judge =>
+  (history: History): Check =>
   (outcomes) => {
     const index = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
     return allOf(appliedUpTo(history, index), commitIs(index))(outcomes);
@@ -129,7 +129,7 @@ export function compactionRows(random: Random): readonly Row[] {
     (a, b) => a - b,
   );
   const isCompacted =
-    (index: Index, i: number): Judge =>
+    (index: Index, i: number): Check =>
     (outcomes) =>
       allOf(
         isBounded,
@@ -146,14 +146,14 @@ export function compactionRows(random: Random): readonly Row[] {
       { call: 'compact', atMs: 1000 * i, sets: appliedState(history, index, Math.min(lastIndex, index + lag)) },
       { call: 'compact', atMs: 1000 * i },
     ]),
-    judge: allOf(...stops.map(isCompacted)),
+    check: allOf(...stops.map(isCompacted)),
     because: `In any role, at most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
   };
   const restarts: Row = {
     ...compacts,
     name: `${compacts.name}, and restarts`,
     calls: [...compacts.calls, { call: 'restore', sets: followerState(appliedState(history, 0)) }],
-    judge: allOf(restoresSnapshot(history), endsAt(history, lastIndex)),
+    check: allOf(restoresSnapshot(history), endsAt(history, lastIndex)),
     because:
       'Restoring the snapshot must bring back the state machine and the sessions. Both can contain any plain data.',
   };

@@ -1,4 +1,13 @@
-import { allOf, drawCluster, raftRules, results, table, type Random, type Row } from '#harness/suite';
+import {
+  allOf,
+  drawCluster,
+  persistsBeforeReply,
+  raftRules,
+  results,
+  table,
+  type Random,
+  type Row,
+} from '#harness/suite';
 import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { appliedState, drawHistory, drawNear, storedState, type DrawnHistory } from './histories.ts';
 import {
@@ -11,9 +20,8 @@ import {
   RETAINED_MAX,
   roleIs,
   snapshotIs,
-  writesFirst,
   type History,
-  type Judge,
+  type Check,
 } from './judges.ts';
 
 const rule = raftRules.installSnapshot;
@@ -83,9 +91,15 @@ function installs(
   history: History,
   index: Index,
   { lastIndex, agreed, commitIndex, lastApplied }: ReturnType<typeof drawReceiver>,
-): Judge {
+): Check {
   if (agreed < index)
-    return allOf(snapshotIs(index), appliedUpTo(history, index), commitIs(index), endsAt(history, index), writesFirst);
+    return allOf(
+      snapshotIs(index),
+      appliedUpTo(history, index),
+      commitIs(index),
+      endsAt(history, index),
+      persistsBeforeReply,
+    );
   return allOf(
     appliedUpTo(history, ...new Set([lastApplied, Math.max(index, lastApplied)])),
     commitIs(Math.max(index, commitIndex)),
@@ -111,7 +125,7 @@ export async function receiverRow(random: Random): Promise<Row> {
   );
   const accepts = allOf(
     roleIs('follower', message.term, isLater ? null : votedFor),
-    ...(isLater ? [writesFirst] : []),
+    ...(isLater ? [persistsBeforeReply] : []),
     // A snapshot sent in chunks is not installed after the first one.
     ...(message.done ? [installs(history, message.lastIncludedIndex, receiver), isCovered(history)] : []),
   );
@@ -127,7 +141,7 @@ export async function receiverRow(random: Random): Promise<Row> {
     },
     calls: [...compactTwice, { call: 'onInstallSnapshot', with: message, sets: { role } }],
     returns: { term: Math.max(currentTerm, message.term) },
-    judge: message.term < currentTerm ? refuses : accepts,
+    check: message.term < currentTerm ? refuses : accepts,
     because:
       'Reject a stale term and adopt a higher one. Install the snapshot if it is newer than your state. Keep ' +
       'the later entries only if your log matches the snapshot’s last index and term.',
@@ -165,7 +179,7 @@ export async function lateReplyRow(random: Random): Promise<Row> {
     ],
     ...(!isDeposed &&
       (request.done || currentTerm > term) && { leaves: progress(isConfirmed ? Math.max(matched, index) : matched) }),
-    judge: isDeposed ? roleIs('follower', replyTerm, null) : roleIs('leader', currentTerm, self),
+    check: isDeposed ? roleIs('follower', replyTerm, null) : roleIs('leader', currentTerm, self),
     because:
       'The leader steps down on a higher term. Otherwise it counts only replies to requests from its current ' +
       'term. Such a reply confirms the request’s lastIncludedIndex, and never lowers matchIndex or nextIndex.',

@@ -2,7 +2,7 @@ import {
   allOf,
   isEqual,
   logOf,
-  mismatch,
+  persistsBeforeReply,
   raftRules,
   results,
   sample,
@@ -37,9 +37,8 @@ import {
   snapshotIs,
   stringify,
   trimsTo,
-  writesFirst,
   type History,
-  type Judge,
+  type Check,
 } from './judges.ts';
 
 /** The terms of the test log: 1 up to entry 20, 2 up to entry 23, then 3. */
@@ -114,7 +113,7 @@ function accessorRow(
   value: unknown,
   because: string,
 ): Row {
-  const judge: Judge = (outcomes) =>
+  const check: Check = (outcomes) =>
     last(outcomes).result === undefined
       ? undefined
       : `result of ${call}: ${stringify(last(outcomes).result)}; expected undefined`;
@@ -122,7 +121,7 @@ function accessorRow(
     name,
     state,
     calls: [{ call, args: index === undefined ? [] : [index] }],
-    ...(value === undefined ? { judge } : { returns: value }),
+    ...(value === undefined ? { check } : { returns: value }),
     because,
   };
 }
@@ -324,7 +323,7 @@ const changeRows: readonly Row[] = [
 
 /** Requires the final termAt calls, one per index, to return the right terms. A discarded entry may yield undefined. */
 const termsAt =
-  (indices: readonly Index[]): Judge =>
+  (indices: readonly Index[]): Check =>
   (outcomes) => {
     const termAtCalls = outcomes.slice(-indices.length);
     for (const [i, index] of indices.entries()) {
@@ -344,7 +343,7 @@ const termAfterCompactRow: Row = {
   tags: ['own-compaction'],
   state: stateAfterApplying(24),
   calls: [...compactTwice, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
-  judge: termsAt(aroundTheCut),
+  check: termsAt(aroundTheCut),
   because:
     'Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot’s ' +
     'last entry.',
@@ -374,20 +373,24 @@ const beforeApplying: Partial<RaftState> = { currentTerm: 3, log: entries(1, 26)
 
 /** Requires lastApplied to be `index` and the machine to be as it was after call `callIndex`. */
 const machineAsAfterCall =
-  (callIndex: number, index: Index): Judge =>
+  (callIndex: number, index: Index): Check =>
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
     if (lastApplied !== index)
-      return mismatch('last-applied', `lastApplied ${lastApplied}; expected ${index}`, { index: lastApplied });
+      return {
+        kind: 'last-applied',
+        message: `lastApplied ${lastApplied}; expected ${index}`,
+        details: { index: lastApplied },
+      };
     return isEqual(machine, outcomes[callIndex]?.state.machine)
       ? undefined
-      : mismatch(
-          'wrong-machine',
-          `the state machine is ${stringify(machine)}; expected its state after entry ${lastApplied} (lastApplied)`,
-          {
+      : {
+          kind: 'wrong-machine',
+          message: `the state machine is ${stringify(machine)}; expected its state after entry ${lastApplied} (lastApplied)`,
+          details: {
             index: lastApplied,
           },
-        );
+        };
   };
 
 /** Like `beforeApplying`, but each entry is a client request, so applying it updates a session. */
@@ -400,10 +403,13 @@ const beforeRequests: Partial<RaftState> = {
  * Requires restoring the snapshot of entry 24 to roll the sessions back. Applies only if the preceding call reached
  * entry 26.
  */
-const forgetsLaterRequests: Judge = (outcomes) => {
+const forgetsLaterRequests: Check = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
   return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
-    ? mismatch('later-sessions', 'after restoring the snapshot of entry 24, the sessions are still those of entry 26')
+    ? {
+        kind: 'later-sessions',
+        message: 'after restoring the snapshot of entry 24, the sessions are still those of entry 26',
+      }
     : undefined;
 };
 
@@ -465,7 +471,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         tags: ['restored-after-restart'],
         state: stateAfterApplying(24),
         calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        judge: allOf(appliedUpTo(history, 24), commitIs(24)),
+        check: allOf(appliedUpTo(history, 24), commitIs(24)),
         because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
       },
       {
@@ -473,7 +479,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         tags: ['restored-after-restart'],
         state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
         calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        judge: allOf(appliedUpTo(history, 22), commitIs(22), endsAt(history, 26)),
+        check: allOf(appliedUpTo(history, 22), commitIs(22), endsAt(history, 26)),
         because:
           'Entries 23 to 26 stay in the log, unapplied. The server must wait for the leader to say which of ' +
           'them are committed.',
@@ -488,7 +494,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
           { call: 'restore', sets: fresh },
         ],
-        judge: machineAsAfterCall(0, 24),
+        check: machineAsAfterCall(0, 24),
         because: 'The snapshot of entry 24 must not change when the state machine applies entries 25 and 26.',
       },
       {
@@ -501,7 +507,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
           { call: 'restore', sets: fresh },
         ],
-        judge: forgetsLaterRequests,
+        check: forgetsLaterRequests,
         because:
           'The snapshot needs its own copy of the sessions. Otherwise a server that restores it skips requests 25 and 26 as duplicates.',
       },
@@ -516,7 +522,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         tags: ['applied-after-snapshot'],
         state,
         calls: restoredTwice,
-        judge: machineAsAfterCall(0, 24),
+        check: machineAsAfterCall(0, 24),
         because:
           'The snapshot of entry 24 must not change when a state machine restored from it applies entries 25 and 26.',
       },
@@ -524,7 +530,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         name: 'more client requests are executed after the snapshot is restored',
         state,
         calls: restoredTwice,
-        judge: forgetsLaterRequests,
+        check: forgetsLaterRequests,
         because: 'restore must copy the sessions too, so that later requests don’t modify the snapshot.',
       },
     ],
@@ -540,14 +546,14 @@ test('discards only the entries that the snapshot covers', () =>
         name: 'all 24 entries are applied',
         state: stateAfterApplying(24),
         calls: [...compactTwice],
-        judge: allOf(isBounded, isCovered(history), endsAt(history, 24)),
+        check: allOf(isBounded, isCovered(history), endsAt(history, 24)),
         because: `At most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
       },
       {
         name: '24 of 27 entries are applied',
         state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
         calls: [...compactTwice],
-        judge: allOf(isBounded, isCovered(history), endsAt(history, 27)),
+        check: allOf(isBounded, isCovered(history), endsAt(history, 27)),
         because: 'Entries 25 to 27 are not applied yet, so they must stay in the log.',
       },
       {
@@ -567,21 +573,21 @@ test('discards only the entries that the snapshot covers', () =>
           },
           { call: 'compact' },
         ],
-        judge: allOf(isBounded, isCovered(history), endsAt(history, 48)),
+        check: allOf(isBounded, isCovered(history), endsAt(history, 48)),
         because: 'The log must be compacted every time it grows too long, not only once.',
       },
       {
         name: 'nothing is applied yet',
         state: stateAfterApplying(0, { length: 24 }),
         calls: [...compactTwice],
-        judge: allOf(isCovered(history), endsAt(history, 24)),
+        check: allOf(isCovered(history), endsAt(history, 24)),
         because: 'A snapshot covers only applied entries. Unapplied entries must stay, even if the log is long.',
       },
       {
         name: 'the compacted log and its snapshot must be persisted',
         state: stateAfterApplying(24),
         calls: [...compactTwice],
-        judge: (outcomes) =>
+        check: (outcomes) =>
           outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
             ? undefined
             : 'nothing was written to disk',
@@ -602,13 +608,13 @@ const leaderFields = {
   matchIndex: { S2: 0, S3: 24 },
 } as const;
 
-const sendsSnapshot: Judge = (outcomes) => {
+const sendsSnapshot: Check = (outcomes) => {
   const message = last(outcomes).result as Partial<InstallSnapshot> | undefined;
   if (message === undefined)
-    return mismatch(
-      'no-snapshot-sent',
-      'result of makeInstallSnapshot: undefined; expected an InstallSnapshot message',
-    );
+    return {
+      kind: 'no-snapshot-sent',
+      message: 'result of makeInstallSnapshot: undefined; expected an InstallSnapshot message',
+    };
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const got = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
   const expected = {
@@ -623,13 +629,13 @@ const sendsSnapshot: Judge = (outcomes) => {
     ? undefined
     : `result of makeInstallSnapshot: ${stringify(got)}, not ${stringify(expected)}`;
 };
-const sendsNothing: Judge = (outcomes) =>
+const sendsNothing: Check = (outcomes) =>
   last(outcomes).result === undefined
     ? undefined
     : `result of makeInstallSnapshot: ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
 
 /** A leader with entries 25 and 26 in its log, and everything before in its snapshot. */
-const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string): Row => ({
+const sendRow = (name: string, nextIndex: Index, check: Check, because: string): Row => ({
   name,
   state: stateAfterApplying(24, leaderFields),
   calls: [
@@ -640,7 +646,7 @@ const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string):
       sets: { log: entries(25, 26), lastDiscardedIndex: 24, nextIndex: { S2: nextIndex, S3: 25 } },
     },
   ],
-  judge,
+  check,
   because,
 });
 
@@ -658,12 +664,12 @@ async function firstRetainedEntryRow(): Promise<Row> {
       { call: 'log.termAt', args: [cut] },
       { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } },
     ],
-    judge: (outcomes) =>
+    check: (outcomes) =>
       outcomes.slice(-2).every(({ result }) => result === undefined)
-        ? mismatch(
-            'no-snapshot-sent',
-            `makeInstallSnapshot and termAt(${cut}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
-          )
+        ? {
+            kind: 'no-snapshot-sent',
+            message: `makeInstallSnapshot and termAt(${cut}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
+          }
         : undefined,
     because: 'If prevLogTerm is no longer known, the leader can’t send AppendEntries and must send the snapshot.',
   };
@@ -724,7 +730,7 @@ test('sends the snapshot when a follower needs a discarded entry', async () => {
         name: 'the log was never compacted',
         state: stateAfterApplying(3, { ...leaderFields, nextIndex: { S2: 1, S3: 4 } }),
         calls: [{ call: 'makeInstallSnapshot', with: 'S2' }],
-        judge: sendsNothing,
+        check: sendsNothing,
         because: 'The log still has all entries, and there is no snapshot to send.',
       },
     ],
@@ -757,7 +763,7 @@ function trimRow(
     name,
     state,
     calls: [{ call: 'trim', with: message }],
-    judge: trimsTo(history, message, minPrevIndex),
+    check: trimsTo(history, message, minPrevIndex),
     because,
   };
 }
@@ -873,9 +879,9 @@ interface InstallExample {
   readonly term?: Term;
   /** The expected term of the reply. */
   readonly replies?: Term;
-  /** Checks role, term and vote. Unlike `judges`, it also runs if the message is only the first of several chunks. */
-  readonly role?: Judge;
-  readonly judges: readonly Judge[];
+  /** Checks role, term and vote. Unlike `checks`, it also runs if the message is only the first of several chunks. */
+  readonly role?: Check;
+  readonly checks: readonly Check[];
   readonly because: string;
 }
 
@@ -883,25 +889,25 @@ interface InstallExample {
  * S1 builds the message as leader and then receives it in the state `holds`, because only the solution knows its
  * snapshot format.
  */
-function installRow({ name, holds, first, term = 3, replies = term, role, judges, because }: InstallExample): Row {
+function installRow({ name, holds, first, term = 3, replies = term, role, checks, because }: InstallExample): Row {
   const sets = followerState(holds);
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
   const calls: Row['calls'] = first
     ? [...buildMessageCalls, ...first.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
     : [...buildMessageCalls, { ...install, sets }];
-  const judge: Judge = (outcomes) => {
+  const check: Check = (outcomes) => {
     const { result } = last(outcomes);
     const got = (result as { term?: unknown } | undefined)?.term;
     if (got !== replies)
       return `result of onInstallSnapshot: ${stringify(result)}; expected a reply with term ${replies}`;
     // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
-    return role?.(outcomes) ?? (done ? allOf(...judges)(outcomes) : undefined);
+    return role?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
   };
-  return { name, state: stateAfterApplying(24, leaderFields), calls, judge, because };
+  return { name, state: stateAfterApplying(24, leaderFields), calls, check, because };
 }
 
-const forgetsNoClient: Judge = (outcomes) => {
+const forgetsNoClient: Check = (outcomes) => {
   const { state, effects } = last(outcomes);
   const isAnswered = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
   return isAnswered || state.waiting.length > 0
@@ -909,14 +915,14 @@ const forgetsNoClient: Judge = (outcomes) => {
     : 'request 105 was removed from state.waiting without a reply';
 };
 
-const isInstalled: readonly Judge[] = [
+const isInstalled: readonly Check[] = [
   snapshotIs(24),
   appliedUpTo(history, 24),
   commitIs(24),
   endsAt(history, 24),
   isCovered(history),
 ];
-const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [
+const isUntouched = (lastApplied: Index, length: number): readonly Check[] => [
   appliedUpTo(history, lastApplied),
   commitIs(lastApplied),
   endsAt(history, length),
@@ -931,26 +937,26 @@ test("installs a snapshot unless the leader's term is stale", () =>
         name: 'a snapshot reaches a server with an empty log',
         holds: stateAfterApplying(0),
         role: roleIs('follower', 3, null),
-        judges: isInstalled,
+        checks: isInstalled,
         because: 'A server with an empty log installs the snapshot and continues after entry 24.',
       }),
       installRow({
         name: 'a snapshot reaches a server with a few entries',
         holds: stateAfterApplying(2, { length: 5 }),
-        judges: isInstalled,
+        checks: isInstalled,
         because: 'The snapshot covers the server’s whole log and replaces it.',
       }),
       installRow({
         name: 'the snapshot must be on disk before the reply is sent',
         holds: stateAfterApplying(2, { length: 5 }),
-        judges: [writesFirst],
+        checks: [persistsBeforeReply],
         because:
           'Persist the snapshot before replying: the leader will count this server as having all entries up to 24.',
       }),
       installRow({
         name: 'the log has a conflicting entry at index 24',
         holds: stateAfterApplying(2, { log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)] }),
-        judges: isInstalled,
+        checks: isInstalled,
         because:
           'This server’s entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole ' +
           'log.',
@@ -961,7 +967,7 @@ test("installs a snapshot unless the leader's term is stale", () =>
         term: 9,
         replies: 10,
         role: roleIs('candidate', 10, 'S1'),
-        judges: isUntouched(2, 5),
+        checks: isUntouched(2, 5),
         because: 'Reject a snapshot from a stale term: reply with the current term and change nothing.',
       }),
       installRow({
@@ -969,7 +975,7 @@ test("installs a snapshot unless the leader's term is stale", () =>
         holds: stateAfterApplying(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
         term: 10,
         role: roleIs('follower', 10, null),
-        judges: [...isInstalled, writesFirst],
+        checks: [...isInstalled, persistsBeforeReply],
         because: 'Adopt the higher term, clear votedFor, and persist both before replying.',
       }),
       installRow({
@@ -977,7 +983,7 @@ test("installs a snapshot unless the leader's term is stale", () =>
         holds: stateAfterApplying(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 4,
         role: roleIs('follower', 4, 'S1'),
-        judges: isInstalled,
+        checks: isInstalled,
         because:
           'Another server has won term 4, so the candidate becomes a follower. It must keep its vote for term 4.',
       }),
@@ -993,14 +999,14 @@ test("installs a snapshot unless the leader's term is stale", () =>
         }),
         term: 4,
         role: roleIs('follower', 4, null),
-        judges: isInstalled,
+        checks: isInstalled,
         because: 'A leader that receives a snapshot from a higher term steps down.',
       }),
       installRow({
         name: 'a snapshot reaches a leader with a lower term, while a client waits for entry 5',
         holds: stateAfterApplying(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
         term: 4,
-        judges: [forgetsNoClient],
+        checks: [forgetsNoClient],
         because:
           'Installing a snapshot must not drop waiting clients. After the server steps down, task 7 replies that their outcome is unknown.',
       }),
@@ -1009,7 +1015,7 @@ test("installs a snapshot unless the leader's term is stale", () =>
         holds: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
         term: 5,
         role: roleIs('follower', 5, null),
-        judges: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 24), writesFirst],
+        checks: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 24), persistsBeforeReply],
         because: 'The server already has these entries, but must still persist the new term.',
       }),
     ],
@@ -1024,7 +1030,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         installRow({
           name: 'the log has the snapshot’s last entry and two more',
           holds: stateAfterApplying(2, { length: 26 }),
-          judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
+          checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
           because:
             'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them.',
         }),
@@ -1035,7 +1041,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
           name: 'the log has the snapshot’s last entry and two more, and the leader’s term is higher',
           holds: stateAfterApplying(2, { length: 26 }),
           term: 4,
-          judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
+          checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
           because:
             'Entry 24 has term 3 in both the log and the snapshot, so entries 25 and 26 must stay. The ' +
             'leader’s current term doesn’t matter here.',
@@ -1044,7 +1050,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       installRow({
         name: 'the log ends with the snapshot’s last entry',
         holds: stateAfterApplying(2, { length: 24 }),
-        judges: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 24), isCovered(history)],
+        checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 24), isCovered(history)],
         because: 'A snapshot covers only committed entries, so commitIndex must reach the snapshot’s last index.',
       }),
       tagged(
@@ -1052,14 +1058,14 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         installRow({
           name: 'a snapshot arrives late, after the server has applied six more entries',
           holds: stateAfterApplying(30),
-          judges: isUntouched(30, 30),
+          checks: isUntouched(30, 30),
           because: 'This snapshot is stale. Restoring it would roll the state machine back to entry 24.',
         }),
       ),
       installRow({
         name: 'the same snapshot arrives twice',
         holds: stateAfterApplying(24, { length: 26 }),
-        judges: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 26)],
+        checks: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 26)],
         because: 'The server has already applied every entry in this snapshot.',
       }),
       tagged(
@@ -1067,7 +1073,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         installRow({
           name: 'commitIndex is past the snapshot’s end, but lastApplied is not',
           holds: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
-          judges: [appliedUpTo(history, 20, 24), commitIs(30), endsAt(history, 30), isCovered(history)],
+          checks: [appliedUpTo(history, 20, 24), commitIs(30), endsAt(history, 30), isCovered(history)],
           because: 'commitIndex never decreases, and the entries up to 30 must stay.',
         }),
       ),
@@ -1077,7 +1083,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
           name: 'a snapshot arrives late, and the server already has a newer one',
           holds: stateAfterApplying(48),
           first: [...compactTwice],
-          judges: [appliedUpTo(history, 48), commitIs(48), endsAt(history, 48), snapshotIs(48), isCovered(history)],
+          checks: [appliedUpTo(history, 48), commitIs(48), endsAt(history, 48), snapshotIs(48), isCovered(history)],
           because: 'The server must keep its newer snapshot. The older one does not cover all the discarded entries.',
         }),
       ),
@@ -1132,7 +1138,7 @@ const replyRow = (
 const acceptedRow = (name: string, leader: Partial<RaftState>, because: string): Row => ({
   name,
   ...replySetup(leader),
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const { matchIndex, nextIndex } = last(outcomes).state;
     const { done } = outcomes[2]?.result as InstallSnapshot;
     const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
@@ -1181,7 +1187,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
       {
         name: 'a higher term from a reply must be persisted',
         ...replySetup(leaderState(), { term: 5 }),
-        judge: (outcomes) =>
+        check: (outcomes) =>
           last(outcomes).effects.some(({ kind }) => kind === 'persist')
             ? undefined
             : 'the higher term was not written to disk',

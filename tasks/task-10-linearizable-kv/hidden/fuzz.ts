@@ -168,7 +168,7 @@ function updatesRow(random: Random): Row {
     name: 'the leader receives updates from several clients',
     state: leader,
     requests,
-    judge: allOf(appends(...commands), noEarlyResult),
+    check: allOf(appends(...commands), noEarlyResult),
     because:
       'Each write or cas is appended with its key, values, clientId and seq unchanged, and gets no result before it is applied.',
   });

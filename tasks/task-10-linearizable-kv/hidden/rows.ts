@@ -1,4 +1,4 @@
-import { canonicalText, logOf, mismatch, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, logOf, type CallOutcome, type Row } from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -9,7 +9,7 @@ import type {
   RaftState,
 } from '#tasks/task-10-linearizable-kv';
 
-type Judge = NonNullable<Row['judge']>;
+type Check = NonNullable<Row['check']>;
 
 export const fromClient = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({
   ...operation,
@@ -68,29 +68,29 @@ const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
 
 /** Requires exactly these commands to have been appended. */
 export const appends =
-  (...commands: readonly Command[]): Judge =>
+  (...commands: readonly Command[]): Check =>
   (outcomes) =>
     text(appendedCommands(outcomes)) === text(commands)
       ? undefined
-      : mismatch(
-          'wrong-commands',
-          `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
-          {
+      : {
+          kind: 'wrong-commands',
+          message: `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
+          details: {
             lacksSeq:
               appendedCommands(outcomes).some((command) => 'op' in command) &&
               !appendedCommands(outcomes).some((command) => 'seq' in command),
           },
-        );
+        };
 
 /** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
-export const noEarlyResult: Judge = (outcomes) => {
+export const noEarlyResult: Check = (outcomes) => {
   for (const { result, effects } of outcomes) {
     const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
     // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
     const early = replies
       .map(asReply)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
-    if (early) return mismatch('premature-reply', `it replied ${text(early)} without waiting for a majority`);
+    if (early) return { kind: 'premature-reply', message: `it replied ${text(early)} without waiting for a majority` };
   }
   return undefined;
 };
@@ -99,11 +99,11 @@ interface RequestExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly requests: readonly KvRequest[];
-  readonly judge: Judge;
+  readonly check: Check;
   readonly because: string;
 }
 
-export const requestRow = ({ name, state, requests, judge, because }: RequestExample): Row => ({
+export const requestRow = ({ name, state, requests, check, because }: RequestExample): Row => ({
   name,
   state,
   servers: threeServers,
@@ -111,7 +111,7 @@ export const requestRow = ({ name, state, requests, judge, because }: RequestExa
     { call: 'parts.machine.applyCommitted' },
     ...requests.map((request) => ({ call: 'onRequest', with: request, atMs: LATE_MS, mayWait: true as const })),
   ],
-  judge,
+  check,
   because,
 });
 
@@ -136,14 +136,18 @@ export function reply(
     // `toReply` takes the request as its first argument instead of the state.
     state: { own: { request: fromClient('C1', 3, operation) } },
     calls: [{ call: 'toReply', on: 'own.request', with: outcome }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const { result } = last(outcomes);
       const actual = asReply(result);
       return actual && isCorrect(actual)
         ? undefined
-        : mismatch('wrong-reply', `toReply returned ${text(result)}; expected ${expected}`, {
-            hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
-          });
+        : {
+            kind: 'wrong-reply',
+            message: `toReply returned ${text(result)}; expected ${expected}`,
+            details: {
+              hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
+            },
+          };
     },
     because,
   };
@@ -200,7 +204,7 @@ export const specRow = ({ name, value, operation, after, hears, expected }: Spec
   name,
   state: { own: value === undefined ? {} : { value } },
   calls: [{ call: 'specify', on: 'own.value', with: operation }],
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const { result } = last(outcomes);
     const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
     if (text(actual.value) !== text(after))

@@ -5,14 +5,14 @@ import {
   drawList,
   drawSubset,
   edgeValues,
+  inSteps,
   isBelowBallot,
-  judgeCallByCall,
   orderOf,
   paxosRules,
   results,
   shuffled,
-  type JudgedCall,
   type Random,
+  type RowStep,
 } from '#harness/suite';
 import type {
   Accept,
@@ -37,7 +37,7 @@ import {
 } from './calls.ts';
 
 type Answer = From<Prepare | Accept, PromiseReply | Nack>;
-type Step = JudgedCall<ProposerState>;
+type Step = RowStep<ProposerState>;
 
 /** What a proposer has heard since its current ballot began. */
 interface Attempt {
@@ -65,7 +65,7 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
   const earlier: Answer[] = [];
   let highest = lastBallot;
   for (let left = random.between(1, 4); left > 0; left--) {
-    const calls = [...steps.map(({ call }) => call), start];
+    const calls = [...steps.flatMap((step) => step.calls), start];
     const outcomes = await results<ProposerState>({ rule: paxosRules.ballots, calls, ...setup });
     const { n, to } = preparesSentBy(outcomes.at(-1) as Outcome);
     // A solution may wait for the previous attempt's RPCs, which never time out in a table.
@@ -90,7 +90,7 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
       'Each attempt needs a ballot above every ballot that the proposer has seen. Phase 2 starts exactly once, after a ' +
       'majority has promised the current ballot.',
     ...setup,
-    ...judgeCallByCall(steps),
+    ...inSteps(steps),
   };
 }
 
@@ -115,7 +115,7 @@ async function drawAnswers(
 
 function startStep(highest: Ballot | null, majority: number): Step {
   return {
-    call: start,
+    calls: [start],
     check: (outcome) => {
       const { n, to } = preparesSentBy(outcome);
       if (n === undefined || to.length < majority)
@@ -132,11 +132,11 @@ function answerSteps(begun: Attempt, answers: readonly Answer[]): readonly Step[
   return answers.map((answer): Step => {
     const attempt = afterAnswer(latest, answer);
     latest = attempt;
-    if (answer.reply.type === 'nack') return { call: { call: 'onNack', with: answer, mayWait: true } };
+    if (answer.reply.type === 'nack') return { calls: [{ call: 'onNack', with: answer, mayWait: true }] };
     return {
-      call: { call: 'onPromise', with: answer, mayWait: true },
-      check: (outcome, earlier) =>
-        checkQuorum(attempt, returnedQuorum(outcome), earlier.slice(attempt.begunAt).some(returnedQuorum)),
+      calls: [{ call: 'onPromise', with: answer, mayWait: true }],
+      check: (outcome) =>
+        checkQuorum(attempt, returnedQuorum(outcome), outcome.history.slice(attempt.begunAt, -1).some(returnedQuorum)),
     };
   });
 }

@@ -1,13 +1,4 @@
-import {
-  ballotText,
-  canonicalText,
-  mismatch,
-  paxosRules,
-  results,
-  type Call,
-  type CallOutcome,
-  type Row,
-} from '#harness/suite';
+import { ballotText, canonicalText, paxosRules, results, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 export type Outcome = CallOutcome<ProposerState>;
@@ -37,13 +28,16 @@ export function uniqueBallotsRow(known: readonly (Ballot | null)[], proposers: r
     name: `${proposers.length} proposers each create a ballot from ${known.length} starting points`,
     state: {},
     calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const owners = new Map<string, NodeId>();
       for (const [i, { result }] of outcomes.entries()) {
         const { id } = inputs[i] as (typeof inputs)[number];
         const owner = owners.get(canonicalText(result)) ?? id;
         if (owner !== id)
-          return mismatch('ballot-collision', `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`);
+          return {
+            kind: 'ballot-collision',
+            message: `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`,
+          };
         owners.set(canonicalText(result), id);
       }
       return undefined;

@@ -7,8 +7,8 @@ import {
   drawList,
   drawRisingBallot,
   edgeValues,
+  inSteps,
   isBelowBallot,
-  judgeCallByCall,
   orderOf,
   paxosRules,
   paxosSpace,
@@ -16,8 +16,8 @@ import {
   table,
   type Call,
   type FuzzTarget,
-  type JudgedCall,
   type Random,
+  type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempts.ts';
@@ -71,16 +71,16 @@ export const ballots = (drawRound: RoundGenerator): FuzzTarget => ({
     const known = await ballotNear(drawRound(random), drawId());
     const a = await makeBallot(known, one);
     const b = await makeBallot(random.chance(0.3) ? await ballotNear(drawRound(random), one) : known, other);
-    const steps: JudgedCall<ProposerState>[] = [
+    const steps: RowStep<ProposerState>[] = [
       {
-        call: callCompare(known, a),
+        calls: [callCompare(known, a)],
         check: ({ result }) =>
           (result as number) < 0
             ? undefined
             : `nextBallot returned ${ballotText(a)} for ${one}, which is not above ${ballotText(known)}`,
       },
-      { call: callCompare(a, b), check: ({ result }) => checkOrder(a, b, result) },
-      { call: callCompare(b, a), check: ({ result }, earlier) => checkOrder(b, a, result, earlier.at(-1)?.result) },
+      { calls: [callCompare(a, b)], check: ({ result }) => checkOrder(a, b, result) },
+      { calls: [callCompare(b, a)], check: ({ result, history }) => checkOrder(b, a, result, history.at(-2)?.result) },
     ];
     const row = {
       name: `${one} and ${other} each create a ballot after seeing ${ballotText(known)}`,
@@ -88,7 +88,7 @@ export const ballots = (drawRound: RoundGenerator): FuzzTarget => ({
       because:
         'A new ballot must be higher than the known ballot. Ballots are ordered by round and then by name, or ' +
         'numerically if they are integers.',
-      ...judgeCallByCall(steps),
+      ...inSteps(steps),
     };
     const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [one, other];
     await table({
@@ -113,7 +113,7 @@ export const acceptor: FuzzTarget = {
     const ascending = await drawAscendingBallots(random);
     let promised: Ballot | null = null;
     let vote = accepted(null);
-    const drawStep = (i: number): JudgedCall<AcceptorState> => {
+    const drawStep = (i: number): RowStep<AcceptorState> => {
       const voted = drawRisingBallot(random, ascending, i);
       const isAcceptable = orderOf(voted, promised ?? voted) >= 0 && isBelowBallot(vote.acceptedN ?? null, voted);
       const accepts = random.chance(0.3) && isAcceptable;
@@ -123,7 +123,7 @@ export const acceptor: FuzzTarget = {
       const isRepeat = !isBelowBallot(promised, n);
       const expected = { promised, reply: { type: 'promise', n, ...vote }, isRepeat, leaves: vote } as const;
       if (!isRepeat) promised = n;
-      return { call, check: (outcome) => checkAcceptor(outcome, expected) };
+      return { calls: [call], check: (outcome) => checkAcceptor(outcome, expected) };
     };
     const row = {
       name: 'a series of prepares',
@@ -133,7 +133,7 @@ export const acceptor: FuzzTarget = {
       because:
         'An acceptor rejects ballots below its promise. For a higher ballot, it persists a promise and reports ' +
         'its accepted ballot and value.',
-      ...judgeCallByCall([drawStep(0), ...drawList(random, 10, drawStep)]),
+      ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
     };
     await table({ rule: paxosRules.promise, rows: [row], once: true });
   },

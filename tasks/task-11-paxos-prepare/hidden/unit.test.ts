@@ -1,15 +1,16 @@
 import {
   ballotText,
   canonicalText,
-  mismatch,
   orderOf,
   paxosRules,
+  persistsBeforeReply,
   results,
   sample,
   table,
   tagged,
   test,
   type Call,
+  type CheckResult,
   type Row,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-11-paxos-prepare';
@@ -48,18 +49,18 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
     name: `ballot ${ballotText(a)} is compared with ${others.length} ballots`,
     state: { lastBallot: a },
     calls: others.map((b) => ({ call: 'compareBallots', on: 'lastBallot', args: [b] })),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const wrong = outcomes.findIndex(
         ({ result }, i) => Math.sign(result as number) !== Math.sign(orderOf(a, others[i] as Ballot)),
       );
       if (wrong < 0) return undefined;
       const b = others[wrong] as Ballot;
       const order = orderOf(a, b);
-      return mismatch(
-        'wrong-order',
-        `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[wrong]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
-        { areEqual: order === 0 },
-      );
+      return {
+        kind: 'wrong-order',
+        message: `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[wrong]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
+        details: { areEqual: order === 0 },
+      };
     },
     because:
       'compareBallots(a, b) is negative if a is lower, positive if a is higher, and 0 if they are equal. Compare rounds, then names; compare integer ballots numerically.',
@@ -90,7 +91,7 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
     name: `several proposers create a ballot after seeing ${ballotText(highest)}`,
     state: { lastBallot: highest },
     calls: ballots.map((ballot) => ({ call: 'compareBallots', on: 'lastBallot', args: [ballot] })),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const wrong = ballots.findIndex((_, i) => !((outcomes[i]?.result as number) < 0));
       return wrong < 0
         ? undefined
@@ -121,18 +122,18 @@ test('creates higher ballots that are unique to each proposer', async () => {
 // Starting phase 1.
 
 /** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
-const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
+const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): CheckResult => {
   const { n } = preparesSentBy(outcomes.at(-1) as Outcome);
   if (n === undefined) return 'it sent no prepare with a ballot';
   return orderOf(n, highest) > 0
     ? undefined
-    : mismatch(
-        'ballot-not-higher',
-        `it sent a prepare with ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`,
-        {
+    : {
+        kind: 'ballot-not-higher',
+        message: `it sent a prepare with ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`,
+        details: {
           isReused: orderOf(n, highest) === 0,
         },
-      );
+      };
 };
 
 const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -173,7 +174,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       name: 'a proposer that has never proposed anything',
       state: { proposal },
       calls: [start],
-      judge: ([outcome]) => {
+      check: ([outcome]) => {
         const { to, n } = preparesSentBy(outcome as Outcome);
         if (to.length < 2)
           return `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`;
@@ -188,10 +189,12 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       name: 'the new ballot must be on disk before the first prepare is sent',
       state: { proposal },
       calls: [start],
-      judge: ([outcome]) => {
+      check: ([outcome]) => {
         const { n, isWritten } = preparesSentBy(outcome as Outcome);
         if (n === undefined) return 'it sent no prepare with a ballot';
-        return isWritten ? undefined : mismatch('sent-before-write', 'it sent a prepare before writing to disk');
+        return isWritten
+          ? undefined
+          : { kind: 'sent-before-write', message: 'it sent a prepare before writing to disk' };
       },
       because:
         'The proposer must persist before sending a prepare. Otherwise it could reuse the ballot with another value after a crash.',
@@ -201,7 +204,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       name: 'the proposer has seen a higher ballot from another proposer',
       state: { proposal, lastBallot: b3 },
       calls: [start],
-      judge: (outcomes) => checkBallotAbove(outcomes, b3),
+      check: (outcomes) => checkBallotAbove(outcomes, b3),
       because: 'Acceptors reject any ballot below the ballot that they have promised.',
     },
     {
@@ -209,7 +212,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       name: 'the proposer retries after its first ballot got no replies',
       state: { proposal },
       calls: [first, start],
-      judge: (outcomes) => checkBallotAbove(outcomes, b1),
+      check: (outcomes) => checkBallotAbove(outcomes, b1),
       because: 'Each attempt needs a new ballot.',
     },
     {
@@ -217,7 +220,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       name: 'the proposer retries after seeing a ballot above its current one',
       state: { proposal },
       calls: [first, { ...start, sets: { lastBallot: b2 } }],
-      judge: (outcomes) => checkBallotAbove(outcomes, b2),
+      check: (outcomes) => checkBallotAbove(outcomes, b2),
       because: 'The new ballot must be higher than every ballot that the proposer has seen.',
     },
   ];
@@ -228,7 +231,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
 
 /** Accepts either no reply or a nack with the correct ballots. */
 const refusal =
-  (n: Ballot | undefined, promised: Ballot | undefined): NonNullable<AcceptorRow['judge']> =>
+  (n: Ballot | undefined, promised: Ballot | undefined): NonNullable<AcceptorRow['check']> =>
   (outcomes) => {
     const result = outcomes.at(-1)?.result as
       | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
@@ -269,7 +272,7 @@ test('promises higher ballots and rejects lower ones', async () => {
     state: { promised: promised as Ballot },
     calls: [prepare(n)],
     leaves: { promised: promised as Ballot },
-    judge: refusal(n, promised),
+    check: refusal(n, promised),
     because,
   });
   const rows: AcceptorRow[] = [
@@ -335,7 +338,7 @@ test('promises higher ballots and rejects lower ones', async () => {
       state: {},
       calls: [prepare(b1), prepare(b5), prepare(b3)],
       leaves: { promised: b5 as Ballot },
-      judge: refusal(b3, b5),
+      check: refusal(b3, b5),
       because: 'The acceptor has promised round 5, so it must reject round 3.',
     },
     {
@@ -400,18 +403,6 @@ test('reports the accepted ballot and value in its promise', async () => {
   await table({ rule: paxosRules.promiseTells, rows });
 });
 
-const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
-  const kinds = outcomes.at(-1)?.effects.map(({ kind }) => kind) ?? [];
-  const write = kinds.indexOf('persist');
-  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return mismatch(
-    'reply-before-write',
-    write < 0
-      ? 'it did not write to disk; it must persist the promise before replying'
-      : 'it did not write the promise to disk before replying',
-  );
-};
-
 test('persists a promise before replying', async () => {
   const [b1, b2] = await makeIncreasingBallots('C1', 'C2');
   const because =
@@ -424,7 +415,7 @@ test('persists a promise before replying', async () => {
         state: {},
         calls: [prepare(b1)],
         returns: { type: 'promise' },
-        judge: writesFirst,
+        check: persistsBeforeReply,
         because,
       },
       {
@@ -432,7 +423,7 @@ test('persists a promise before replying', async () => {
         state: { promised: b1 },
         calls: [prepare(b2)],
         returns: { type: 'promise' },
-        judge: writesFirst,
+        check: persistsBeforeReply,
         because,
       },
       {
@@ -440,7 +431,7 @@ test('persists a promise before replying', async () => {
         state: { promised: b1, ...accepted(b1, 'a') },
         calls: [prepare(b2)],
         returns: { type: 'promise' },
-        judge: writesFirst,
+        check: persistsBeforeReply,
         because,
       },
     ],
@@ -489,16 +480,16 @@ function countRowAfter(
     servers,
     state: { proposal, ...restarted },
     calls: restarted ? calls : [...before, ...calls],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const returned = returnedQuorum(outcomes.at(-1) as Outcome);
       const senders = returned?.map(({ from }) => from) ?? [];
       if (behind === undefined)
         return returned === undefined
           ? undefined
-          : mismatch(
-              'unexpected-phase-2',
-              `it started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
-            );
+          : {
+              kind: 'unexpected-phase-2',
+              message: `it started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
+            };
       if (returned === undefined) return `it did not start phase 2, although ${behind.join(' and ')} have promised`;
       const isRight = behind.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isRight
@@ -522,17 +513,17 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     name: `a promise reports the accepted value ${canonicalText(value)}`,
     state: { proposal },
     calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const found = returnedQuorum(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
         ? undefined
-        : mismatch(
-            'wrong-promise-passed-on',
-            `it passed S3’s promise to phase 2 as ${canonicalText(found)}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
-            {
+        : {
+            kind: 'wrong-promise-passed-on',
+            message: `it passed S3’s promise to phase 2 as ${canonicalText(found)}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
+            details: {
               isMissing: found === undefined,
             },
-          );
+          };
     },
     because: 'Pass each promise’s acceptedN and acceptedV to phase 2 unchanged.',
   }));
@@ -706,7 +697,7 @@ test('retries with a higher ballot than the nack reports', async () => {
     name,
     state: { proposal },
     calls: [first, ...calls, start],
-    judge: (outcomes) => checkBallotAbove(outcomes, above),
+    check: (outcomes) => checkBallotAbove(outcomes, above),
     because,
   });
   await table({

@@ -9,9 +9,9 @@ import {
   drawRisingBallot,
   edgeValues,
   highestVote,
+  inSteps,
   isBelowBallot,
   isEqual,
-  judgeCallByCall,
   orderOf,
   paxosRules,
   paxosSpace,
@@ -21,8 +21,8 @@ import {
   swarm,
   table,
   type FuzzTarget,
-  type JudgedCall,
   type Random,
+  type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, proposedBy, toPromises, type Outcome } from './calls.ts';
@@ -89,7 +89,7 @@ export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
         self: proposer,
         state: { proposal: { v: ownValue }, ballot: n, lastBallot: n },
         calls: [{ call: 'chooseValue', with: promises }],
-        judge: ([outcome]) =>
+        check: ([outcome]) =>
           isEqual(outcome?.result, v)
             ? undefined
             : `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
@@ -110,7 +110,7 @@ export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
       const ballots = run.map(({ n }) => n);
       let promised: Ballot | null = null;
       let leaves: Partial<AcceptorState> = { acceptedN: null, acceptedV: null };
-      const drawStep = (i: number): JudgedCall<AcceptorState> => {
+      const drawStep = (i: number): RowStep<AcceptorState> => {
         const prepared = drawRisingBallot(random, ballots, 2 * i);
         const promises = random.chance(0.3) && isBelowBallot(promised, prepared);
         if (promises) promised = prepared;
@@ -119,7 +119,7 @@ export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
         const before = { promised, isRepeat: leaves.acceptedN === n };
         if (orderOf(n, promised ?? n) >= 0) [promised, leaves] = [n, { acceptedN: n, acceptedV: v }];
         const expected = { reply: { type: 'accepted', n, v }, leaves, ...before } as const;
-        return { call, check: (outcome) => checkAcceptor(outcome, expected) };
+        return { calls: [call], check: (outcome) => checkAcceptor(outcome, expected) };
       };
       return {
         name: 'a series of accept requests',
@@ -129,7 +129,7 @@ export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
         because:
           'An acceptor rejects ballots below its promise, as ordered by ctx.compare. It accepts and promises ' +
           'any other ballot, and persists its state before replying.',
-        ...judgeCallByCall([drawStep(0), ...drawList(random, 10, drawStep)]),
+        ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
       };
     },
   });
@@ -168,14 +168,16 @@ function proposalStep(
   { n, v, ownValue, promises }: PastBallot,
   lastBallot: Ballot,
   acceptors: readonly NodeId[],
-): JudgedCall<ProposerState> {
+): RowStep<ProposerState> {
   return {
-    call: {
-      call: 'startAccept',
-      sets: { ballot: n, lastBallot, proposal: { v: ownValue } },
-      with: promises,
-      mayWait: true,
-    },
+    calls: [
+      {
+        call: 'startAccept',
+        sets: { ballot: n, lastBallot, proposal: { v: ownValue } },
+        with: promises,
+        mayWait: true,
+      },
+    ],
     check: (outcome) => {
       const sent = proposedBy(outcome).filter((one) => isEqual(one.n, n));
       const wrong = sent.find((one) => !isEqual(one.v, v));
@@ -193,7 +195,7 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
     const { servers } = drawCluster(random);
     const run = drawRun(random, servers, random.pick(allowed));
     const setup = { servers, self: (run.at(-1) as PastBallot).proposer, state: {} };
-    const steps: JudgedCall<ProposerState>[] = [];
+    const steps: RowStep<ProposerState>[] = [];
     const cast: Acceptance[] = [];
     const known: Acceptance[] = [];
     for (const [i, ballot] of run.entries()) {
@@ -204,7 +206,7 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
       steps.push(proposalStep(ballot, rival && random.chance(0.3) ? rival.n : n, servers));
       const outcomes = await results<ProposerState>({
         rule: paxosRules.learning,
-        calls: steps.map(({ call }) => call),
+        calls: steps.flatMap(({ calls }) => calls),
         ...setup,
       });
       const asked = proposedBy(outcomes.at(-1) as Outcome)
@@ -230,8 +232,8 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
             servers,
           ) !== undefined;
         steps.push({
-          call: { call: 'onAccepted', with: vote, mayWait: true, ...(isAbandoned && { sets: { ballot: null } }) },
-          check: (outcome, earlier) => checkLearner([...earlier, outcome], provable, isDue),
+          calls: [{ call: 'onAccepted', with: vote, mayWait: true, ...(isAbandoned && { sets: { ballot: null } }) }],
+          check: ({ history }) => checkLearner(history, provable, isDue),
         });
       }
     }
@@ -241,7 +243,7 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
         'In each ballot, propose the value that the promises require. A value is chosen when a majority ' +
         'accepts it under one ballot. Report the chosen value only once.',
       ...setup,
-      ...judgeCallByCall(steps),
+      ...inSteps(steps),
     };
     await table({ rule: paxosRules.learning, rows: [row], once: true });
   },

@@ -1,8 +1,8 @@
 import {
   ballotText,
   canonicalText,
-  mismatch,
   paxosRules,
+  persistsBeforeReply,
   sample,
   table,
   tagged,
@@ -42,7 +42,7 @@ function choiceRow(
     calls: [{ call: 'chooseValue', with: toPromises(reported) }],
     returns: value,
     // `returns: {}` matches any object, which is enough here: the competing values are strings.
-    ...(canonicalText(value) === '{}' && { judge: () => undefined }),
+    ...(canonicalText(value) === '{}' && { check: () => undefined }),
     because,
   };
 }
@@ -224,19 +224,18 @@ function proposalRow(name: string, reported: readonly ReportedVote[], value: Pla
     state: { proposal: { v: 'own' }, ballot: n, lastBallot: n },
     calls: [{ call: 'startAccept', with: toPromises(reported), mayWait: true }],
     leaves: { chosen: null },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const proposals = proposedBy(outcomes.at(-1) as Outcome);
       const asked = new Set(proposals.map(({ to }) => to));
       if (2 * asked.size <= threeAcceptors.length)
         return `it sent an accept request to ${[...asked].join(' and ') || 'no acceptor'}; expected at least a majority`;
       const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
       return (
-        wrong &&
-        mismatch(
-          'wrong-proposal',
-          `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}; expected ${canonicalText(value)} under ballot ${ballotText(n)}`,
-          { value: wrong.v },
-        )
+        wrong && {
+          kind: 'wrong-proposal',
+          message: `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}; expected ${canonicalText(value)} under ballot ${ballotText(n)}`,
+          details: { value: wrong.v },
+        }
       );
     },
     because,
@@ -312,7 +311,7 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, expectedState: Pa
     ...row,
     calls: [...before, accept(n, v)],
     leaves: expectedState,
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
         | undefined;
@@ -394,7 +393,7 @@ test('accepts a ballot unless it has promised a higher one', () =>
         calls: [accept(two, 'b'), accept(two, 'b')],
         leaves: { promised: two, ...acceptedState(two, 'b') },
         // No reply is needed: either the first reply arrives or the proposer retries.
-        judge: (outcomes) =>
+        check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
             ? 'it replied to the duplicate request with a nack; expected accepted or no reply'
             : undefined,
@@ -499,7 +498,7 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
         state: {},
         calls: [accept(two, 'b'), prepares(one)],
         leaves: { promised: two },
-        judge: (outcomes) =>
+        check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
             ? 'it promised ballot 1 after accepting ballot 2'
             : undefined,
@@ -508,15 +507,6 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
     ],
   }));
 
-const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
-  const kinds = outcomes.at(-1)?.effects.map(({ kind }) => kind) ?? [];
-  const write = kinds.indexOf('persist');
-  if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0
-    ? 'it did not write to disk; it must persist the accepted value before replying'
-    : 'it did not write the accepted value to disk before replying';
-};
-
 const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): AcceptorRow => ({
   ...accepts({
     name,
@@ -524,7 +514,7 @@ const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): Accep
     n,
     because: 'Persist an accepted value before replying. Otherwise a crash could lose a chosen value.',
   }),
-  judge: writesFirst,
+  check: persistsBeforeReply,
 });
 
 test('persists an accepted value before replying', () =>
@@ -585,7 +575,7 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
       ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true })),
     ],
     leaves: { chosen },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const decided = outcomes.flatMap(({ effects }) =>
         effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])),
       );

@@ -3,7 +3,6 @@ import {
   drawnProtocol,
   firstSeed,
   lookup,
-  mismatch,
   paxosRules,
   sample,
   searchRow,
@@ -260,33 +259,35 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
   return {
     name,
     calls: [{ call: 'explore', args: [model, twoBallots] }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const { states = 0, statesWithChoice, counterexample } = (outcomes.at(-1)?.result ?? {}) as Partial<SearchResult>;
       if (breaks) {
         const isFound = counterexample?.violated === breaks && counterexample.events.length === events.length;
         return isFound
           ? undefined
-          : mismatch(
-              'missed-violation',
-              `explore missed that the last event breaks ${breaks}; ` +
+          : {
+              kind: 'missed-violation',
+              message:
+                `explore missed that the last event breaks ${breaks}; ` +
                 `it returned the counterexample ${canonicalText(counterexample)}`,
-            );
+            };
       }
       if (counterexample)
-        return mismatch(
-          'accuses-correct-protocol',
-          `explore reported a violation of ${counterexample.violated} in a correct protocol`,
-        );
+        return {
+          kind: 'accuses-correct-protocol',
+          message: `explore reported a violation of ${counterexample.violated} in a correct protocol`,
+        };
       if (statesWithChoice === withChoice && states < steps.length)
         return `explore counted ${states} states; this run has at least ${steps.length}`;
       return statesWithChoice === withChoice
         ? undefined
-        : mismatch(
-            'choice-count',
-            `explore counted ${canonicalText(statesWithChoice)} states with a chosen value; expected ` +
+        : {
+            kind: 'choice-count',
+            message:
+              `explore counted ${canonicalText(statesWithChoice)} states with a chosen value; expected ` +
               `${withChoice}`,
-            { actual: statesWithChoice },
-          );
+            details: { actual: statesWithChoice },
+          };
     },
     because,
     shown: [

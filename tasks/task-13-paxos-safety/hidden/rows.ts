@@ -34,7 +34,7 @@ export function explainRow(name: string, trace: PaxosTrace, expected: readonly F
     name,
     shown: historyShown('explain', trace),
     calls: [{ call: 'explain', args: [trace] }],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       if (!Array.isArray(result) || !result.every(isExplanation))
         return `explain returned ${canonicalText(result)}; expected an array of explanations`;

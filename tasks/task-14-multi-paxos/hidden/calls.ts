@@ -1,4 +1,4 @@
-import { canonicalText, mismatch, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type {
   AcceptSlot,
   Ballot,
@@ -120,7 +120,7 @@ export function executedRow({ name, calls, results: expected, because }: Executi
     name,
     calls,
     leaves: { lastApplied: expected.length },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const applied = appliedIn(outcomes);
       const slots = applied.map(({ index }) => index).join(', ');
       if (slots !== expected.map((_, i) => i + 1).join(', '))
@@ -131,11 +131,10 @@ export function executedRow({ name, calls, results: expected, because }: Executi
           canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
       );
       return (
-        wrong &&
-        mismatch(
-          'wrong-result',
-          `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
-        )
+        wrong && {
+          kind: 'wrong-result',
+          message: `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
+        }
       );
     },
     because,

@@ -7,7 +7,7 @@ import {
   drawList,
   drawRisingBallot,
   edgeValues,
-  judgeCallByCall,
+  inSteps,
   multiPaxosRules,
   multiPaxosSpace,
   noop,
@@ -21,8 +21,8 @@ import {
   table,
   write,
   type FuzzTarget,
-  type JudgedCall,
   type Random,
+  type RowStep,
 } from '#harness/suite';
 import type { Ballot, Command, PrepareSlots, PromiseSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { accept, covers, executedRow, learns, ok, prepare, seesBallot, type Outcome } from './calls.ts';
@@ -60,7 +60,7 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
     const state = { promised, accepted: votes };
     const drawSlot = (): Slot =>
       Math.max(1, random.pick([executed, executed, 1, executed + 100]) + random.between(-1, 3));
-    const drawPrepare = (n: Ballot): JudgedCall<ReplicaState> => {
+    const drawPrepare = (n: Ballot): RowStep<ReplicaState> => {
       const fromSlot = drawSlot();
       const call = prepare(n, fromSlot, random.chance(0.3) ? fromSlot + random.between(9, 11) : undefined);
       const held = votes;
@@ -71,18 +71,18 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
         leaves: {},
       } as const;
       return {
-        call,
+        calls: [call],
         check: (outcome) => checkAcceptor(outcome, expected) ?? checkReported(outcome, held, call.with as PrepareSlots),
       };
     };
-    const drawAccept = (n: Ballot): JudgedCall<ReplicaState> => {
+    const drawAccept = (n: Ballot): RowStep<ReplicaState> => {
       const slot = drawSlot();
       // In every second open slot, each ballot proposes a different value.
       const v = slot <= executed || slot % 2 === 0 ? commandIn(slot) : write(slot, `c${ballotText(n)}`, slot);
       const isRepeat = canonicalText(votes[slot]?.n) === canonicalText(n);
       const expected = { promised, reply: { type: 'accepted', n, slot }, isRepeat, leaves: {} } as const;
       if (orderOf(n, promised) >= 0) votes = { ...votes, [slot]: { n, v } };
-      return { call: accept(n, slot, v), check: (outcome) => checkAcceptor(outcome, expected) };
+      return { calls: [accept(n, slot, v)], check: (outcome) => checkAcceptor(outcome, expected) };
     };
     const steps = drawList(random, 14, (i) => {
       const n = drawRisingBallot(random, ballots, i);
@@ -98,8 +98,8 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
       because:
         'An acceptor rejects ballots below its promise, and persists before it replies. A promise reports its ' +
         'last vote in every slot that the prepare covers.',
-      ...judgeCallByCall([
-        ...learnsUpTo(executed).map((call) => ({ call })),
+      ...inSteps([
+        ...learnsUpTo(executed).map((call) => ({ calls: [call] })),
         ...steps,
         drawPrepare(roundOf(round + 4, random.pick(peers))),
       ]),

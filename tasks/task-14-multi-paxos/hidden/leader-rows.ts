@@ -7,7 +7,7 @@ import {
   drawPromisers,
   drawSubset,
   highestVote,
-  judgeCallByCall,
+  inSteps,
   multiPaxosRules,
   noop,
   results,
@@ -148,13 +148,10 @@ export async function drawLeaderRow(random: Random): Promise<ReplicaRow> {
   const { setup, calls } = peers;
   return {
     name: `${setup.self} takes over among ${setup.servers.length} servers`,
-    calls: withTimerLimits(calls),
-    judge: (outcomes) => {
-      const judge = new LeaderJudge(setup.servers.length);
-      return judgeCallByCall<ReplicaState>(
-        calls.map((call) => ({ call, check: (outcome) => judge.check(call, outcome) })),
-      ).judge?.(outcomes);
-    },
+    ...inSteps<ReplicaState>(() => {
+      const model = new LeaderJudge(setup.servers.length);
+      return withTimerLimits(calls).map((call) => ({ calls: [call], check: (outcome) => model.check(call, outcome) }));
+    }),
     because:
       'In each open slot, a new leader proposes the value with the highest reported ballot, or a no-op to fill ' +
       'a gap. New commands take later slots. The leader counts only replies for its current ballot.',

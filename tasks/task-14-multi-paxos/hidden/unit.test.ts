@@ -1,7 +1,6 @@
 import {
   ballotText,
   canonicalText,
-  mismatch,
   multiPaxosRules,
   noop,
   orderOf,
@@ -51,7 +50,7 @@ import {
 } from './calls.ts';
 import { execution, ordinaryClients } from './fuzz.ts';
 
-type Judge = NonNullable<ReplicaRow['judge']>;
+type Check = NonNullable<ReplicaRow['check']>;
 
 const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
 
@@ -128,7 +127,7 @@ function prepareRow({
     name,
     state,
     calls: [...known, begin],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const last = outcomes.slice(-1);
       const sent = preparesOf(last);
       const asked = new Set(sent.map(({ to }) => to));
@@ -143,7 +142,7 @@ function prepareRow({
         ),
       );
       if (missing.length > 0)
-        return mismatch('slot-not-prepared', `its prepare does not cover slot ${String(missing[0])}`);
+        return { kind: 'slot-not-prepared', message: `its prepare does not cover slot ${String(missing[0])}` };
       const wrong = sent.find(
         ({ message }) =>
           orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
@@ -245,16 +244,20 @@ function promiseRow({ name, state, known = [], call, tells, because }: PromiseEx
     calls: [...known, call],
     returns: { type: 'promise', n },
     leaves: { promised: n, ...(state.accepted && known.length === 0 && { accepted: state.accepted }) },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const outcome = outcomes.at(-1);
       const list = (outcome?.result as Partial<PromiseSlots> | undefined)?.accepted;
       if (!Array.isArray(list)) return `the accepted field of its promise is ${canonicalText(list)}; expected an array`;
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((one) => one.slot === slot));
       if (missing)
-        return mismatch('slot-not-reported', `its promise omits the value accepted in slot ${missing.slot}`, {
-          slot: missing.slot,
-        });
+        return {
+          kind: 'slot-not-reported',
+          message: `its promise omits the value accepted in slot ${missing.slot}`,
+          details: {
+            slot: missing.slot,
+          },
+        };
       const wrong = slots.find(
         (one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one),
       );
@@ -283,7 +286,7 @@ function refuses(
     ...threeServerDefaults,
     ...rest,
     leaves: { promised, accepted: kept },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot }
         | undefined;
@@ -421,22 +424,25 @@ function mergeRow({ name, begun, votes, values, because }: MergeExample): Replic
     ...setupOf(begun),
     name,
     calls: [...electionCalls(begun, votes), ...answers],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const sent = acceptsOf(outcomes);
       for (const [slot, v] of expected) {
         const matching = sent.filter(({ message }) => message.slot === slot);
         if (2 * (new Set(matching.map(({ to }) => to)).size + 1) <= servers.length)
-          return mismatch('slot-not-proposed', `it did not send accept requests for slot ${slot} to a majority`);
+          return {
+            kind: 'slot-not-proposed',
+            message: `it did not send accept requests for slot ${slot} to a majority`,
+          };
         const other = matching.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other)
           return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}; expected ${canonicalText(v)}`;
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
       if (wrong)
-        return mismatch(
-          'wrong-ballot',
-          `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected its own ballot, ${ballotText(n)}`,
-        );
+        return {
+          kind: 'wrong-ballot',
+          message: `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected its own ballot, ${ballotText(n)}`,
+        };
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
       return (
         beyond &&
@@ -553,7 +559,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
         ...setupOf(deposed),
         name: 'the server becomes leader again, and a different value was chosen in the slot that it left open',
         calls: [...electionCalls(deposed, { S2: [slotVote(1, high, b)] }), heartbeat],
-        judge: (outcomes) => {
+        check: (outcomes) => {
           const stale = acceptsOf(outcomes).find(
             ({ message }) =>
               orderOf(message.n, deposed.n) === 0 &&
@@ -655,7 +661,7 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
     ...setupOf(begun),
     name,
     calls: [...before, ...calls],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const after = outcomes.slice(before.length);
       if (preparesOf(after).length > 0) return 'it sent another prepare; expected it to skip phase 1';
       const sent = acceptsOf(after);
@@ -723,28 +729,27 @@ test('skips phase 1 for new commands while it is the leader', async () => {
 
 // Leadership.
 
-const doesNotLead: Judge = (outcomes) => {
+const doesNotLead: Check = (outcomes) => {
   const last = outcomes.at(-1)?.state;
   if (last?.role === 'leader')
-    return mismatch(
-      'acts-as-leader',
-      `its role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
-    );
+    return {
+      kind: 'acts-as-leader',
+      message: `its role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
+    };
   const [sent] = acceptsOf(outcomes);
   return (
-    sent &&
-    mismatch(
-      'acts-as-leader',
-      `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it is not the leader`,
-    )
+    sent && {
+      kind: 'acts-as-leader',
+      message: `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it is not the leader`,
+    }
   );
 };
 
-const isDeposed: Judge = (outcomes) =>
+const isDeposed: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
-    ? mismatch('still-leader', 'it is still the leader; expected it to step down')
+    ? { kind: 'still-leader', message: 'it is still the leader; expected it to step down' }
     : undefined;
-const leads: Judge = (outcomes) =>
+const leads: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader' ? undefined : `its role is ${outcomes.at(-1)?.state.role}; expected leader`;
 
 /**
@@ -781,7 +786,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
     ...setupOf(fresh),
     name,
     calls: [...electionCalls(fresh), call],
-    judge: isDeposed,
+    check: isDeposed,
     because:
       'A leader that sees a higher ballot must step down. To propose again, it needs a new ballot and new promises.',
   });
@@ -789,7 +794,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
     ...setupOf(fresh),
     name,
     calls: [...electionCalls(fresh), call],
-    judge: leads,
+    check: leads,
     because: 'A leader steps down only for a ballot higher than its own.',
   });
   await table<ReplicaState>({
@@ -799,14 +804,14 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         ...setupOf(fresh),
         name: 'one of the two peers promises',
         calls: electionCalls(fresh),
-        judge: leads,
+        check: leads,
         because: 'A majority of the three servers has promised, including this server.',
       },
       {
         ...setupOf(ofFive),
         name: 'two of the four peers promise',
         calls: electionCalls(ofFive),
-        judge: leads,
+        check: leads,
         because: 'A majority of the five servers has promised, including this server.',
       },
       ...ofMany.flatMap((attempt): ReplicaRow[] => {
@@ -817,14 +822,14 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
             ...setupOf(attempt),
             name: `${needed} of the ${others.length} peers promise`,
             calls: electionCalls(attempt),
-            judge: leads,
+            check: leads,
             because: `A majority of the ${attempt.servers.length} servers has promised, including this server.`,
           },
           {
             ...setupOf(attempt),
             name: `${needed - 1} of the ${others.length} peers promise`,
             calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
-            judge: doesNotLead,
+            check: doesNotLead,
             because: `The server needs promises from a majority of the ${attempt.servers.length} servers. It has too few, even with its own promise.`,
           },
         ];
@@ -833,21 +838,21 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         ...setupOf(fresh),
         name: 'no peer has promised yet',
         calls: [begin],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'The server’s own promise is not a majority.',
       },
       {
         ...setupOf(ofFive),
         name: 'one of the four peers promises, and its promise is duplicated',
         calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'A duplicate promise counts once.',
       },
       {
         ...setupOf(ofFour),
         name: 'one of the three peers promises',
         calls: [begin, ...promises(ofFour, 'S2')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'Two out of four is not a majority.',
       },
       {
@@ -855,14 +860,14 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'a promise arrives for one of the server’s earlier ballots',
         tags: ['stale-promise'],
         calls: [begin, ...promises(earlier, 'S2')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'S2’s promise is for a different ballot, so it doesn’t count.',
       },
       {
         ...setupOf(againOfFive),
         name: 'one of the four peers promises an earlier ballot, and another promises the current one',
         calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'Only S3 and this server have promised the current ballot.',
       },
       {
@@ -870,7 +875,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'the candidate sees a higher ballot before the promises arrive',
         tags: ['candidate-saw-higher'],
         calls: [begin, seesBallot(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because:
           'The server must abandon its ballot when it sees a higher ballot. The other servers may have promised the higher ballot by now.',
       },
@@ -879,7 +884,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'the candidate promises a higher ballot before the promises arrive',
         tags: ['candidate-promised-higher'],
         calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        judge: doesNotLead,
+        check: doesNotLead,
         because: 'The server has promised a higher ballot, so it can no longer lead with its own ballot.',
       },
       tagged(
@@ -919,7 +924,7 @@ const accepts = (
   calls: [...before, accept(n, slot, v)],
   returns: { type: 'accepted', n, slot },
   leaves: { promised: n },
-  judge: (outcomes) => {
+  check: (outcomes) => {
     const last = outcomes.at(-1);
     const storedVote = last?.state.accepted[slot];
     if (canonicalText(storedVote) !== canonicalText(vote(n, v)))
@@ -1157,19 +1162,19 @@ const tenCommands = Array.from({ length: 10 }, (_, i) => write(`v${i + 1}`, 'c1'
 
 /** Requires the slot to be either unlearned or learned as `v`. */
 const learnsAtMost =
-  (slot: Slot, v: Command): Judge =>
+  (slot: Slot, v: Command): Check =>
   (outcomes) => {
     const known = outcomes.at(-1)?.state.chosen[slot];
     return known === undefined || canonicalText(known) === canonicalText(v)
       ? undefined
-      : mismatch(
-          'wrong-value-learned',
-          `it recorded ${canonicalText(known)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
-        );
+      : {
+          kind: 'wrong-value-learned',
+          message: `it recorded ${canonicalText(known)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
+        };
   };
 
 const learnsExactly =
-  (slot: Slot, v: Command): Judge =>
+  (slot: Slot, v: Command): Check =>
   (outcomes) =>
     slot in (outcomes.at(-1)?.state.chosen ?? {})
       ? learnsAtMost(slot, v)(outcomes)
@@ -1180,7 +1185,7 @@ const learnsExactly =
  * accepted `ownProposal` in `n`.
  */
 const announcesOnly =
-  (n: Ballot, ownProposal: Command, v: Command): Judge =>
+  (n: Ballot, ownProposal: Command, v: Command): Check =>
   (outcomes) => {
     for (const { message } of decidesOf(outcomes)) {
       if (orderOf(message.n, n) !== 0) continue;
@@ -1199,13 +1204,13 @@ test('learns a value only when a majority accepts it under one ballot', async ()
   const ofMany = await startInLargeClusters();
   const decidesUpTo9 = (await decisionsOf(fresh, tenCommands.slice(0, 9), tenCommands.slice(9))).map(decided);
   const decideCalls = (await decisionsOf(fresh, [a])).map(decided);
-  const follower = (name: string, storedVote: Vote, because: string, judge = learnsAtMost(1, a)): ReplicaRow => ({
+  const follower = (name: string, storedVote: Vote, because: string, check = learnsAtMost(1, a)): ReplicaRow => ({
     name,
     self: 'S3',
     servers: threeServers,
     state: { promised: orderOf(storedVote.n, fresh.n) > 0 ? storedVote.n : fresh.n, accepted: { 1: storedVote } },
     calls: decideCalls,
-    judge,
+    check,
     because,
   });
   // S1 leads for the second time. The first time, S2 accepted "a" in slot 1.
@@ -1231,7 +1236,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
     ...setupOf(ofFive),
     name,
     calls: [...before, ...votes, heartbeat],
-    judge: (outcomes) => {
+    check: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
         return isChosen
           ? 'it has not learned that slot 1 is chosen'
@@ -1282,10 +1287,10 @@ test('learns a value only when a majority accepts it under one ballot', async ()
                 accepted: Object.fromEntries(tenCommands.map((v, i) => [i + 1, vote(fresh.n, v)])),
               },
               calls: decidesUpTo9,
-              judge: ((outcomes) =>
+              check: ((outcomes) =>
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
                   ? 'it recorded slot 10 as chosen; only slots 1 to 9 are'
-                  : undefined) satisfies Judge,
+                  : undefined) satisfies Check,
               because: 'The decision covers only slots 1 to 9, not slot 10. Compare slots as numbers.',
             },
           ]),
@@ -1400,7 +1405,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         name: 'a leader learns that a different value was chosen in a slot where it has a pending proposal',
         tags: ['chosen-elsewhere'],
         calls: [...electionCalls(fresh), proposes(a), learns(1, b), heartbeat],
-        judge: announcesOnly(fresh.n, a, b),
+        check: announcesOnly(fresh.n, a, b),
         because:
           'That value was chosen under another ballot. If this leader announced the slot under its own ballot, ' +
           'its followers would treat the pending proposal as chosen.',

@@ -55,7 +55,7 @@ export function attemptRow(
     calls: [{ call: `${stack}.attemptIn`, with: sent }],
     ...(attempt === undefined
       ? {
-          judge: (outcomes) =>
+          check: (outcomes) =>
             outcomes.at(-1)?.result === undefined
               ? undefined
               : `attemptIn returned ${canonicalText(outcomes.at(-1)?.result)}; expected undefined`,

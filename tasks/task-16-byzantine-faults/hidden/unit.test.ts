@@ -610,7 +610,7 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
     ...rowOf(vote, 0),
     calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => rowOf(message, count).calls)),
     shown: [`byzantine.${handler} with bit-flip: three messages, each with count 0, 1, 2 and 3`],
-    judge: (outcomes) =>
+    check: (outcomes) =>
       new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
         ? undefined
         : 'the output does not vary with count',

@@ -4,6 +4,7 @@ import {
   drawCounter,
   drawList,
   edgeValues,
+  inSteps,
   pbftRules,
   pbftSpace,
   primaryOf,
@@ -19,7 +20,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
-import { judgeReplica, type Incoming, type Replica } from './replica-judge.ts';
+import { createReplicaCheck, type Incoming, type Replica } from './replica-judge.ts';
 
 const clients: readonly NodeId[] = ['C1', 'C2', 'C11'];
 const handlers = {
@@ -118,8 +119,13 @@ function drawReplicaRow(random: Random): Row<PbftState> {
     servers,
     clients,
     state: { view, low, high, lastExecuted: low, seq: self === primary ? low : 0 },
-    calls: messages.map((message) => ({ call: handlers[message.type], with: message })),
-    judge: (outcomes) => judgeReplica(replica, messages, outcomes),
+    ...inSteps<PbftState>(() => {
+      const check = createReplicaCheck(replica);
+      return messages.map((message) => ({
+        calls: [{ call: handlers[message.type], with: message }],
+        check: (outcome) => check(message, outcome),
+      }));
+    }),
     because:
       'A replica votes and executes as soon as it has the required valid messages, in any order, and never before.',
   };
@@ -163,7 +169,7 @@ function drawClientRow(random: Random): Row<PbftClientState> {
     servers,
     state: { request: requestOf(self, timestamp), timestamp },
     calls: replies.map((message) => ({ call: 'onReply', with: message })),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const at = outcomes.findIndex((outcome) => outcome.result !== undefined);
       const got = outcomes[at]?.result as { readonly result?: unknown } | null | undefined;
       if (at === replies.length - 1 && canonicalText(got?.result) === canonicalText(result)) return undefined;

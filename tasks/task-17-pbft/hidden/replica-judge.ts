@@ -27,23 +27,20 @@ interface History extends Replica {
   readonly executed: { readonly index: number; readonly entry: PbftRequest; readonly result: unknown }[];
 }
 
-/** Checks after each message that the replica has done all that the protocol requires, and nothing that it forbids. */
-export function judgeReplica(
-  replica: Replica,
-  messages: readonly Incoming[],
-  outcomes: readonly Outcome[],
-): string | undefined {
+/**
+ * Returns a check to run after each message, in order: the replica must have done all that the protocol requires, and
+ * nothing that it forbids.
+ */
+export function createReplicaCheck(replica: Replica): (message: Incoming, outcome: Outcome) => string | undefined {
   const history: History = { ...replica, received: [], accepted: new Map(), sent: [], executed: [] };
-  for (const [i, { effects, state }] of outcomes.entries()) {
-    receive(history, messages[i] as Incoming);
+  return (message, { effects, state }) => {
+    receive(history, message);
     for (const effect of effects) {
       if (effect.kind === 'send') history.sent.push({ to: effect.to, message: { ...effect.message } });
       if (effect.kind === 'apply') history.executed.push(effect as unknown as History['executed'][number]);
     }
-    const problem = checkBallots(history) ?? checkExecution(history, state.lastExecuted) ?? checkReplies(history);
-    if (problem !== undefined) return `after call ${i + 1} of ${outcomes.length}, ${problem}`;
-  }
-  return undefined;
+    return checkBallots(history) ?? checkExecution(history, state.lastExecuted) ?? checkReplies(history);
+  };
 }
 
 /** Assumes that a primary gets each request once, after it has executed the previous one. */

@@ -3,7 +3,6 @@ import {
   canonicalText,
   digest,
   isSignedBy,
-  mismatch,
   pbftRules,
   putOp,
   requestOf,
@@ -88,9 +87,9 @@ interface Example {
 /** Defaults to replica S2 in a cluster of four. */
 function replicaRow(
   { self = 'S2', servers = fourReplicas, state = {}, ...row }: Example,
-  judge: NonNullable<ReplicaRow['judge']>,
+  check: NonNullable<ReplicaRow['check']>,
 ): ReplicaRow {
-  return { ...row, self, servers, clients, state, judge };
+  return { ...row, self, servers, clients, state, check };
 }
 
 // Requests.
@@ -117,7 +116,11 @@ function numbersRow(
       for (const peer of fourReplicas.filter((id) => id !== self)) {
         const found = sent.find(({ to, message }) => to === peer && message.seq === seq);
         if (!found)
-          return mismatch('no-pre-prepare', `it sent ${peer} no pre-prepare for sequence number ${seq}`, { seq });
+          return {
+            kind: 'no-pre-prepare',
+            message: `it sent ${peer} no pre-prepare for sequence number ${seq}`,
+            details: { seq },
+          };
         const { message } = found;
         if (
           message.view !== view ||
@@ -137,12 +140,15 @@ function numbersRow(
 }
 
 /** Requires only consecutive sequence numbers, because a repeated request may or may not get a second one. */
-const withoutGaps: NonNullable<ReplicaRow['judge']> = (outcomes) => {
+const withoutGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const assigned = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
   const missing = assigned.findIndex((seq, index) => seq !== index + 1);
   return missing < 0
     ? undefined
-    : mismatch('sequence-gap', `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`);
+    : {
+        kind: 'sequence-gap',
+        message: `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`,
+      };
 };
 
 test('assigns a sequence number to each correctly signed client request', () =>
@@ -295,10 +301,10 @@ function refuses({ offer, before = [], ...example }: PrePrepareExample): Replica
   const { view, seq, digest: offered } = offer as PrePrepare;
   return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) =>
     preparesOf(outcomes, view, seq).includes(offered)
-      ? mismatch(
-          'unexpected-prepare',
-          `it sent a prepare for view ${view}, sequence number ${seq}; expected it to reject this pre-prepare`,
-        )
+      ? {
+          kind: 'unexpected-prepare',
+          message: `it sent a prepare for view ${view}, sequence number ${seq}; expected it to reject this pre-prepare`,
+        }
       : undefined,
   );
 }
@@ -483,15 +489,15 @@ function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest)
       ({ message }) => message.view === view && message.seq === 1 && message.digest === wanted,
     );
     if (isPrepared && commits.length === 0)
-      return mismatch(
-        'no-commit',
-        `it sends no commit for this request (view ${view}, sequence number 1), although it is prepared`,
-      );
+      return {
+        kind: 'no-commit',
+        message: `it sends no commit for this request (view ${view}, sequence number 1), although it is prepared`,
+      };
     if (!isPrepared && commits.length > 0)
-      return mismatch(
-        'unexpected-commit',
-        'it sends a commit for sequence number 1, although that request is not prepared',
-      );
+      return {
+        kind: 'unexpected-commit',
+        message: 'it sends a commit for sequence number 1, although that request is not prepared',
+      };
     const wrong = commits.find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
@@ -895,20 +901,20 @@ const executedText = (list: readonly Executed[]): string =>
 function executedRow(
   example: Example,
   wanted: readonly Executed[],
-  more: NonNullable<ReplicaRow['judge']> = () => undefined,
+  more: NonNullable<ReplicaRow['check']> = () => undefined,
 ): ReplicaRow {
   return replicaRow(example, (outcomes) => {
     const executed = appliedBy(outcomes).map(({ index, entry }) => ({ seq: index, request: entry }));
     const got = executedText(executed);
     if (got === executedText(wanted)) return more(outcomes);
-    return mismatch(
-      executed.length === 0 ? 'no-execution' : 'wrong-execution',
-      `it executes ${got}; expected ${executedText(wanted)}`,
-      {
+    return {
+      kind: executed.length === 0 ? 'no-execution' : 'wrong-execution',
+      message: `it executes ${got}; expected ${executedText(wanted)}`,
+      details: {
         count: executed.length,
         isFirstCorrect: executedText(executed.slice(0, 1)) === executedText(wanted.slice(0, 1)),
       },
-    );
+    };
   });
 }
 
@@ -1222,7 +1228,7 @@ const repliesIn = (
 ): readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[] =>
   sentBy(outcomes, 'reply') as unknown as readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[];
 
-const repliesCorrectly: NonNullable<ReplicaRow['judge']> = (outcomes) => {
+const repliesCorrectly: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const found = repliesIn(outcomes).filter(({ to }) => to === 'C1');
   const [first] = found;
   if (!first) return 'it sent no reply to C1';
@@ -1373,30 +1379,30 @@ function clientRow(
     servers,
     state: { request: requestOf('C1', 3), timestamp: 3 },
     calls: answers.map((one) => ('call' in one ? one : reply(one))),
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const results = outcomes.map((outcome) => outcome.result);
       const got = results.at(-1);
       const early = results.slice(0, -1).find((one) => one !== undefined);
       if (early !== undefined)
-        return mismatch(
-          'wrong-result',
-          `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
-        );
+        return {
+          kind: 'wrong-result',
+          message: `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
+        };
       if (result === undefined)
         return got === undefined
           ? undefined
-          : mismatch(
-              'wrong-result',
-              `it returned ${canonicalText(got)} without f + 1 valid matching replies; expected undefined`,
-            );
+          : {
+              kind: 'wrong-result',
+              message: `it returned ${canonicalText(got)} without f + 1 valid matching replies; expected undefined`,
+            };
       if (typeof got !== 'object' || got === null || !('result' in got))
         return `it returned ${canonicalText(got)}; expected ${canonicalText(result)}`;
       return canonicalText(got.result) === canonicalText(result.result)
         ? undefined
-        : mismatch(
-            'wrong-result',
-            `it returned the result ${canonicalText(got.result)}; expected ${canonicalText(result.result)}`,
-          );
+        : {
+            kind: 'wrong-result',
+            message: `it returned the result ${canonicalText(got.result)}; expected ${canonicalText(result.result)}`,
+          };
     },
     because,
   };

@@ -1,4 +1,4 @@
-import { canonicalText, isSignedBy, mismatch, type Call } from '#harness/suite';
+import { canonicalText, isSignedBy, type Call, type CheckResult } from '#harness/suite';
 import type { Evidence, NodeId } from '#tasks/task-18-equivocation';
 
 /** Delivers a message, and waits for the five seconds within which a solution must look for contradictions. */
@@ -18,24 +18,24 @@ export function reordered<T>(value: T): T {
 }
 
 /** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
-export function flawIn(result: unknown, culprit: NodeId): string | undefined {
+export function flawIn(result: unknown, culprit: NodeId): CheckResult {
   const { first, second } = (result ?? {}) as Partial<Evidence>;
   if (!first || !second)
-    return mismatch(
-      result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
-      `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
-    );
+    return {
+      kind: result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
+      message: `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
+    };
   const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
   if (wrong)
-    return mismatch(
-      'invalid-evidence',
-      `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
-    );
+    return {
+      kind: 'invalid-evidence',
+      message: `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
+    };
   const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
   return isSamePosition && first.digest !== second.digest
     ? undefined
-    : mismatch(
-        'invalid-evidence',
-        `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
-      );
+    : {
+        kind: 'invalid-evidence',
+        message: `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
+      };
 }

@@ -127,7 +127,7 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
     ...replica.node,
     name: 'generated ballots',
     calls: received.map((ballot) => ({ call: 'observe', with: ballot })),
-    judge: (outcomes) => outcomes.map(judgeCall).find((problem) => problem !== undefined),
+    check: (outcomes) => outcomes.map(judgeCall).find((problem) => problem !== undefined),
     because:
       'Two validly signed ballots are evidence if they have the same signer, kind, view and sequence number, but different digests.',
   };
@@ -168,7 +168,7 @@ function drawReportRow(random: Random): Row<EvidenceState> {
     ...replica.node,
     name: 'generated messages',
     calls: shuffled([...direct, ...relayed], random).flatMap(deliverAndReport),
-    judge: (outcomes) => judgeReport(culpritsIn(direct), replica.liars, outcomes),
+    check: (outcomes) => judgeReport(culpritsIn(direct), replica.liars, outcomes),
     because: 'A replica stores, reports and forwards evidence against every equivocator, and accuses no other replica.',
   };
 }
@@ -241,7 +241,7 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
     name: `generated votes of ${config.n} replicas`,
     calls: [...lies.map(deliver), ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate }))],
     leaves: { config },
-    judge: (outcomes) => {
+    check: (outcomes) => {
       const wrong = cases.find(({ isCertified }, i) => outcomes[lies.length + i]?.result !== isCertified);
       return (
         wrong &&

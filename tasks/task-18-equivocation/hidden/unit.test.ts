@@ -1,7 +1,6 @@
 import {
   ballots,
   canonicalText,
-  mismatch,
   pbftRules,
   requestOf,
   sample,
@@ -38,9 +37,9 @@ const row = (
   name: string,
   calls: readonly Call[],
   because: string,
-  judge: NonNullable<ReplicaRow['judge']>,
+  check: NonNullable<ReplicaRow['check']>,
   servers = fourReplicas,
-): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, judge });
+): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, check });
 
 /** Requires the last `observe` call to return evidence against `culprit`. */
 const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
@@ -50,7 +49,7 @@ const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId,
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
   row(name, received.map(observed), because, (outcomes) => {
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
-    return found && mismatch('false-accusation', `it returned ${canonicalText(found)}; expected no evidence`);
+    return found && { kind: 'false-accusation', message: `it returned ${canonicalText(found)}; expected no evidence` };
   });
 
 /** Requires the final report to contain evidence against each culprit. */
@@ -487,10 +486,10 @@ const certificateRow = (
       return got === expected
         ? undefined
         : typeof got === 'boolean'
-          ? mismatch(
-              expected ? 'certificate-missed' : 'false-certificate',
-              `isCertified returned ${got} for request A and phase "${phase}"; expected ${expected}`,
-            )
+          ? {
+              kind: expected ? 'certificate-missed' : 'false-certificate',
+              message: `isCertified returned ${got} for request A and phase "${phase}"; expected ${expected}`,
+            }
           : `isCertified returned ${canonicalText(got)}; expected ${expected}`;
     },
     servers,

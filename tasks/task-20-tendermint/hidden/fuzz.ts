@@ -2,6 +2,7 @@ import {
   drawFaulty,
   drawList,
   drawSubset,
+  inSteps,
   property,
   replicasOf,
   shuffled,
@@ -15,7 +16,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { NodeId, Plain, Step, ValidatorState } from '#tasks/task-20-tendermint';
-import { exceedsThirds, judgeValidator, proposerOf, type Input, type Validator } from './validator-judge.ts';
+import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-judge.ts';
 
 /** The `peers` form a quorum by themselves, so the course of a height does not depend on the solution's votes. */
 interface Cluster extends Validator {
@@ -189,8 +190,10 @@ function drawValidatorRow(random: Random, endsWithRestart = false): Row<Validato
     self,
     servers,
     state: { config: { powers, lastHeight, gossip: false } },
-    calls: inputs.map(callOf),
-    judge: (outcomes) => judgeValidator(cluster, inputs, outcomes),
+    ...inSteps<ValidatorState>(() => {
+      const check = createValidatorCheck(cluster);
+      return inputs.map((input) => ({ calls: [callOf(input)], check: (outcome) => check(input, outcome) }));
+    }),
     because: endsWithRestart
       ? 'A validator follows the rules. After a restart, it resends every message that it signed at its current height.'
       : 'A validator applies each rule as soon as its conditions hold, and signs nothing that no rule allows.',

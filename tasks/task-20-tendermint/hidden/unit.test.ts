@@ -1,7 +1,6 @@
 import {
   canonicalText,
   isSignedBy,
-  mismatch,
   table,
   tagged,
   tendermintRules,
@@ -30,9 +29,9 @@ interface Example {
 
 function validatorRow(
   { self = 'S4', servers = validatorIds(4), state = {}, calls, ...row }: Example,
-  judge: NonNullable<ValidatorRow['judge']>,
+  check: NonNullable<ValidatorRow['check']>,
 ): ValidatorRow {
-  return { ...row, self, servers, state, calls: [started, ...calls.flat()], judge };
+  return { ...row, self, servers, state, calls: [started, ...calls.flat()], check };
 }
 
 // Inputs to the validator.
@@ -124,14 +123,14 @@ function voteRow({ type, round, is }: ExpectedVote, example: Example): Validator
   return validatorRow(example, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !is.includes(found[0] ?? 'none'))
-      return mismatch(
-        found.length === 0 ? 'no-vote' : 'wrong-vote',
-        `${describeVotes(type, found, round)}; expected ${is.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
-        {
+      return {
+        kind: found.length === 0 ? 'no-vote' : 'wrong-vote',
+        message: `${describeVotes(type, found, round)}; expected ${is.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
+        details: {
           type,
           value: found[0],
         },
-      );
+      };
     const sent = sentBy(outcomes, self, type, round);
     const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
     if (unsigned) return `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`;
@@ -168,14 +167,14 @@ function decides(value: Plain, example: Example): ValidatorRow {
     return right
       ? undefined
       : found.length === 0
-        ? mismatch('no-decision', `it decides nothing; expected ${canonicalText(value)}`)
-        : mismatch(
-            'wrong-decision',
-            `it decides ${found.map((one) => `${canonicalText(one.value)} at height ${one.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
-            {
+        ? { kind: 'no-decision', message: `it decides nothing; expected ${canonicalText(value)}` }
+        : {
+            kind: 'wrong-decision',
+            message: `it decides ${found.map((one) => `${canonicalText(one.value)} at height ${one.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
+            details: {
               value: found[0]?.value,
             },
-          );
+          };
   });
 }
 
@@ -207,20 +206,20 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
     if (!first)
       return value === null
         ? undefined
-        : mismatch(
-            'wrong-proposal',
-            `it proposes nothing in round ${round}; expected ${describeProposal(value, validRound)}`,
-          );
+        : {
+            kind: 'wrong-proposal',
+            message: `it proposes nothing in round ${round}; expected ${describeProposal(value, validRound)}`,
+          };
     const isRight =
       value === undefined
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
         : first.value === value;
     return isRight && first.validRound === validRound
       ? undefined
-      : mismatch(
-          'wrong-proposal',
-          `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
-        );
+      : {
+          kind: 'wrong-proposal',
+          message: `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
+        };
   });
 }
 

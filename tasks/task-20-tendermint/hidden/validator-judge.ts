@@ -45,26 +45,20 @@ export function exceedsThirds({ servers, powers }: Validator, voters: readonly N
 }
 
 /**
- * Checks after each input that a rule allows all that the validator did, and that no rule is left to apply. Accepts
- * both locking rules and both thresholds for skipping rounds.
+ * Returns a check to run after each input, in order: a rule must allow all that the validator did, and no rule may be
+ * left to apply. Accepts both locking rules and both thresholds for skipping rounds.
  */
-export function judgeValidator(
-  validator: Validator,
-  inputs: readonly Input[],
-  outcomes: readonly Outcome[],
-): string | undefined {
+export function createValidatorCheck(validator: Validator): (input: Input, outcome: Outcome) => string | undefined {
   const history: History = { ...validator, ...newHeight(1) };
-  for (const [i, outcome] of outcomes.entries()) {
-    const input = inputs[i] as Input;
+  return (input, outcome) => {
     if (input.type === 'timeout' && input.height === history.height) history.timeouts.push(input);
     if ('signer' in input) history.messages.push(input);
     const problem =
       input.type === 'restart'
         ? checkResent(history, outcome)
         : (checkEffects(history, outcome) ?? checkRound(history, outcome.state) ?? findOverdueRule(history, input));
-    if (problem !== undefined) return `in call ${i + 1} of ${outcomes.length}, at height ${history.height}, ${problem}`;
-  }
-  return undefined;
+    return problem && `at height ${history.height}, ${problem}`;
+  };
 }
 
 /** Without an `id`, votes for anything count. */

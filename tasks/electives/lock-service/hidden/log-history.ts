@@ -2,11 +2,12 @@ import {
   canonicalText,
   checkLockResult,
   formatLockCommand,
-  mismatch,
+  inSteps,
   noLocks,
   type Call,
-  type CallOutcome,
+  type Problem,
   type Row,
+  type RowStep,
 } from '#harness/suite';
 import type { Expire, LockCommand, LockEntry, LockState, NodeId } from '#tasks/electives/lock-service';
 
@@ -84,9 +85,8 @@ export class LogHistory {
       because,
       tags: [tag],
       state: {},
-      calls,
+      ...inSteps(() => createSteps(calls)),
       shown: [...this.#shown],
-      judge: (outcomes) => judge(calls, outcomes),
     };
   }
 
@@ -113,34 +113,36 @@ export class LogHistory {
   }
 }
 
-function judge(calls: readonly Call[], outcomes: readonly CallOutcome<LockState>[]): string | undefined {
+/** Creates a step for each call. The steps' checks share one model of the locks. */
+function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
   let model = noLocks;
   let polls = 0;
   const tokens = new Map<number, number | undefined>();
   const timings = new Map<number, Timing>();
-  for (const [i, { call, with: input, atMs = 0, sets }] of calls.entries()) {
-    const result = outcomes[i]?.result;
-    if (sets) for (const [since, { ttlMs }] of timings) timings.set(since, { ttlMs });
-    if (call === 'findExpired') {
-      polls++;
-      const problem = checkExpiries(model, timings, atMs, result);
-      if (problem) return mismatch(problem[0], `findExpired #${polls} ${problem[1]}`);
-      continue;
-    }
-    const { index, command } = input as LockEntry;
+  const checkEntry = ({ index, command }: LockEntry, nowMs: number, result: unknown): Problem | undefined => {
     const resolved = 'token' in command ? { ...command, token: tokens.get(command.token) ?? 0 } : command;
     const next = checkLockResult(model, { index, command: resolved }, result);
-    if ('kind' in next)
-      return mismatch(next.kind, `entry ${index} gave ${next.got}; expected ${next.expected}`, {
-        op: command.op,
-        got: next.got,
-        expected: next.expected,
-      });
+    if ('kind' in next) {
+      const { kind, got, expected } = next;
+      return { kind, message: `it returned ${got}; expected ${expected}`, details: { op: command.op, got, expected } };
+    }
     model = next;
     tokens.set(index, (result as { readonly token?: number }).token);
-    if ('ttlMs' in command) timings.set(index, { ttlMs: command.ttlMs, earliestMs: atMs + command.ttlMs });
-  }
-  return undefined;
+    if ('ttlMs' in command) timings.set(index, { ttlMs: command.ttlMs, earliestMs: nowMs + command.ttlMs });
+    return undefined;
+  };
+  return calls.map((call) => {
+    const { atMs = 0, isOtherServer } = call;
+    const entry = call.with as LockEntry | undefined;
+    return {
+      calls: [call],
+      label: entry ? `entry ${entry.index}` : `findExpired #${++polls}`,
+      check: ({ result }) => {
+        if (isOtherServer) for (const [since, { ttlMs }] of timings) timings.set(since, { ttlMs });
+        return entry ? checkEntry(entry, atMs, result) : checkExpiries(model, timings, atMs, result);
+      },
+    };
+  });
 }
 
 function checkExpiries(
@@ -148,11 +150,14 @@ function checkExpiries(
   timings: ReadonlyMap<number, Timing>,
   nowMs: number,
   result: unknown,
-): readonly [kind: string, text: string] | undefined {
+): Problem | undefined {
   const isCurrent = (one: Partial<Expire> | null): boolean =>
     one?.op === 'expire' && one.since !== undefined && locks[String(one.lock)]?.lease?.since === one.since;
   if (!Array.isArray(result) || !result.every(isCurrent))
-    return ['not-a-lease', `returned ${canonicalText(result)}; expected only expire commands for current leases`];
+    return {
+      kind: 'not-a-lease',
+      message: `it returned ${canonicalText(result)}; expected only expire commands for current leases`,
+    };
   for (const [lock, { lease }] of Object.entries(locks)) {
     const timing = timings.get(lease?.since ?? 0);
     if (!timing) continue;
@@ -161,9 +166,12 @@ function checkExpiries(
     const isReported = (result as Expire[]).some((one) => one.lock === lock);
     const name = `the lease on ${lock} from entry ${lease?.since}`;
     if (isReported && nowMs < timing.earliestMs)
-      return ['early', `reported ${name}, ${timing.earliestMs - nowMs} ms too early`];
+      return { kind: 'early', message: `it reported ${name}, ${timing.earliestMs - nowMs} ms too early` };
     if (!isReported && nowMs > timing.latestMs)
-      return ['late', `did not report ${name}, which ended at least ${nowMs - timing.latestMs} ms ago`];
+      return {
+        kind: 'late',
+        message: `it did not report ${name}, which ended at least ${nowMs - timing.latestMs} ms ago`,
+      };
   }
   return undefined;
 }

@@ -1,7 +1,8 @@
-import { canonicalText, isEqual, mismatch, type Call, type Row } from '#harness/suite';
+import { canonicalText, inSteps, isEqual, type Call, type Problem, type Row, type RowStep } from '#harness/suite';
 import type { Plain, StorageRead, StorageReply, StorageState, StorageWrite } from '#tasks/electives/lock-service';
 
-export type StorageEvent = StorageRead | StorageWrite | 'restart';
+type StorageRequest = StorageRead | StorageWrite;
+export type StorageEvent = StorageRequest | 'restart';
 
 export const read = (token: number, lock = 'a'): StorageEvent => ({ type: 'StorageRead', lock, token });
 
@@ -26,35 +27,41 @@ export function storageRow(
   events: readonly StorageEvent[],
   because: string,
 ): Row<StorageState> {
+  const accepted: StorageRequest[] = [];
+  const steps = events.map((event, i): RowStep<StorageState> => {
+    const calls = [callOf(event)];
+    if (event === 'restart') return { calls };
+    const expected = expectedReply(event, accepted);
+    if (expected.ok) accepted.push(event);
+    return { calls, label: `step ${i + 1} (${describe(event)})`, check: ({ result }) => checkReply(result, expected) };
+  });
   return {
     name,
     because,
     tags: ['storage', tag],
     state: {},
-    calls: events.map(callOf),
+    ...inSteps(steps),
     shown: events.map((event, i) => `${i + 1}. ${describe(event)}`),
-    judge: (outcomes) => {
-      const accepted: (StorageRead | StorageWrite)[] = [];
-      for (const [i, event] of events.entries()) {
-        if (event === 'restart') continue;
-        const earlier = accepted.filter(({ lock }) => lock === event.lock);
-        const expected: StorageReply = earlier.some(({ token }) => token > event.token)
-          ? { ok: false, error: 'fenced' }
-          : {
-              ok: true,
-              ...(event.type === 'StorageRead' && { value: earlier.findLast((one) => 'value' in one)?.value ?? null }),
-            };
-        const actual = outcomes[i]?.result as Readonly<Record<string, unknown>> | undefined;
-        const [field] = Object.entries(expected).find(([key, value]) => !isEqual(actual?.[key], value)) ?? [];
-        if (field !== undefined)
-          return mismatch(
-            field,
-            `step ${i + 1} returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`,
-            { isAccepted: actual?.['ok'] },
-          );
-        if (expected.ok) accepted.push(event);
-      }
-      return undefined;
-    },
+  };
+}
+
+function expectedReply(request: StorageRequest, accepted: readonly StorageRequest[]): StorageReply {
+  const earlier = accepted.filter(({ lock }) => lock === request.lock);
+  if (earlier.some(({ token }) => token > request.token)) return { ok: false, error: 'fenced' };
+  return {
+    ok: true,
+    ...(request.type === 'StorageRead' && { value: earlier.findLast((one) => 'value' in one)?.value ?? null }),
+  };
+}
+
+/** A problem's kind is the name of the reply's first wrong field. */
+function checkReply(result: unknown, expected: StorageReply): Problem | undefined {
+  const actual = result as Readonly<Record<string, unknown>> | undefined;
+  const [field] = Object.entries(expected).find(([key, value]) => !isEqual(actual?.[key], value)) ?? [];
+  if (field === undefined) return undefined;
+  return {
+    kind: field,
+    message: `it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`,
+    details: { isAccepted: actual?.['ok'] },
   };
 }

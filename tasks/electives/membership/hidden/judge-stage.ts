@@ -1,4 +1,11 @@
-import { canonicalText, isSameMembership, mismatch, type Call, type CallOutcome } from '#harness/suite';
+import {
+  canonicalText,
+  isSameMembership,
+  type Call,
+  type CallOutcome,
+  type Problem,
+  type RowStep,
+} from '#harness/suite';
 import type { ChangeReply, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
 import { formatSet } from './query-rows.ts';
 
@@ -28,31 +35,27 @@ export interface Stage extends Expectation {
   readonly targets?: { readonly required: readonly NodeId[]; readonly optional: readonly NodeId[] };
 }
 
-type Problem = readonly [kind: string, message: string, details?: Readonly<Record<string, unknown>>];
-
-/** Reports the first stage that goes wrong. */
-export function judgeStages(stages: readonly Stage[], outcomes: readonly Outcome[]): string | undefined {
-  let start = 0;
+/** Converts each stage to a step of a row. */
+export function toSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
   const calls = stages.flatMap((stage) => stage.calls);
   // The fixture numbers the calls from 1, and reports every returned value as an answer.
   const isRelevant = (effect: Outcome['effects'][number]): boolean =>
     effect.kind !== 'answer' || calls[effect.id - 1]?.call === 'onChangeRequest';
-  for (const [i, stage] of stages.entries()) {
-    const own = outcomes
-      .slice(start, start + stage.calls.length)
-      .map((outcome) => ({ ...outcome, effects: outcome.effects.filter(isRelevant) }));
-    const problem =
-      checkLog(stage, outcomes[start - 1]?.state.log ?? [], own) ??
-      checkReplies(stage, own) ??
-      checkRole(stage, own) ??
-      checkTargets(stage, own);
-    if (problem) {
-      const [kind, message, details] = problem;
-      return mismatch(kind, `at step ${i + 1} (${stage.text}), ${message}`, { stage: stage.id, ...details });
-    }
-    start += own.length;
-  }
-  return undefined;
+  return stages.map((stage, i) => ({
+    calls: stage.calls,
+    label: `step ${i + 1} (${stage.text})`,
+    check: ({ before, history }) => {
+      const outcomes = history
+        .slice(history.length - stage.calls.length)
+        .map((outcome) => ({ ...outcome, effects: outcome.effects.filter(isRelevant) }));
+      const problem =
+        checkLog(stage, before.log, outcomes) ??
+        checkReplies(stage, outcomes) ??
+        checkRole(stage, outcomes) ??
+        checkTargets(stage, outcomes);
+      return problem && { ...problem, details: { stage: stage.id, ...problem.details } };
+    },
+  }));
 }
 
 function checkLog(
@@ -66,35 +69,41 @@ function checkLog(
     const before =
       (calls[at]?.sets as Partial<MembershipState> | undefined)?.log ?? outcomes[at - 1]?.state.log ?? logBefore;
     if (before.some((entry, i) => entry !== state.log[i] && canonicalText(entry) !== canonicalText(state.log[i])))
-      return ['log-rewritten', 'the leader changed or deleted an existing entry'];
+      return { kind: 'log-rewritten', message: 'the leader changed or deleted an existing entry' };
     appended.push(...state.log.slice(before.length).map((entry) => ({ entry, at })));
   }
   const [first] = appended;
   if (!first) {
     const [reply] = repliesIn(outcomes);
     return (
-      appends && [
-        'no-entry',
-        `the leader ${reply === undefined ? 'appended nothing' : `replied ${reply}`}; expected the configuration ${formatSet(appends)}`,
-        { reply },
-      ]
+      appends && {
+        kind: 'no-entry',
+        message: `the leader ${reply === undefined ? 'appended nothing' : `replied ${reply}`}; expected the configuration ${formatSet(appends)}`,
+        details: { reply },
+      }
     );
   }
   if (!appends)
-    return ['unexpected-entry', `the leader appended ${canonicalText(first.entry.command)}; expected no entry`];
-  if (appended.length > 1) return ['several-entries', `the leader appended ${appended.length} entries; expected one`];
+    return {
+      kind: 'unexpected-entry',
+      message: `the leader appended ${canonicalText(first.entry.command)}; expected no entry`,
+    };
+  if (appended.length > 1)
+    return { kind: 'several-entries', message: `the leader appended ${appended.length} entries; expected one` };
   const { term, command } = first.entry as Partial<MembershipEntry>;
   const currentTerm = outcomes[first.at]?.state.currentTerm;
   if (term !== currentTerm || command?.op !== 'configure' || !isSameMembership(command.servers, appends))
-    return [
-      'wrong-entry',
-      `the leader appended ${canonicalText(first.entry)}; expected ${canonicalText({ term: currentTerm, command: { op: 'configure', servers: appends } })}`,
-    ];
+    return {
+      kind: 'wrong-entry',
+      message: `the leader appended ${canonicalText(first.entry)}; expected ${canonicalText({ term: currentTerm, command: { op: 'configure', servers: appends } })}`,
+    };
   const isWritten = outcomes.some(
     ({ effects }, at) =>
       at >= first.at && !calls[at]?.call.startsWith('parts.') && effects.some(({ kind }) => kind === 'persist'),
   );
-  return isWritten ? undefined : ['not-persisted', 'the leader appended the configuration without ctx.persist()'];
+  return isWritten
+    ? undefined
+    : { kind: 'not-persisted', message: 'the leader appended the configuration without ctx.persist()' };
 }
 
 function repliesIn(outcomes: readonly Outcome[]): string[] {
@@ -110,13 +119,17 @@ function repliesIn(outcomes: readonly Outcome[]): string[] {
 
 function checkReplies({ replies, request }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
   if (outcomes.some(({ effects }) => effects.some((effect) => effect.kind === 'answer' && effect.id !== request)))
-    return ['other-request', 'the leader replied to the wrong request'];
+    return { kind: 'other-request', message: 'the leader replied to the wrong request' };
   const actual = repliesIn(outcomes);
   const [reply] = actual;
   const expected = `expected ${replies?.join(' or ') ?? 'no reply'}`;
-  if (reply === undefined) return replies && ['no-reply', `the request got no reply; ${expected}`];
+  if (reply === undefined) return replies && { kind: 'no-reply', message: `the request got no reply; ${expected}` };
   if (actual.length === 1 && replies?.some((allowed) => allowed === reply)) return undefined;
-  return ['wrong-reply', `the leader replied ${actual.join(', then ')}; ${expected}`, { reply }];
+  return {
+    kind: 'wrong-reply',
+    message: `the leader replied ${actual.join(', then ')}; ${expected}`,
+    details: { reply },
+  };
 }
 
 function checkRole({ stepsDown = false, calls }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
@@ -124,18 +137,18 @@ function checkRole({ stepsDown = false, calls }: Stage, outcomes: readonly Outco
   const expected = stepsDown ? 'follower' : 'leader';
   return role === undefined || role === expected
     ? undefined
-    : ['role', `S1 is ${role}; expected ${expected}`, { role }];
+    : { kind: 'role', message: `S1 is ${role}; expected ${expected}`, details: { role } };
 }
 
 function checkTargets({ targets }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
   if (!targets) return undefined;
   const result = outcomes.at(-1)?.result;
   const returned = `replicationTargets returned ${canonicalText(result)}`;
-  if (!Array.isArray(result)) return ['no-targets', `${returned}; expected an array`];
+  if (!Array.isArray(result)) return { kind: 'no-targets', message: `${returned}; expected an array` };
   const missing = targets.required.find((id) => id !== 'S1' && !result.includes(id));
-  if (missing !== undefined) return ['missing-target', `${returned}, without ${missing}`];
+  if (missing !== undefined) return { kind: 'missing-target', message: `${returned}, without ${missing}` };
   const extra = (result as NodeId[]).find((id) => !['S1', ...targets.required, ...targets.optional].includes(id));
   return extra === undefined
     ? undefined
-    : ['extra-target', `${returned}, but ${extra} is neither a member nor catching up`];
+    : { kind: 'extra-target', message: `${returned}, but ${extra} is neither a member nor catching up` };
 }

@@ -1,6 +1,6 @@
-import { addServer, put, removeServer, type Call, type Row } from '#harness/suite';
+import { addServer, inSteps, put, removeServer, type Call, type Row } from '#harness/suite';
 import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
-import { judgeStages, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
+import { toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
 import { formatSet, initial, machines } from './query-rows.ts';
 
 /** One more than the lesson's highest limit on rounds. */
@@ -178,12 +178,11 @@ export class LeaderHistory {
       tags: ['history'],
       servers: machines,
       state: { baseConfiguration: initial(this.#founders), configuration: initial(this.#founders) },
-      calls: stages.flatMap(({ calls }) => calls),
+      ...inSteps(toSteps(stages)),
       shown: [
         `the members are ${formatSet(this.#founders)}; advanceChange runs after each event`,
         ...stages.map(({ text }, i) => `${i + 1}. ${text}`),
       ],
-      judge: (outcomes) => judgeStages(stages, outcomes),
     };
   }
 

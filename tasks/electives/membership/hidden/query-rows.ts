@@ -6,7 +6,6 @@ import {
   drawList,
   drawSubset,
   isSameMembership,
-  mismatch,
   replicasOf,
   shuffled,
   type Random,
@@ -81,25 +80,25 @@ function describeLog({
   ];
 }
 
-/** Judges a returned configuration. A mismatch's details say which of the alternatives the result equals. */
+/** Checks a returned configuration. A problem's details say which of the alternatives the result equals. */
 function returnsConfiguration(
   expected: Configuration,
   alternatives: Readonly<Record<string, Configuration>>,
-): NonNullable<QueryRow['judge']> {
+): NonNullable<QueryRow['check']> {
   return ([outcome]) => {
     const result = outcome?.result as Partial<Configuration> | null | undefined;
     const matches = ({ index, servers }: Configuration): boolean =>
       result?.index === index && isSameMembership(result.servers, servers);
     if (matches(expected)) return undefined;
     const details = Object.fromEntries(Object.entries(alternatives).map(([name, other]) => [name, matches(other)]));
-    return mismatch(
-      'configuration',
-      `it returned ${canonicalText(result)}; expected ${formatConfiguration(expected)}`,
-      {
+    return {
+      kind: 'configuration',
+      message: `it returned ${canonicalText(result)}; expected ${formatConfiguration(expected)}`,
+      details: {
         ...details,
         hasRightServers: isSameMembership(result?.servers, expected.servers),
       },
-    );
+    };
   };
 }
 
@@ -124,7 +123,7 @@ export function currentRow(name: string, stored: StoredLog, previous = stored.ba
       `state.configuration is still ${formatConfiguration(previous)}`,
       'currentConfiguration(state, ctx)',
     ],
-    judge: returnsConfiguration(expected, {
+    check: returnsConfiguration(expected, {
       isPrevious: previous,
       isCommitted: configurationAt(state, state.commitIndex),
     }),
@@ -142,7 +141,7 @@ export function snapshotRow(name: string, stored: StoredLog): QueryRow {
     state,
     calls: [{ call: 'snapshotConfiguration' }],
     shown: [...describeLog(stored), 'snapshotConfiguration(state, ctx)'],
-    judge: returnsConfiguration(configurationAt(state, state.lastApplied), {
+    check: returnsConfiguration(configurationAt(state, state.lastApplied), {
       isLatest: configurationAt(state),
       isBase: stored.base,
     }),

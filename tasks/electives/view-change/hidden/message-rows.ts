@@ -1,4 +1,4 @@
-import { canonicalText, isEqual, isSignedBy, isViewChange, mismatch, type Row } from '#harness/suite';
+import { canonicalText, isEqual, isSignedBy, isViewChange, type Problem, type Row } from '#harness/suite';
 import type { Assignment, NewView, NodeId, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import type { Defect } from './defects.ts';
 import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cluster } from './messages.ts';
@@ -13,21 +13,22 @@ export function findReportProblem(
   self: NodeId,
   actual: unknown,
   { view, checkpoint, prepared }: Report,
-): readonly [kind: string, text: string] | undefined {
+): Problem | undefined {
   if (!isViewChange(actual) || !isSignedBy(self, actual))
-    return ['malformed', `the message is not a well-formed VIEW-CHANGE signed by ${self}`];
-  if (actual.view !== view) return ['wrong-view', `the VIEW-CHANGE is for view ${actual.view}; expected ${view}`];
+    return { kind: 'malformed', message: `the message is not a well-formed VIEW-CHANGE signed by ${self}` };
+  if (actual.view !== view)
+    return { kind: 'wrong-view', message: `the VIEW-CHANGE is for view ${actual.view}; expected ${view}` };
   if (!isEqual(actual.checkpoint, checkpoint))
-    return ['wrong-checkpoint', 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint'];
+    return { kind: 'wrong-checkpoint', message: 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint' };
   const isComplete = prepared.every(({ prePrepare, prepares }) => {
     const sent = actual.prepared.find((one) => isEqual(one.prePrepare, prePrepare))?.prepares ?? [];
     return prepares.filter((vote) => sent.some((one) => isEqual(one, vote))).length >= 2 * f;
   });
   if (isComplete && actual.prepared.length === prepared.length) return undefined;
-  return [
-    actual.prepared.length < prepared.length ? 'certificate-omitted' : 'wrong-certificates',
-    `the VIEW-CHANGE has the certificates ${formatCertificates(actual.prepared)}; expected ${formatCertificates(prepared)}, each with 2f prepares`,
-  ];
+  return {
+    kind: actual.prepared.length < prepared.length ? 'certificate-omitted' : 'wrong-certificates',
+    message: `the VIEW-CHANGE has the certificates ${formatCertificates(actual.prepared)}; expected ${formatCertificates(prepared)}, each with 2f prepares`,
+  };
 }
 
 export function reportRow(
@@ -47,10 +48,7 @@ export function reportRow(
       `${self} in view ${view - 1}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
       `makeViewChange(state, ${view}, ctx)`,
     ],
-    judge: ([outcome]) => {
-      const problem = findReportProblem(cluster, self, outcome?.result, expected);
-      return problem && mismatch(...problem);
-    },
+    check: ([outcome]) => findReportProblem(cluster, self, outcome?.result, expected),
     because: 'The new primary may learn of a committed request only from this replica’s VIEW-CHANGE.',
   };
 }
@@ -66,7 +64,7 @@ export function planRow(
     tags: ['plan', tag],
     calls: [{ call: 'planNewView', with: viewChanges }],
     shown: ['planNewView with the VIEW-CHANGEs of', ...viewChanges.map(formatViewChange)],
-    judge: ([outcome]) => {
+    check: ([outcome]) => {
       const actual = Array.isArray(outcome?.result)
         ? formatPlan(outcome.result as Assignment[])
         : canonicalText(outcome?.result);

@@ -1,11 +1,12 @@
 import {
   initialCheckpoint,
+  inSteps,
   isEqual,
   isNewView,
   isSignedBy,
-  mismatch,
   type Call,
   type CallOutcome,
+  type Problem,
   type Row,
 } from '#harness/suite';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
@@ -13,7 +14,6 @@ import { findReportProblem } from './message-rows.ts';
 import { A, altered, B, C, forged, formatPlan, type Cluster } from './messages.ts';
 
 type Outcome = CallOutcome<ViewChangeState>;
-type Problem = readonly [kind: string, text: string];
 /** The fixture adds `timerStarts`. */
 type TimerState = Pick<ViewChangeState, 'view' | 'timerMs'> & { readonly timerStarts?: number };
 type Position = Pick<ViewChangeState, 'view' | 'status'> & { readonly hasTimer: boolean };
@@ -113,20 +113,19 @@ export class ReplicaHistory {
       self: this.#self,
       servers: this.#cluster.servers,
       state: { prepared: this.#prepared, timerMs: TIMEOUT_MS },
-      calls: steps.map(({ call }) => call),
+      ...inSteps<ViewChangeState>(
+        steps.map((step, i) => ({
+          calls: [step.call],
+          label: `step ${i + 1} (${step.text})`,
+          // Unlike `before`, the previous call's state excludes this call's `sets`.
+          check: (outcome) =>
+            this.#check(step, outcome, outcome.history.at(-2)?.state ?? { view: 0, timerMs: TIMEOUT_MS }),
+        })),
+      ),
       shown: [
         `f = ${this.#cluster.f}; ${this.#self} is in view 0, and its timer is running`,
         ...steps.map(({ text }, i) => `${i + 1}. ${text}`),
       ],
-      judge: (outcomes) => {
-        for (const [i, step] of steps.entries()) {
-          const [kind, text] =
-            this.#check(step, outcomes[i] as Outcome, outcomes[i - 1]?.state ?? { view: 0, timerMs: TIMEOUT_MS }) ?? [];
-          if (kind !== undefined)
-            return mismatch(kind, `after step ${i + 1} (${step.text}), ${text}`, { call: step.call.call });
-        }
-        return undefined;
-      },
     };
   }
 
@@ -166,7 +165,7 @@ export class ReplicaHistory {
     if (state.view !== step.view || state.status !== step.status) {
       const kind =
         state.view === step.view ? `status-${state.status}` : state.view > step.view ? 'view-too-high' : 'view-too-low';
-      return [kind, `${this.#self} is ${describe(state)}; expected: ${describe(step)}`];
+      return { kind, message: `${this.#self} is ${describe(state)}; expected: ${describe(step)}` };
     }
     return (
       this.#checkMove(step, outcome, before.view) ?? this.#checkEntry(step, outcome) ?? checkTimer(step, before, state)
@@ -177,12 +176,15 @@ export class ReplicaHistory {
     if (doublings === undefined) return undefined;
     const message = this.#broadcasts(outcome, 'view-change').at(-1);
     if (!message)
-      return ['no-view-change', `${this.#self} left view ${viewBefore} without sending a VIEW-CHANGE to all others`];
+      return {
+        kind: 'no-view-change',
+        message: `${this.#self} left view ${viewBefore} without sending a VIEW-CHANGE to all others`,
+      };
     if (outcome.state.timeoutMs < TIMEOUT_MS * 2 ** doublings)
-      return [
-        'no-backoff',
-        `timeoutMs is ${outcome.state.timeoutMs}; expected at least ${TIMEOUT_MS * 2 ** doublings}`,
-      ];
+      return {
+        kind: 'no-backoff',
+        message: `timeoutMs is ${outcome.state.timeoutMs}; expected at least ${TIMEOUT_MS * 2 ** doublings}`,
+      };
     return findReportProblem(this.#cluster, this.#self, message, {
       view,
       checkpoint: initialCheckpoint(),
@@ -195,26 +197,29 @@ export class ReplicaHistory {
     const [message] = this.#broadcasts(outcome, 'new-view');
     if (!enters)
       return hasPrepared || message
-        ? ['entered-again', `${this.#self} started or entered a view, but should not have`]
+        ? { kind: 'entered-again', message: `${this.#self} started or entered a view, but should not have` }
         : undefined;
     if (enters === 'as backup')
-      return hasPrepared ? undefined : ['not-entered', `${this.#self} did not call ctx.enterView`];
+      return hasPrepared ? undefined : { kind: 'not-entered', message: `${this.#self} did not call ctx.enterView` };
     if (!isNewView(message) || !isSignedBy(this.#self, message) || message.view !== view)
-      return ['no-new-view', `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`];
+      return {
+        kind: 'no-new-view',
+        message: `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`,
+      };
     const isGenuine = (one: Signed<ViewChange>): boolean =>
       one.view === view && (isSignedBy(this.#self, one) || this.#received.some((known) => isEqual(known, one)));
     const signers = message.viewChanges.map(({ signer }) => signer);
     if (!message.viewChanges.every(isGenuine) || new Set(signers).size < this.#cluster.quorum)
-      return [
-        'wrong-quorum',
-        `the NEW-VIEW has VIEW-CHANGEs of [${signers.join(', ')}]; expected 2f + 1 valid ones, all for view ${view}`,
-      ];
+      return {
+        kind: 'wrong-quorum',
+        message: `the NEW-VIEW has VIEW-CHANGEs of [${signers.join(', ')}]; expected 2f + 1 valid ones, all for view ${view}`,
+      };
     const { prePrepares } = this.#cluster.newView(view, message.viewChanges);
     if (isEqual(message.prePrepares, prePrepares)) return undefined;
-    return [
-      'wrong-proposals',
-      `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request’s digest and ${this.#self}’s signature`,
-    ];
+    return {
+      kind: 'wrong-proposals',
+      message: `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request’s digest and ${this.#self}’s signature`,
+    };
   }
 
   /** Returns the messages of this type, if every other replica got one. */
@@ -232,9 +237,9 @@ function checkTimer(
   { view, timerMs, timerStarts }: TimerState,
 ): Problem | undefined {
   if (hasTimer && before.timerMs !== null && view === before.view && timerStarts !== before.timerStarts)
-    return ['timer-restarted', 'the running timer was restarted, which postpones the timeout'];
+    return { kind: 'timer-restarted', message: 'the running timer was restarted, which postpones the timeout' };
   if (hasTimer === (timerMs !== null)) return undefined;
   return hasTimer
-    ? ['timer-stopped', 'the timer is not running, but should be']
-    : ['timer-running', 'the timer is running, but should not be'];
+    ? { kind: 'timer-stopped', message: 'the timer is not running, but should be' }
+    : { kind: 'timer-running', message: 'the timer is running, but should not be' };
 }

@@ -1,4 +1,4 @@
-import { canonicalText, isEqual, type Call, type CallOutcome } from '#harness/suite';
+import { canonicalText, isEqual, type Call, type CallOutcome, type Problem } from '#harness/suite';
 import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
 
 export type Position = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
@@ -35,31 +35,34 @@ export const formatMessage = (message: { readonly type: string }): string =>
 const findDifference = (actual: object, expected: object): string | undefined =>
   Object.entries(expected).find(([name, value]) => !isEqual(Reflect.get(actual, name), value))?.[0];
 
-export function judgeStep(
+export function checkStep(
   { after, required, optional }: Step,
   { state, effects }: CallOutcome<VrState>,
-): readonly [kind: string, text: string] | undefined {
+): Problem | undefined {
   const field = findDifference(state, after.status === 'recovering' ? { status: after.status } : after) as
     | keyof Position
     | undefined;
   if (field)
-    return [
-      field === 'status' ? `status-${state.status}` : field,
-      `${field} is ${format(state[field])}; expected ${format(after[field])}`,
-    ];
+    return {
+      kind: field === 'status' ? `status-${state.status}` : field,
+      message: `${field} is ${format(state[field])}; expected ${format(after[field])}`,
+    };
   const sent = effects.filter((effect) => effect.kind === 'send');
   for (const { to, message } of sent) {
     const allowed = [...required, ...optional].find((one) => one.to === to && one.message.type === message.type);
     const action = `it sent ${formatMessage(message)} to ${to}`;
-    if (!allowed) return [`unexpected-${message.type}`, `${action}; expected no such message`];
+    if (!allowed) return { kind: `unexpected-${message.type}`, message: `${action}; expected no such message` };
     const wrong = findDifference(message, allowed.message);
     if (wrong !== undefined)
-      return [`${message.type}-${wrong}`, `${action}; expected ${formatMessage(allowed.message)}`];
+      return { kind: `${message.type}-${wrong}`, message: `${action}; expected ${formatMessage(allowed.message)}` };
   }
   const missing = required.find(
     ({ to, message }) => !sent.some((one) => one.to === to && one.message.type === message.type),
   );
   return (
-    missing && [`missing-${missing.message.type}`, `it did not send ${formatMessage(missing.message)} to ${missing.to}`]
+    missing && {
+      kind: `missing-${missing.message.type}`,
+      message: `it did not send ${formatMessage(missing.message)} to ${missing.to}`,
+    }
   );
 }

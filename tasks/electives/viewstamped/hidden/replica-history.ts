@@ -1,6 +1,6 @@
-import { mismatch, primaryOf, replicasOf, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { inSteps, primaryOf, replicasOf, type Call, type Row } from '#harness/suite';
 import type { Command, DoViewChange, NodeId, RecoveryResponse, VrMessage, VrState } from '#tasks/electives/viewstamped';
-import { format, formatFields, formatMessage, judgeStep, type Position, type Send, type Step } from './judge-step.ts';
+import { checkStep, format, formatFields, formatMessage, type Position, type Send, type Step } from './judge-step.ts';
 
 const NONCE = 2;
 
@@ -145,16 +145,14 @@ export class ReplicaHistory {
       self: this.#self,
       servers: replicasOf(2 * this.#f + 1),
       state: { ...this.#start, nonce: NONCE },
-      calls: steps.map(({ call }) => call),
+      ...inSteps<VrState>(
+        steps.map((step, i) => ({
+          calls: [step.call],
+          label: `step ${i + 1}`,
+          check: (outcome) => checkStep(step, outcome),
+        })),
+      ),
       shown: [`f = ${this.#f}; ${this.#self} ${start}`, ...steps.map(({ text }, i) => `${i + 1}. ${text}`)],
-      judge: (outcomes) => {
-        for (const [i, step] of steps.entries()) {
-          const [kind, text] = judgeStep(step, outcomes[i] as CallOutcome<VrState>) ?? [];
-          if (kind !== undefined)
-            return mismatch(kind, `after step ${i + 1}, ${text}`, { call: step.call.call, step: i + 1 });
-        }
-        return undefined;
-      },
     };
   }
 
