@@ -286,6 +286,7 @@ entryPoints:
     - Besieged
     - Call
     - CallOutcome
+    - CheckResult
     - CheckedStep
     - Compared
     - Configuration
@@ -297,8 +298,10 @@ entryPoints:
     - JudgedCall
     - Leadership
     - LoneAttacked
+    - Problem
     - Random
     - Row
+    - RowStep
     - Scenario
     - ScriptStep
     - Searched
@@ -384,6 +387,7 @@ entryPoints:
     - historyShown
     - hold
     - idleRuns
+    - inSteps
     - increment
     - initialCheckpoint
     - invoke
@@ -425,6 +429,7 @@ entryPoints:
     - paxosSpace
     - pbftRules
     - pbftSpace
+    - persistsBeforeReply
     - plainlyBroken
     - played
     - primaryOf

@@ -7,7 +7,7 @@ import type { LineFindings } from '../localize/findings.ts';
 import type { Stage } from '../protocol/stage.ts';
 import type { Scene } from '../transcript/scenes.ts';
 import type { Rule } from '../trace/checker.ts';
-import type { Facts, Mismatch } from './mismatch.ts';
+import type { Facts, Mismatch } from './problem.ts';
 
 export type { Cause, CodeFrame, Deviation, LineFindings, MarkedLine, ReportedAction } from '../localize/findings.ts';
 

@@ -1,0 +1,40 @@
+import { toBoundedJson } from '../kernel/bounded-json.ts';
+import type { Json } from '../kernel/codec.ts';
+
+/** Named values that describe a row (test case) of a table-driven test, or its failure. */
+export type Facts = Readonly<Record<string, unknown>>;
+
+/** What a check found wrong. The learner sees `message`; the signals of known mistakes match `kind` and `details`. */
+export interface Problem {
+  readonly kind: string;
+  readonly message: string;
+  readonly details?: Facts;
+}
+
+/** A check returns undefined to pass. It may fail with a bare message if no signal needs a kind. */
+export type CheckResult = Problem | string | undefined;
+
+/** How a row failed, as data. Diagnosis reads this, so messages can be reworded freely. */
+export interface Mismatch {
+  /**
+   * `result` for a wrong return value, `state` for a wrong final state, `error`, `not-written`, or the kind of a
+   * `Problem`.
+   */
+  readonly kind: string;
+  /** For `result` and `state`: the path of the first difference, such as `matchIndex.S2`, and both values. */
+  readonly field?: string;
+  readonly actual?: Json;
+  readonly expected?: Json;
+  readonly details?: Facts;
+}
+
+export function messageOf(problem: Problem | string): string {
+  return typeof problem === 'string' ? problem : problem.message;
+}
+
+/** Converts a problem to the fields of a failed row: the text for the learner, and the data for diagnosis. */
+export function splitProblem(problem: Problem | string): { readonly got: string; readonly mismatch?: Mismatch } {
+  if (typeof problem === 'string') return { got: problem };
+  const { kind, message, details } = problem;
+  return { got: message, mismatch: { kind, ...(details && { details: toBoundedJson(details) }) } };
+}
