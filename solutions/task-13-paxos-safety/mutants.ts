@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L13-CURRENT-STATE
   {
@@ -7,7 +7,7 @@ export const mutants = [
       {
         find: "    if (event.type !== 'accepted') continue;\n",
         replace:
-          "    if (event.type !== 'accepted') continue;\n    if (events.findLast((one) => one.type === 'accepted' && one.from === event.from) !== event) continue;\n",
+          "    if (event.type !== 'accepted') continue;\n    if (events.findLast((other) => other.type === 'accepted' && other.from === event.from) !== event) continue;\n",
       },
     ],
   },
@@ -15,14 +15,9 @@ export const mutants = [
     mistake: 'L13-CURRENT-STATE',
     edits: [
       {
-        find: '  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();\n',
+        find: 'return [...groups.values()].filter(({ voters }) => isMajority(acceptors, voters));',
         replace:
-          "  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();\n  const highest = Math.max(0, ...events.map((event) => (event.type === 'accepted' ? event.n : 0)));\n",
-      },
-      {
-        find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));',
-        replace:
-          '  return [...votes.values()].filter(({ by, places }) => isMajority(acceptors, by) && events[places[0] ?? 0]?.n === highest);',
+          "const highest = Math.max(0, ...events.map((event) => (event.type === 'accepted' ? event.n : 0)));\n  return [...groups.values()].filter(({ voters, indices }) => isMajority(acceptors, voters) && events[indices[0] ?? 0]?.n === highest);",
       },
     ],
   },
@@ -32,9 +27,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  const votes = events.filter((one) => one.type === 'accepted');\n  const isChosen",
+        find: "  const votes = events.filter((other) => other.type === 'accepted');\n  const isChosen",
         replace:
-          "  const all = events.filter((one) => one.type === 'accepted');\n  const votes = acceptors.flatMap((id) => all.filter(({ from }) => from === id).sort((a, b) => b.n - a.n).slice(0, 1));\n  const isChosen",
+          "  const all = events.filter((other) => other.type === 'accepted');\n  const votes = acceptors.flatMap((id) => all.filter(({ from }) => from === id).sort((a, b) => b.n - a.n).slice(0, 1));\n  const isChosen",
       },
     ],
   },
@@ -44,9 +39,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '    by.add(event.from);\n',
+        find: '    group.add(event.from);\n',
         replace:
-          '    for (const others of Object.values(voters)) others.delete(event.from);\n    by.add(event.from);\n',
+          '    for (const others of Object.values(voters)) others.delete(event.from);\n    group.add(event.from);\n',
       },
       {
         find: '    first ??= event;\n',
@@ -55,17 +50,17 @@ export const mutants = [
       },
     ],
   },
-  // The history is judged rightly, and the search keeps the last votes only.
+  // checkTrace is correct, but the search keeps only each acceptor's last vote.
   {
     mistake: 'L13-CURRENT-STATE',
     design: 'layers',
     edits: [
       {
-        find: '        const before = { acceptors: model.acceptors, events: place.facts };\n',
+        find: '        const before = { acceptors: model.acceptors, events: visit.history };\n',
         replace:
-          "        const past = place.facts.filter((old) => old.type !== 'accepted' || !happened.some((one) => one.type === 'accepted' && one.from === old.from));\n        const before = { acceptors: model.acceptors, events: past };\n",
+          "        const past = visit.history.filter((old) => old.type !== 'accepted' || !happened.some((other) => other.type === 'accepted' && other.from === old.from));\n        const before = { acceptors: model.acceptors, events: past };\n",
       },
-      { find: 'new Map([...place.facts, ...happened].map(', replace: 'new Map([...past, ...happened].map(' },
+      { find: 'new Map([...visit.history, ...happened].map(', replace: 'new Map([...past, ...happened].map(' },
     ],
   },
   {
@@ -76,18 +71,18 @@ export const mutants = [
       {
         find: 'if (visit(next.state, [...events, ...next.happened])) return true;',
         replace:
-          "const voters = next.happened.map((one) => (one.type === 'accepted' ? one.from : ''));\n      if (visit(next.state, [...events.filter((one) => one.type !== 'accepted' || !voters.includes(one.from)), ...next.happened])) return true;",
+          "const voters = next.happened.map((other) => (other.type === 'accepted' ? other.from : ''));\n      if (visit(next.state, [...events.filter((other) => other.type !== 'accepted' || !voters.includes(other.from)), ...next.happened])) return true;",
       },
     ],
   },
-  // Nothing is overlooked, and states are counted by the last votes only.
+  // The search finds every violation, but statesWithChoice considers only each acceptor's last vote.
   {
     mistake: 'L13-CURRENT-STATE',
     edits: [
       {
-        find: 'if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;',
+        find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
         replace:
-          "const held = model.acceptors.flatMap((id) => visit.past.findLast((one) => one.type === 'accepted' && one.from === id) ?? []);\n    if (choicesIn(model.acceptors, held).length > 0) statesWithChoice++;",
+          "const held = model.acceptors.flatMap((id) => visit.history.findLast((other) => other.type === 'accepted' && other.from === id) ?? []);\n    if (findChoices(model.acceptors, held).length > 0) statesWithChoice++;",
       },
     ],
   },
@@ -97,9 +92,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'filter(({ ledger }) => chosen(acceptors, ledger).length > 0)',
+        find: 'filter(({ ledger }) => chosenValues(acceptors, ledger).length > 0)',
         replace:
-          'filter(({ ledger }) => {\n      const last = new Map([...ledger.votes].sort(([a], [b]) => a - b).flatMap(([n, by]) => [...by.keys()].map((id) => [id, n] as const)));\n      return [...ledger.votes.keys()].some((n) => 2 * [...last.values()].filter((one) => one === n).length > acceptors.length);\n    })',
+          'filter(({ ledger }) => {\n      const last = new Map([...ledger.votes].sort(([a], [b]) => a - b).flatMap(([n, voters]) => [...voters.keys()].map((id) => [id, n] as const)));\n      return [...ledger.votes.keys()].some((n) => 2 * [...last.values()].filter((item) => item === n).length > acceptors.length);\n    })',
       },
     ],
   },
@@ -108,12 +103,10 @@ export const mutants = [
   {
     mistake: 'L13-TWICE',
     edits: [
-      { find: 'past: withNew(visit.past, happened)', replace: 'past: [...visit.past, ...happened]' },
-      { find: 'visit.past.map(keyOf).sort()', replace: '[...new Set(visit.past.map(keyOf))].sort()' },
       {
-        find: 'if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;',
+        find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
         replace:
-          "const votes = visit.past.filter((one) => one.type === 'accepted');\n    if (votes.some(({ n }) => 2 * votes.filter((one) => one.n === n).length > model.acceptors.length)) statesWithChoice++;",
+          "const votes = visit.history.filter((event) => event.type === 'accepted');\n    if (votes.some(({ n }) => 2 * votes.filter((vote) => vote.n === n).length > model.acceptors.length)) statesWithChoice++;",
       },
     ],
   },
@@ -121,8 +114,8 @@ export const mutants = [
     mistake: 'L13-TWICE',
     edits: [
       {
-        find: 'filter(({ by }) => isMajority(acceptors, by))',
-        replace: 'filter(({ places }) => 2 * places.length > acceptors.length)',
+        find: '({ voters }) => isMajority(acceptors, voters)',
+        replace: '({ indices }) => 2 * indices.length > acceptors.length',
       },
     ],
   },
@@ -147,9 +140,9 @@ export const mutants = [
     mistake: 'L13-CROSS-BALLOT',
     edits: [
       {
-        find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));',
+        find: 'return [...groups.values()].filter(({ voters }) => isMajority(acceptors, voters));',
         replace:
-          '  const all = [...votes.values()];\n  return all.filter(({ v }) => isMajority(acceptors, all.filter((one) => one.v === v).flatMap(({ by }) => [...by])));',
+          'const all = [...groups.values()];\n  return all.filter(({ v }) => isMajority(acceptors, all.filter((group) => group.v === v).flatMap(({ voters }) => [...voters])));',
       },
     ],
   },
@@ -168,7 +161,9 @@ export const mutants = [
     mistake: 'L13-CROSS-BALLOT',
     design: 'layers',
     second: true,
-    edits: [{ find: 'one.from === id && one.n === n && one.v === v', replace: 'one.from === id && one.v === v' }],
+    edits: [
+      { find: 'other.from === id && other.n === n && other.v === v', replace: 'other.from === id && other.v === v' },
+    ],
   },
 
   // L13-SCOPE
@@ -187,12 +182,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-SCOPE',
-    edits: [
-      {
-        find: 'if (event.n > scope.ballots) continue;',
-        replace: 'if (event.n > scope.ballots || wayTo(visit).length >= 10) continue;',
-      },
-    ],
+    edits: [{ find: 'event.n > scope.ballots', replace: 'event.n > scope.ballots || visit.path.length >= 10' }],
   },
   {
     mistake: 'L13-SCOPE',
@@ -234,9 +224,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'for (let layer: readonly Place[] = [start]; layer.length > 0; ) {',
+        find: 'for (let layer: readonly Visit[] = [start]; layer.length > 0; ) {',
         replace:
-          'let depth = 0;\n  for (let layer: readonly Place[] = [start]; layer.length > 0 && depth < 10; depth++) {',
+          'let depth = 0;\n  for (let layer: readonly Visit[] = [start]; layer.length > 0 && depth < 10; depth++) {',
       },
     ],
   },
@@ -250,34 +240,30 @@ export const mutants = [
   // L13-STATE-KEY
   {
     mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf(visit.state)' }],
+    edits: [{ find: 'keyOf([visit.state, new Set(visit.history.map(keyOf))])', replace: 'keyOf(visit.state)' }],
+  },
+  {
+    mistake: 'L13-STATE-KEY',
+    edits: [{ find: 'keyOf([visit.state,', replace: 'JSON.stringify([visit.state,' }],
+  },
+  {
+    mistake: 'L13-STATE-KEY',
+    edits: [{ find: 'new Set(visit.history.map(keyOf))', replace: 'visit.history' }],
   },
   {
     mistake: 'L13-STATE-KEY',
     edits: [
       {
-        find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])',
-        replace: 'JSON.stringify([visit.state, new Set(visit.past.map(keyOf).sort())])',
+        find: 'keyOf([visit.state, new Set(visit.history.map(keyOf))])',
+        replace: 'keyOf(new Set(visit.history.map(keyOf)))',
       },
-    ],
-  },
-  {
-    mistake: 'L13-STATE-KEY',
-    edits: [
-      { find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf([visit.state, visit.past])' },
-    ],
-  },
-  {
-    mistake: 'L13-STATE-KEY',
-    edits: [
-      { find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf(visit.past.map(keyOf).sort())' },
     ],
   },
   {
     mistake: 'L13-STATE-KEY',
     design: 'layers',
     second: true,
-    edits: [{ find: 'key: keyOf({ state, facts })', replace: 'key: JSON.stringify(state)' }],
+    edits: [{ find: 'key: keyOf({ state, history })', replace: 'key: JSON.stringify(state)' }],
   },
   {
     mistake: 'L13-STATE-KEY',
@@ -291,13 +277,13 @@ export const mutants = [
     second: true,
     edits: [{ find: "[...new Set(events.map(keyOf))].sort().join(' ')", replace: "events.map(keyOf).join(' ')" }],
   },
-  // Of the past only votes are in the key.
+  // The key omits promises and proposals.
   {
     mistake: 'L13-STATE-KEY',
     edits: [
       {
-        find: 'visit.past.map(keyOf).sort()',
-        replace: "visit.past.filter(({ type }) => type === 'accepted').map(keyOf).sort()",
+        find: 'visit.history.map(keyOf)',
+        replace: "visit.history.filter(({ type }) => type === 'accepted').map(keyOf)",
       },
     ],
   },
@@ -331,8 +317,8 @@ export const mutants = [
     mistake: 'L13-VACUOUS',
     edits: [
       {
-        find: '      meet(next);\n',
-        replace: "      if (happened.some(({ type }) => type === 'promise')) meet(next);\n",
+        find: 'addIfNew({ state, history, path });',
+        replace: "if (happened.some(({ type }) => type === 'promise')) addIfNew({ state, history, path });",
       },
     ],
   },
@@ -340,9 +326,9 @@ export const mutants = [
     mistake: 'L13-VACUOUS',
     edits: [
       {
-        find: 'if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;',
+        find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
         replace:
-          "if (visit.past.length > 0 && visit.past.every(({ type }) => type === 'accepted')) statesWithChoice++;",
+          "if (visit.history.length > 0 && visit.history.every(({ type }) => type === 'accepted')) statesWithChoice++;",
       },
     ],
   },
@@ -350,7 +336,7 @@ export const mutants = [
     mistake: 'L13-VACUOUS',
     design: 'safe-votes',
     second: true,
-    edits: [{ find: 'while (open.size > 0) {', replace: 'while (open.size > 1) {' }],
+    edits: [{ find: 'while (pending.size > 0) {', replace: 'while (pending.size > 1) {' }],
   },
   {
     mistake: 'L13-VACUOUS',
@@ -358,8 +344,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'if (enter(reached, { from: place.key, by })) next.push(reached);',
-        replace: 'if (!enter(reached, { from: place.key, by })) next.push(reached);',
+        find: 'if (addIfNew(reached, { from: visit.key, via })) next.push(reached);',
+        replace: 'if (!addIfNew(reached, { from: visit.key, via })) next.push(reached);',
       },
     ],
   },
@@ -377,9 +363,9 @@ export const mutants = [
     mistake: 'L13-TOO-STRONG',
     edits: [
       {
-        find: '    default:\n      return undefined;\n  }\n}\n\nfunction placesOf',
+        find: "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);",
         replace:
-          "    default: {\n      const higher = event ? placesOf(events, step, (one) => one.type === 'promise' && one.from === event.from && one.n > event.n) : [];\n      return higher.length > 0 ? { ok: false, violated: 'PROMISE-MONO', step, witness: higher } : undefined;\n    }\n  }\n}\n\nfunction placesOf",
+          "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);\n  if (event) {\n    const witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n > event.n);\n    if (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n  }",
       },
     ],
   },
@@ -387,25 +373,23 @@ export const mutants = [
     mistake: 'L13-TOO-STRONG',
     edits: [
       {
-        find: '    default:\n      return undefined;\n  }\n}\n\nfunction placesOf',
+        find: "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);",
         replace:
-          "    default: {\n      const higher = event ? placesOf(events, step, (one) => one.type === 'promise' && one.from === event.from && one.n >= event.n) : [];\n      return higher.length > 0 ? { ok: false, violated: 'PROMISE-MONO', step, witness: higher } : undefined;\n    }\n  }\n}\n\nfunction placesOf",
+          "if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);\n  if (event) {\n    const witness = indicesWhere(earlier, (other) => other.type === 'promise' && other.from === event.from && other.n >= event.n);\n    if (witness.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness };\n  }",
       },
     ],
   },
   {
     mistake: 'L13-TOO-STRONG',
-    edits: [
-      { find: "one.type === 'accept' && one.n === n && one.v !== v", replace: "one.type === 'accept' && one.n === n" },
-    ],
+    edits: [{ find: ' && event.v !== v', replace: '' }],
   },
   {
     mistake: 'L13-TOO-STRONG',
     edits: [
       {
-        find: '  const tops: (PromiseGiven | undefined)[]',
+        find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
         replace:
-          '  const most = Math.max(0, ...promises.map((one) => one.acceptedN ?? 0));\n  if (promises.some((one) => one.acceptedN === most && one.acceptedV !== v)) return false;\n  const tops: (PromiseGiven | undefined)[]',
+          'const highest = Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE));\n  if (promises.some(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV !== v)) return false;\n  if (hasMajorityAtMost(NO_VOTE)) return true;',
       },
     ],
   },
@@ -413,9 +397,9 @@ export const mutants = [
     mistake: 'L13-TOO-STRONG',
     edits: [
       {
-        find: '  const other = mine && choices.find(({ v }) => v !== mine.v);\n  if (!other) return undefined;\n',
+        find: 'if (!thisChoice) return undefined;',
         replace:
-          "  const vote = events[step];\n  const differing = vote?.type === 'accepted' ? placesOf(events, step, (one) => one.type === 'accepted' && one.v !== vote.v) : [];\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  const other = mine && choices.find(({ v }) => v !== mine.v);\n  if (!other) return undefined;\n",
+          "const differing = indicesWhere(earlier, (event) => event.type === 'accepted' && event.v !== vote.v);\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  if (!thisChoice) return undefined;",
       },
     ],
   },
@@ -439,7 +423,7 @@ export const mutants = [
       {
         find: '  const choices = choicesOf(acceptors, [...events, event]);\n',
         replace:
-          "  if (!events.some((one) => one.type === 'promise' && one.from === event.from && one.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
+          "  if (!events.some((other) => other.type === 'promise' && other.from === event.from && other.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
       },
     ],
   },
@@ -449,74 +433,72 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'one.event.n === event.n && !Object.is(one.event.v, event.v));\n    if (other)',
-        replace: 'one.event.n === event.n);\n    if (other)',
+        find: 'other.event.n === event.n && !Object.is(other.event.v, event.v));\n    if (conflict)',
+        replace: 'other.event.n === event.n);\n    if (conflict)',
       },
     ],
   },
 
-  // Known by no name.
+  // Bugs without a mistake id.
   {
-    about: 'a value counts as chosen when half of the acceptors have voted for it',
+    about: 'treats a value as chosen when exactly half of the acceptors voted for it',
     design: 'depth-first',
     edits: [{ find: '.size * 2 > acceptors.length', replace: '.size * 2 >= acceptors.length' }],
   },
   {
-    about: 'a second choice is seen only under a higher ballot than the first',
+    about: 'detects a second chosen value only under a higher ballot than the first',
     design: 'depth-first',
     edits: [
       { find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' },
     ],
   },
   {
-    about: 'a value has to be the highest of all promises, not of some majority',
+    about: 'requires the highest vote of all promises, instead of the highest vote of some majority',
     edits: [
       {
-        find: 'one.acceptedN !== null && one.acceptedV === v)',
-        replace:
-          'one.acceptedN !== null && one.acceptedV === v && promises.every((other) => (other.acceptedN ?? 0) <= (one.acceptedN ?? 0)))',
+        find: 'hasMajorityAtMost(acceptedN)',
+        replace: 'hasMajorityAtMost(acceptedN) && promises.every((other) => (other.acceptedN ?? NO_VOTE) <= acceptedN)',
       },
     ],
   },
   {
-    about: 'only the first event of a step gets into the history',
-    edits: [{ find: 'withNew(visit.past, happened)', replace: 'withNew(visit.past, happened.slice(0, 1))' }],
+    about: 'adds only the first event of a step to the history',
+    edits: [{ find: '...happened]', replace: '...happened.slice(0, 1)]' }],
   },
   {
-    about: 'explanations are sorted by ballot',
+    about: 'sorts the explanations by ballot',
     design: 'safe-votes',
     edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
   },
   {
-    about: 'the key of a state has what is chosen, and no single vote',
+    about: 'puts the number of choices into the key, instead of the votes',
     edits: [
       {
-        find: 'keyOf([visit.state, visit.past.map(keyOf).sort()]);',
+        find: 'new Set(visit.history.map(keyOf))',
         replace:
-          "keyOf([visit.state, visit.past.filter(({ type }) => type !== 'accepted').map(keyOf).sort(), choicesIn(model.acceptors, visit.past).length]);",
+          "new Set(visit.history.filter(({ type }) => type !== 'accepted').map(keyOf)), findChoices(model.acceptors, visit.history).length",
       },
     ],
   },
   {
-    about: 'the search leaves out steps that change no state',
+    about: 'skips steps that leave the state unchanged',
     edits: [
       {
-        find: '      const next: Visit = { state, past: withNew',
-        replace:
-          '      if (keyOf(state) === keyOf(visit.state)) continue;\n      const next: Visit = { state, past: withNew',
+        find: 'const path = [...visit.path, event];',
+        replace: 'if (keyOf(state) === keyOf(visit.state)) continue;\n      const path = [...visit.path, event];',
       },
     ],
   },
   {
     about: 'compares chosen values as text',
-    edits: [{ find: 'v !== mine.v', replace: 'String(v) !== String(mine.v)' }],
+    edits: [{ find: 'v !== thisChoice.v', replace: 'String(v) !== String(thisChoice.v)' }],
   },
   {
     about: 'stops searching after twenty events',
-    edits: [{ find: 'queue.add(visit);', replace: 'if (visit.past.length < 20) queue.add(visit);' }],
+    edits: [{ find: 'queue.add(visit);', replace: 'if (visit.history.length < 20) queue.add(visit);' }],
   },
   {
-    about: 'explains a ballot again if another one proposed in between',
+    about: 'explains a ballot again if another ballot proposed in between',
     edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
   },
 ];

@@ -1,3 +1,12 @@
+// Reference solution for task 13: Paxos safety.
+//
+// An acceptor keeps only its last vote, so the rules are checked on the history of a run, not on its final state. Each
+// event is compared with the earlier events. The breadth-first search applies the same check to every event that a step
+// of the model adds.
+//
+// Lesson steps: 1 checkTrace, checkProposal, checkVote; 2 checkVote, findChoices; 3 checkProposal, isSafe; 4 explain;
+// 5 explore.
+
 import {
   keyOf,
   SearchQueue,
@@ -14,7 +23,9 @@ import {
   type SearchResult,
   type TraceVerdict,
   type Value,
+  type ValueProposed,
   type Violated,
+  type VoteCast,
 } from '#harness';
 
 /**
@@ -23,101 +34,119 @@ import {
  */
 export function checkTrace({ acceptors, events }: PaxosTrace): TraceVerdict {
   for (let step = 0; step < events.length; step++) {
-    const found = violationAt(acceptors, events, step);
-    if (found) return found;
+    const violation = violationAt(acceptors, events, step);
+    if (violation) return violation;
   }
   return { ok: true };
 }
 
-/** Whether the event at `step` breaks a rule, given those before it. */
+/** Checks the event at index `step` against the earlier events. Returns undefined if it breaks no rule. */
 function violationAt(acceptors: readonly NodeId[], events: readonly PaxosEvent[], step: number): Violated | undefined {
   const event = events[step];
-  switch (event?.type) {
-    case 'accept': {
-      const { n, v } = event;
-      const others = placesOf(events, step, (one) => one.type === 'accept' && one.n === n && one.v !== v);
-      if (others.length > 0) return { ok: false, violated: 'ONE-VALUE', step, witness: others };
-      const places = placesOf(events, step, (one) => one.type === 'promise' && one.n === n);
-      const promises = places.map((place) => events[place] as PromiseGiven);
-      return isSafe(acceptors, promises, v) ? undefined : { ok: false, violated: 'P2C', step, witness: places };
-    }
-    case 'accepted': {
-      const { from, n } = event;
-      const higher = placesOf(events, step, (one) => one.type === 'promise' && one.from === from && one.n > n);
-      if (higher.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness: higher };
-      return secondChoice(acceptors, events, step);
-    }
-    default:
-      return undefined;
+  const earlier = events.slice(0, step);
+  if (event?.type === 'accept') return checkProposal(acceptors, earlier, event);
+  if (event?.type === 'accepted') return checkVote(acceptors, earlier, event);
+  // No rule restricts promises: an acceptor may promise ballots in any order.
+  return undefined;
+}
+
+/** Checks ONE-VALUE and P2C for a proposal that directly follows the events in `earlier`. */
+function checkProposal(
+  acceptors: readonly NodeId[],
+  earlier: readonly PaxosEvent[],
+  { n, v }: ValueProposed,
+): Violated | undefined {
+  const step = earlier.length;
+  // Repeating a proposal is allowed. Only a different value under the same ballot is a conflict.
+  const conflicts = indicesWhere(earlier, (event) => event.type === 'accept' && event.n === n && event.v !== v);
+  if (conflicts.length > 0) return { ok: false, violated: 'ONE-VALUE', step, witness: conflicts };
+
+  const promiseIndices = indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n);
+  const promises = promiseIndices.map((index) => earlier[index] as PromiseGiven);
+  if (!isSafe(acceptors, promises, v)) return { ok: false, violated: 'P2C', step, witness: promiseIndices };
+  return undefined;
+}
+
+/** Checks PROMISE-MONO and AGREE for a vote that directly follows the events in `earlier`. */
+function checkVote(acceptors: readonly NodeId[], earlier: readonly PaxosEvent[], vote: VoteCast): Violated | undefined {
+  const step = earlier.length;
+  const { from, n } = vote;
+  // The higher ballot's proposer relies on the acceptor's report, which lacks this vote (Paxos Made Simple §2.2, P1a).
+  const higherPromises = indicesWhere(
+    earlier,
+    (event) => event.type === 'promise' && event.from === from && event.n > n,
+  );
+  if (higherPromises.length > 0) return { ok: false, violated: 'PROMISE-MONO', step, witness: higherPromises };
+
+  const choices = findChoices(acceptors, [...earlier, vote]);
+  const thisChoice = choices.find(({ indices }) => indices.includes(step));
+  // A vote for a different value is allowed as long as that value has no majority.
+  if (!thisChoice) return undefined;
+  // Choosing the same value again under another ballot is allowed too (Paxos Made Simple §2.2, P2).
+  const otherChoice = choices.find(({ v }) => v !== thisChoice.v);
+  if (!otherChoice) return undefined;
+  const witness = [...thisChoice.indices, ...otherChoice.indices].filter((index) => index !== step);
+  return { ok: false, violated: 'AGREE', step, witness: witness.sort((a, b) => a - b) };
+}
+
+/** The votes for one value under one ballot. */
+interface VoteGroup {
+  readonly v: Value;
+  readonly voters: Set<NodeId>;
+  /** The indices of the votes in the history. */
+  readonly indices: number[];
+}
+
+/** Returns the groups that have votes from a majority. A vote counts even if its acceptor has voted again since. */
+function findChoices(acceptors: readonly NodeId[], events: readonly PaxosEvent[]): readonly VoteGroup[] {
+  const groups = new Map<string, VoteGroup>();
+  for (const [index, event] of events.entries()) {
+    if (event.type !== 'accepted') continue;
+    // Votes for the same value under different ballots don't add up (Paxos Made Simple §2.2, §2.3).
+    const key = keyOf([event.n, event.v]);
+    const group = groups.get(key) ?? { v: event.v, voters: new Set(), indices: [] };
+    groups.set(key, group);
+    group.indices.push(index);
+    group.voters.add(event.from);
   }
+  return [...groups.values()].filter(({ voters }) => isMajority(acceptors, voters));
 }
 
-function placesOf(
-  events: readonly PaxosEvent[],
-  before: number,
-  is: (event: PaxosEvent) => boolean,
-): readonly number[] {
-  return [...events.keys()].filter((place) => place < before && is(events[place] as PaxosEvent));
-}
+/** Ballots start at 1, so this number ranks a promise that reports no vote below all others. */
+const NO_VOTE = 0;
 
-function isMajority(acceptors: readonly NodeId[], some: Iterable<NodeId>): boolean {
-  return 2 * new Set(some).size > acceptors.length;
-}
-
-/** Whether some majority of the promises leaves the value free, or has it under the highest ballot that it tells of. */
+/**
+ * Whether the promises of some majority allow the value `v`. The proposer may have received only that majority's
+ * promises, so a higher vote in another promise is no violation. Paxos Made Simple §2.2 (P2c).
+ */
 function isSafe(acceptors: readonly NodeId[], promises: readonly PromiseGiven[], v: Value): boolean {
-  const tops: (PromiseGiven | undefined)[] = [
-    undefined,
-    ...promises.filter((one) => one.acceptedN !== null && one.acceptedV === v),
-  ];
-  return tops.some((top) =>
-    isMajority(
-      acceptors,
-      promises.filter((one) => (one.acceptedN ?? 0) <= (top?.acceptedN ?? 0)).map(({ from }) => from),
-    ),
+  const hasMajorityAtMost = (ballot: BallotNumber): boolean => {
+    const senders = promises.filter(({ acceptedN }) => (acceptedN ?? NO_VOTE) <= ballot).map(({ from }) => from);
+    return isMajority(acceptors, senders);
+  };
+  // If a majority reported no vote, the proposer may pick any value.
+  if (hasMajorityAtMost(NO_VOTE)) return true;
+  // Otherwise, `v` must have the highest ballot that some majority reported.
+  return promises.some(
+    ({ acceptedN, acceptedV }) => acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN),
   );
 }
 
-/** Whether the vote at `step` makes a second value chosen, whatever the acceptors hold by now. */
-function secondChoice(acceptors: readonly NodeId[], events: readonly PaxosEvent[], step: number): Violated | undefined {
-  const choices = choicesIn(acceptors, events.slice(0, step + 1));
-  const mine = choices.find(({ places }) => places.includes(step));
-  const other = mine && choices.find(({ v }) => v !== mine.v);
-  if (!other) return undefined;
-  return {
-    ok: false,
-    violated: 'AGREE',
-    step,
-    witness: [...mine.places, ...other.places].filter((place) => place !== step).sort((a, b) => a - b),
-  };
+/** Whether `ids` holds more than half of the acceptors. Events may repeat, so each acceptor counts once. */
+function isMajority(acceptors: readonly NodeId[], ids: Iterable<NodeId>): boolean {
+  return 2 * new Set(ids).size > acceptors.length;
 }
 
-interface Choice {
-  readonly v: Value;
-  /** Where the votes stand in the history. */
-  readonly places: readonly number[];
+/** Returns the indices of the matching events, in ascending order. */
+function indicesWhere(events: readonly PaxosEvent[], matches: (event: PaxosEvent) => boolean): readonly number[] {
+  return [...events.keys()].filter((index) => matches(events[index] as PaxosEvent));
 }
 
-/** What majorities have accepted, each under one ballot. */
-function choicesIn(acceptors: readonly NodeId[], events: readonly PaxosEvent[]): readonly Choice[] {
-  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();
-  for (const [place, event] of events.entries()) {
-    if (event.type !== 'accepted') continue;
-    const key = keyOf([event.n, event.v]);
-    const vote = votes.get(key) ?? { v: event.v, places: [], by: new Set() };
-    votes.set(key, vote);
-    vote.places.push(place);
-    vote.by.add(event.from);
-  }
-  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));
-}
-
-/** A state that can be reached, with what happened on the way to it. */
+/** A reachable state, with the history and the model events that led to it. */
 interface Visit {
   readonly state: ModelState;
-  readonly past: readonly PaxosEvent[];
-  /** The event that led here, and from where. */
-  readonly by?: { readonly event: ModelEvent; readonly from: Visit };
+  readonly history: readonly PaxosEvent[];
+  readonly path: readonly ModelEvent[];
 }
 
 /**
@@ -129,51 +158,36 @@ export function explore(model: PaxosModel, scope: Scope): SearchResult {
   const queue = new SearchQueue<Visit>();
   const seen = new Set<string>();
   let statesWithChoice = 0;
-  const meet = (visit: Visit): void => {
-    // The state alone won't do: a vote that was overwritten is gone from it, but it was cast.
-    const key = keyOf([visit.state, visit.past.map(keyOf).sort()]);
+  const addIfNew = (visit: Visit): void => {
+    // The state omits overwritten votes, so the key includes the history. It does so as a set, because each order of
+    // the same events would otherwise be explored separately.
+    const key = keyOf([visit.state, new Set(visit.history.map(keyOf))]);
     if (seen.has(key)) return;
     seen.add(key);
-    if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;
+    if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;
     queue.add(visit);
   };
-  meet({ state: model.start, past: [] });
+
+  addIfNew({ state: model.start, history: [], path: [] });
   for (let visit = queue.take(); visit; visit = queue.take()) {
     for (const event of model.events(visit.state)) {
+      // A proposer can always start a higher ballot, so the search would never end without this limit.
       if (event.n > scope.ballots) continue;
       const { state, happened } = model.step(visit.state, event);
-      const next: Visit = { state, past: withNew(visit.past, happened), by: { event, from: visit } };
-      for (let step = visit.past.length; step < next.past.length; step++) {
-        const found = violationAt(model.acceptors, next.past, step);
-        if (found)
-          return {
-            states: seen.size,
-            statesWithChoice,
-            counterexample: { violated: found.violated, events: wayTo(next) },
-          };
+      const history = [...visit.history, ...happened];
+      const path = [...visit.path, event];
+      // Check the new events even if the key is known: a repeated vote can break a promise that was made in between.
+      for (let step = visit.history.length; step < history.length; step++) {
+        const violation = violationAt(model.acceptors, history, step);
+        if (violation) {
+          const counterexample = { violated: violation.violated, events: path };
+          return { states: seen.size, statesWithChoice, counterexample };
+        }
       }
-      meet(next);
+      addIfNew({ state, history, path });
     }
   }
   return { states: seen.size, statesWithChoice, counterexample: null };
-}
-
-/** Appends the events that need judging. A repeated one doesn't, unless it is a vote that now breaks a promise. */
-function withNew(past: readonly PaxosEvent[], happened: readonly PaxosEvent[]): readonly PaxosEvent[] {
-  const known = new Set(past.map(keyOf));
-  for (const [i, vote] of happened.entries()) {
-    if (vote.type !== 'accepted') continue;
-    const earlier = [...past, ...happened.slice(0, i)];
-    if (earlier.some((given) => given.type === 'promise' && given.from === vote.from && given.n > vote.n))
-      known.delete(keyOf(vote));
-  }
-  return [...past, ...happened.filter((one) => !known.has(keyOf(one)))];
-}
-
-function wayTo(visit: Visit): readonly ModelEvent[] {
-  const events: ModelEvent[] = [];
-  for (let one = visit; one.by; one = one.by.from) events.unshift(one.by.event);
-  return events;
 }
 
 /**
@@ -182,15 +196,21 @@ function wayTo(visit: Visit): readonly ModelEvent[] {
  */
 export function explain({ events }: PaxosTrace): readonly Explanation[] {
   const explained = new Set<BallotNumber>();
-  return [...events.entries()].flatMap(([step, event]): readonly Explanation[] => {
-    if (event.type !== 'accept' || explained.has(event.n)) return [];
+  const explanations: Explanation[] = [];
+  for (const [step, event] of events.entries()) {
+    if (event.type !== 'accept' || explained.has(event.n)) continue;
     const { n, v } = event;
     explained.add(n);
-    const promises = events
-      .slice(0, step)
-      .filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n && one.acceptedN !== null);
-    const highest = Math.max(0, ...promises.map(({ acceptedN }) => acceptedN ?? 0));
-    const forcedBy = promises.filter(({ acceptedN }) => acceptedN === highest).map(({ from }) => from);
-    return [{ step, n, v, forcedBy: [...new Set(forcedBy)] }];
-  });
+    // The proposer can't have seen a promise that came after its proposal.
+    explanations.push({ step, n, v, forcedBy: highestReporters(events.slice(0, step), n) });
+  }
+  return explanations;
+}
+
+/** Returns the acceptors whose promises for ballot `n` report the highest vote, or [] if no promise reports a vote. */
+function highestReporters(events: readonly PaxosEvent[], n: BallotNumber): readonly NodeId[] {
+  const promises = events.filter((event): event is PromiseGiven => event.type === 'promise' && event.n === n);
+  const highest = Math.max(NO_VOTE, ...promises.map(({ acceptedN }) => acceptedN ?? NO_VOTE));
+  const reporters = promises.filter(({ acceptedN }) => acceptedN === highest).map(({ from }) => from);
+  return [...new Set(reporters)];
 }

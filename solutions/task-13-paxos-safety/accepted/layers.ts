@@ -1,3 +1,7 @@
+// A breadth-first search that expands one depth at a time and rebuilds paths from parent links. It keeps each history
+// as a sorted set of events, and goes on counting states after the first counterexample. P2C is checked by listing all
+// majorities, and witnesses are minimised.
+
 import { keyOf } from '#harness';
 import type {
   Explanation,
@@ -14,55 +18,50 @@ import type {
   Value,
 } from '#harness';
 
-/**
- * Another correct design: layer after layer, all states that are so many events from the start; ways are kept as a parent for each
- * key. What has happened lies in a set of texts beside the state, with the checks reading it back. It keeps the first
- * counterexample, and goes on to count all states.
- */
 export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
-  interface Place {
+  interface Visit {
     readonly key: string;
     readonly state: ModelState;
-    readonly facts: readonly PaxosEvent[];
+    readonly history: readonly PaxosEvent[];
   }
-  const parents = new Map<string, { readonly from: string; readonly by: ModelEvent } | null>();
+  const parents = new Map<string, { readonly from: string; readonly via: ModelEvent } | null>();
   let choices = 0;
   let counterexample: SearchResult['counterexample'] = null;
-  const placeOf = (state: ModelState, facts: readonly PaxosEvent[]): Place => ({
+  const visitOf = (state: ModelState, history: readonly PaxosEvent[]): Visit => ({
     state,
-    facts,
-    key: keyOf({ state, facts }),
+    history,
+    key: keyOf({ state, history }),
   });
-  const enter = (place: Place, parent: { readonly from: string; readonly by: ModelEvent } | null): boolean => {
-    if (parents.has(place.key)) return false;
-    parents.set(place.key, parent);
-    if (choicesOf(model.acceptors, place.facts).size > 0) choices++;
+  const addIfNew = (visit: Visit, parent: { readonly from: string; readonly via: ModelEvent } | null): boolean => {
+    if (parents.has(visit.key)) return false;
+    parents.set(visit.key, parent);
+    if (choicesOf(model.acceptors, visit.history).size > 0) choices++;
     return true;
   };
-  const wayTo = (key: string): ModelEvent[] => {
+  const pathTo = (key: string): ModelEvent[] => {
     const parent = parents.get(key);
-    return parent ? [...wayTo(parent.from), parent.by] : [];
+    return parent ? [...pathTo(parent.from), parent.via] : [];
   };
 
-  const start = placeOf(model.start, []);
-  enter(start, null);
-  for (let layer: readonly Place[] = [start]; layer.length > 0;) {
-    const next: Place[] = [];
-    for (const place of layer) {
-      for (const by of model.events(place.state).filter((event) => event.n <= ballots)) {
-        const { state, happened } = model.step(place.state, by);
-        const before = { acceptors: model.acceptors, events: place.facts };
+  const start = visitOf(model.start, []);
+  addIfNew(start, null);
+  for (let layer: readonly Visit[] = [start]; layer.length > 0;) {
+    const next: Visit[] = [];
+    for (const visit of layer) {
+      for (const via of model.events(visit.state).filter((event) => event.n <= ballots)) {
+        const { state, happened } = model.step(visit.state, via);
+        const before = { acceptors: model.acceptors, events: visit.history };
         for (const event of happened) {
-          const violated = whatBreaks(before, event);
-          if (violated) counterexample ??= { violated, events: [...wayTo(place.key), by] };
+          const violated = violatedRule(before, event);
+          if (violated) counterexample ??= { violated, events: [...pathTo(visit.key), via] };
           before.events = [...before.events, event];
         }
-        // Sorted by text, so that the order in which things happened leaves no mark.
-        const facts = [...new Map([...place.facts, ...happened].map((event) => [keyOf(event), event])).entries()]
+        // Sort by key, so that the order of the events doesn't affect the visit's key.
+        const history = [...new Map([...visit.history, ...happened].map((event) => [keyOf(event), event])).entries()]
           .sort(([a], [b]) => (a < b ? -1 : 1))
           .map(([, event]) => event);
-        const reached = placeOf(state, facts);
-        if (enter(reached, { from: place.key, by })) next.push(reached);
+        const reached = visitOf(state, history);
+        if (addIfNew(reached, { from: visit.key, via })) next.push(reached);
       }
     }
     layer = next;
@@ -72,45 +71,47 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
 
 type Rule = 'PROMISE-MONO' | 'ONE-VALUE' | 'P2C' | 'AGREE';
 
-/** The rule that this event breaks, given what was before it, in whatever order. */
-function whatBreaks({ acceptors, events }: PaxosTrace, event: PaxosEvent): Rule | undefined {
+/** Returns the rule that this event breaks, if any. The order of the earlier events doesn't matter. */
+function violatedRule({ acceptors, events }: PaxosTrace, event: PaxosEvent): Rule | undefined {
   if (event.type === 'accept') {
-    if (events.some((one) => one.type === 'accept' && one.n === event.n && one.v !== event.v)) return 'ONE-VALUE';
+    if (events.some((other) => other.type === 'accept' && other.n === event.n && other.v !== event.v))
+      return 'ONE-VALUE';
     return hasSafeMajority(
       acceptors,
-      events.filter((one) => one.type === 'promise').filter(({ n }) => n === event.n),
+      events.filter((other) => other.type === 'promise').filter(({ n }) => n === event.n),
       event.v,
     )
       ? undefined
       : 'P2C';
   }
   if (event.type !== 'accepted') return undefined;
-  if (events.some((one) => one.type === 'promise' && one.from === event.from && one.n > event.n)) return 'PROMISE-MONO';
+  if (events.some((other) => other.type === 'promise' && other.from === event.from && other.n > event.n))
+    return 'PROMISE-MONO';
   const choices = choicesOf(acceptors, [...events, event]);
   return choices.size > 1 && choices.has(event.v) ? 'AGREE' : undefined;
 }
 
-/** Tries every majority of those who promised. */
+/** Tries every majority of the acceptors that promised. */
 function hasSafeMajority(acceptors: readonly NodeId[], promises: readonly PromiseGiven[], v: Value): boolean {
   const promisers = [...new Set(promises.map(({ from }) => from))];
   const subsets = promisers.reduce<NodeId[][]>((sets, id) => [...sets, ...sets.map((set) => [...set, id])], [[]]);
   return subsets
     .filter((set) => set.length > acceptors.length / 2)
     .some((set) => {
-      const told = promises.filter(({ from, acceptedN }) => set.includes(from) && acceptedN !== null);
+      const reports = promises.filter(({ from, acceptedN }) => set.includes(from) && acceptedN !== null);
       return (
-        told.length === 0 ||
-        told
-          .filter(({ acceptedN }) => told.every((one) => (one.acceptedN ?? 0) <= (acceptedN ?? 0)))
+        reports.length === 0 ||
+        reports
+          .filter(({ acceptedN }) => reports.every((other) => (other.acceptedN ?? 0) <= (acceptedN ?? 0)))
           .some(({ acceptedV }) => acceptedV === v)
       );
     });
 }
 
 function choicesOf(acceptors: readonly NodeId[], events: readonly PaxosEvent[]): ReadonlySet<Value> {
-  const votes = events.filter((one) => one.type === 'accepted');
+  const votes = events.filter((other) => other.type === 'accepted');
   const isChosen = (n: number, v: Value): boolean =>
-    acceptors.filter((id) => votes.some((one) => one.from === id && one.n === n && one.v === v)).length >
+    acceptors.filter((id) => votes.some((other) => other.from === id && other.n === n && other.v === v)).length >
     acceptors.length / 2;
   return new Set(votes.filter(({ n, v }) => isChosen(n, v)).map(({ v }) => v));
 }
@@ -118,39 +119,40 @@ function choicesOf(acceptors: readonly NodeId[], events: readonly PaxosEvent[]):
 export function checkTrace({ acceptors, events }: PaxosTrace): TraceVerdict {
   for (const [step, event] of events.entries()) {
     const before = events.slice(0, step);
-    const violated = whatBreaks({ acceptors, events: before }, event);
+    const violated = violatedRule({ acceptors, events: before }, event);
     if (violated)
-      return { ok: false, violated, step, witness: smallest(violated, { acceptors, events: before }, event) };
+      return { ok: false, violated, step, witness: minimalWitness(violated, { acceptors, events: before }, event) };
   }
   return { ok: true };
 }
 
-/** Leaves out what bears on something else, and then one event after the other, as long as the rule stays broken. */
-function smallest(rule: Rule, { acceptors, events }: PaxosTrace, last: PaxosEvent): readonly number[] {
+/** Starts with the relevant events, and drops each event that isn't needed to break the rule. */
+function minimalWitness(rule: Rule, { acceptors, events }: PaxosTrace, last: PaxosEvent): readonly number[] {
   const type = { 'PROMISE-MONO': 'promise', 'ONE-VALUE': 'accept', P2C: 'promise', AGREE: 'accepted' }[rule];
-  let places = [...events.keys()].filter(
-    (place) =>
-      events[place]?.type === type && (rule === 'AGREE' || rule === 'PROMISE-MONO' || events[place].n === last.n),
+  let indices = [...events.keys()].filter(
+    (index) =>
+      events[index]?.type === type && (rule === 'AGREE' || rule === 'PROMISE-MONO' || events[index].n === last.n),
   );
-  for (const place of places) {
-    const fewer = places.filter((one) => one !== place);
-    if (whatBreaks({ acceptors, events: fewer.map((one) => events[one] as PaxosEvent) }, last) === rule) places = fewer;
+  for (const index of indices) {
+    const fewer = indices.filter((other) => other !== index);
+    if (violatedRule({ acceptors, events: fewer.map((other) => events[other] as PaxosEvent) }, last) === rule)
+      indices = fewer;
   }
-  return places;
+  return indices;
 }
 
 export function explain({ events }: PaxosTrace): readonly Explanation[] {
   const ballots = [...new Set(events.flatMap((event) => (event.type === 'accept' ? [event.n] : [])))];
   return ballots.map((n) => {
     const step = events.findIndex((event) => event.type === 'accept' && event.n === n);
-    const told = events
+    const reports = events
       .slice(0, step)
       .flatMap((event) =>
         event.type === 'promise' && event.n === n && event.acceptedN !== null
           ? [{ from: event.from, at: event.acceptedN }]
           : [],
       );
-    const forcedBy = told.filter(({ at }) => told.every((one) => one.at <= at)).map(({ from }) => from);
+    const forcedBy = reports.filter(({ at }) => reports.every((other) => other.at <= at)).map(({ from }) => from);
     return { step, n, v: (events[step] as { readonly v: Value }).v, forcedBy };
   });
 }
