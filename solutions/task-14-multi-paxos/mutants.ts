@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L14-NEXT-SLOT-ONLY
   {
@@ -44,8 +44,8 @@ export const mutants = [
     mistake: 'L14-NEXT-SLOT-ONLY',
     edits: [
       {
-        find: '  state.nextSlot = Math.max(state.fromSlot, ...[...highest.keys()].map((slot) => slot + 1));\n',
-        replace: '  state.nextSlot = highest.size > 0 ? state.fromSlot + 1 : state.fromSlot;\n',
+        find: 'Math.max(state.fromSlot - 1, ...highestVotes.keys())',
+        replace: 'highestVotes.size > 0 ? state.fromSlot : state.fromSlot - 1',
       },
     ],
   },
@@ -66,8 +66,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'accepted: promiseOf(state, message.fromSlot, message.toSlot) };',
-        replace: 'accepted: promiseOf(state, message.fromSlot, message.toSlot).slice(0, 1) };',
+        find: 'accepted: votesIn(state, message.fromSlot, message.toSlot) };',
+        replace: 'accepted: votesIn(state, message.fromSlot, message.toSlot).slice(0, 1) };',
       },
     ],
   },
@@ -125,8 +125,9 @@ export const mutants = [
     },
     edits: [
       {
-        find: 'accepted: votesFrom(state, fromSlot, toSlot) };',
-        replace: 'accepted: votesFrom(state, Math.max(fromSlot, state.lastApplied + 1), toSlot) };',
+        find: "void ctx.persist();\n  return { type: 'promise', n, accepted: votesFrom(state, fromSlot,",
+        replace:
+          "void ctx.persist();\n  return { type: 'promise', n, accepted: votesFrom(state, Math.max(fromSlot, state.lastApplied + 1),",
       },
     ],
   },
@@ -134,9 +135,8 @@ export const mutants = [
     mistake: 'L14-CHOSEN-FORGOTTEN',
     edits: [
       {
-        find: '    ctx.apply(state.lastApplied, next, execute(state, next, ctx));\n',
-        replace:
-          '    ctx.apply(state.lastApplied, next, execute(state, next, ctx));\n    delete state.accepted[state.lastApplied];\n',
+        find: 'ctx.apply(state.lastApplied, command, result);',
+        replace: 'ctx.apply(state.lastApplied, command, result);\n    delete state.accepted[state.lastApplied];',
       },
     ],
   },
@@ -157,9 +157,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '    state.lastApplied = due;\n',
+        find: '    state.lastApplied = nextToApply;\n',
         replace:
-          '    state.lastApplied = due;\n    state.accepted = Object.fromEntries(Object.entries(state.accepted).filter(([slot]) => Number(slot) > due));\n',
+          '    state.lastApplied = nextToApply;\n    state.accepted = Object.fromEntries(Object.entries(state.accepted).filter(([slot]) => Number(slot) > nextToApply));\n',
       },
     ],
   },
@@ -169,19 +169,15 @@ export const mutants = [
     mistake: 'L14-HOLE',
     edits: [
       {
-        find: "  ask(state, open.map((slot) => ({ slot, v: highest.get(slot)?.v ?? { op: 'noop' } })), ctx);",
-        replace: '  ask(state, open.flatMap((slot) => highest.get(slot) ?? []), ctx);',
+        find: "proposals.push({ slot, v: highestVotes.get(slot)?.v ?? { op: 'noop' } });",
+        replace: 'const vote = highestVotes.get(slot);\n    if (vote) proposals.push({ slot, v: vote.v });',
       },
     ],
   },
   {
     mistake: 'L14-HOLE',
     edits: [
-      {
-        find: '  const open = Array.from({ length: state.nextSlot - state.fromSlot }, (_, i) => state.fromSlot + i);\n',
-        replace:
-          '  const first = Math.min(state.nextSlot, ...highest.keys());\n  const open = Array.from({ length: state.nextSlot - first }, (_, i) => first + i);\n',
-      },
+      { find: 'let slot = state.fromSlot;', replace: 'let slot = Math.min(lastSlot + 1, ...highestVotes.keys());' },
     ],
   },
   {
@@ -190,8 +186,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "    asked.push(ask(state, slot, best ? best.v : { op: 'noop' }, ctx));",
-        replace: '    if (best) asked.push(ask(state, slot, best.v, ctx));',
+        find: "    pending.push(proposeIn(state, slot, best ? best.v : { op: 'noop' }, ctx));",
+        replace: '    if (best) pending.push(proposeIn(state, slot, best.v, ctx));',
       },
     ],
   },
@@ -201,8 +197,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "todo(state).push({ slot, v: best[slot]?.v ?? { op: 'noop' } });",
-        replace: 'if (best[slot]) todo(state).push({ slot, v: best[slot].v });',
+        find: "queueOf(state).push({ slot, v: best[slot]?.v ?? { op: 'noop' } });",
+        replace: 'if (best[slot]) queueOf(state).push({ slot, v: best[slot].v });',
       },
     ],
   },
@@ -223,9 +219,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  while (state.nextSlot <= end) put(state, values.get(state.nextSlot)?.v ?? { op: 'noop' }, ctx);",
+        find: "  while (state.nextSlot <= end) proposeNext(state, values.get(state.nextSlot)?.v ?? { op: 'noop' }, ctx);",
         replace:
-          '  for (; state.nextSlot <= end; state.nextSlot++) {\n    const known = values.get(state.nextSlot);\n    if (known) put(state, known.v, ctx);\n    if (known) state.nextSlot--;\n  }',
+          '  for (; state.nextSlot <= end; state.nextSlot++) {\n    const known = values.get(state.nextSlot);\n    if (known) proposeNext(state, known.v, ctx);\n    if (known) state.nextSlot--;\n  }',
       },
     ],
   },
@@ -260,9 +256,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  for (const { slot, n, v } of promiseOf(state, state.lastApplied + 1, upTo)) if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);',
+        find: '  for (const { slot, n, v } of votesIn(state, state.lastApplied + 1, upTo)) if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);',
         replace:
-          '  for (const { slot, v } of promiseOf(state, state.lastApplied + 1, upTo)) learn(state, { slot, v }, ctx);',
+          '  for (const { slot, v } of votesIn(state, state.lastApplied + 1, upTo)) learn(state, { slot, v }, ctx);',
       },
     ],
   },
@@ -272,8 +268,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'told(state, 1, message.chosenUpTo)) if (ctx.compare(n, message.n) === 0) learn',
-        replace: 'told(state, 1, message.chosenUpTo)) if (ctx.compare(n, state.promised as Ballot) <= 0) learn',
+        find: 'votesIn(state, 1, message.chosenUpTo)) if (ctx.compare(n, message.n) === 0) learn',
+        replace: 'votesIn(state, 1, message.chosenUpTo)) if (ctx.compare(n, state.promised as Ballot) <= 0) learn',
       },
     ],
   },
@@ -315,7 +311,7 @@ export const mutants = [
     mistake: 'L14-STALE-SKIP',
     edits: [
       {
-        find: "  if (state.role !== 'candidate' || !isOwn(state, request.n, ctx)) return;\n",
+        find: "  if (state.role !== 'candidate' || !isOwnBallot(state, request.n, ctx)) return;\n",
         replace: "  if (state.role !== 'candidate' || request.n === null) return;\n",
       },
     ],
@@ -362,8 +358,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  if (isOver) Object.assign(state, { role: 'follower', ballot: null });",
-        replace: '  if (isOver) state.ballot = ctx.nextBallot(n);',
+        find: "  if (isPreempted) Object.assign(state, { role: 'follower', ballot: null });",
+        replace: '  if (isPreempted) state.ballot = ctx.nextBallot(n);',
       },
     ],
   },
@@ -388,9 +384,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  const isMine = state.role === 'candidate' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;\n",
+        find: "  const isOwnBallot = state.role === 'candidate' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;\n",
         replace:
-          "  const isMine = state.role === 'candidate' && state.ballot !== null && (n as { id: string }).id === ctx.id;\n",
+          "  const isOwnBallot = state.role === 'candidate' && state.ballot !== null && (n as { id: string }).id === ctx.id;\n",
       },
     ],
   },
@@ -400,42 +396,26 @@ export const mutants = [
     mistake: 'L14-OLD-BALLOT',
     edits: [
       {
-        find: "({ slot, v: highest.get(slot)?.v ?? { op: 'noop' } })), ctx);",
-        replace: "({ v: { op: 'noop' } as const, ...highest.get(slot), slot })), ctx);",
+        find: "proposals.push({ slot, v: highestVotes.get(slot)?.v ?? { op: 'noop' } });",
+        replace: "proposals.push({ v: { op: 'noop' }, ...highestVotes.get(slot), slot });",
       },
+      { find: 'interface Proposal {', replace: 'interface Proposal {\n  readonly n?: Ballot;' },
       {
-        find: 'proposals: readonly { readonly slot: Slot; readonly v: Command }[], ctx',
-        replace: 'proposals: readonly { readonly slot: Slot; readonly v: Command; readonly n?: Ballot }[], ctx',
-      },
-      {
-        find: '  for (const { slot, v } of proposals) for (const peer of ctx.peers) ctx.send',
-        replace: '  for (const proposal of proposals) for (const peer of ctx.peers) ctx.send',
-      },
-      {
-        find: "{ type: 'accept', n, slot, v });\n}\n\n/**\n * Phase 2 (b)",
-        replace: "{ type: 'accept', n, ...proposal });\n}\n\n/**\n * Phase 2 (b)",
+        find: "for (const { slot, v } of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, slot, v });",
+        replace:
+          "for (const proposal of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, ...proposal });",
       },
     ],
   },
   {
     mistake: 'L14-OLD-BALLOT',
     edits: [
+      { find: "?? { op: 'noop' } });", replace: "?? { op: 'noop' }, n: highestVotes.get(slot)?.n });" },
+      { find: 'interface Proposal {', replace: 'interface Proposal {\n  readonly n?: Ballot | undefined;' },
       {
-        find: "({ slot, v: highest.get(slot)?.v ?? { op: 'noop' } })), ctx);",
-        replace: "({ slot, v: highest.get(slot)?.v ?? { op: 'noop' }, n: highest.get(slot)?.n })), ctx);",
-      },
-      {
-        find: 'proposals: readonly { readonly slot: Slot; readonly v: Command }[], ctx',
+        find: "for (const { slot, v } of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, slot, v });",
         replace:
-          'proposals: readonly { readonly slot: Slot; readonly v: Command; readonly n?: Ballot | undefined }[], ctx',
-      },
-      {
-        find: '  for (const { slot, v } of proposals) for (const peer of ctx.peers) ctx.send',
-        replace: '  for (const { slot, v, n: under = n } of proposals) for (const peer of ctx.peers) ctx.send',
-      },
-      {
-        find: "{ type: 'accept', n, slot, v });\n}\n\n/**\n * Phase 2 (b)",
-        replace: "{ type: 'accept', n: under, slot, v });\n}\n\n/**\n * Phase 2 (b)",
+          "for (const { slot, v, n: ballot = n } of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n: ballot, slot, v });",
       },
     ],
   },
@@ -460,7 +440,7 @@ export const mutants = [
       {
         find: 'slot: Slot, v: Command, ctx: MultiPaxosContext): void {\n  const n = state.ballot as Ballot;',
         replace:
-          'slot: Slot, v: Command, ctx: MultiPaxosContext, told?: Ballot): void {\n  const n = told ?? (state.ballot as Ballot);',
+          'slot: Slot, v: Command, ctx: MultiPaxosContext, reported?: Ballot): void {\n  const n = reported ?? (state.ballot as Ballot);',
       },
     ],
   },
@@ -470,13 +450,14 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "put(state, slot, top ? top.v : { op: 'noop' }, ctx);",
-        replace: "put(state, slot, top ? top.v : { op: 'noop' }, ctx);\n    if (top) state.accepted[slot] = top;",
+        find: "proposeIn(state, slot, highest ? highest.v : { op: 'noop' }, ctx);",
+        replace:
+          "proposeIn(state, slot, highest ? highest.v : { op: 'noop' }, ctx);\n    if (highest) state.accepted[slot] = highest;",
       },
       {
         find: "  for (const peer of Object.keys(state.promises)) ctx.send(peer, { type: 'accept', n, slot, v });",
         replace:
-          "  for (const peer of Object.keys(state.promises)) ctx.send(peer, { type: 'accept', slot, v, ...(state.promises[peer] as SlotVote[]).find((one) => one.slot === slot), n: (state.promises[peer] as SlotVote[]).find((one) => one.slot === slot)?.n ?? n });",
+          "  for (const peer of Object.keys(state.promises)) ctx.send(peer, { type: 'accept', slot, v, ...(state.promises[peer] as SlotVote[]).find((vote) => vote.slot === slot), n: (state.promises[peer] as SlotVote[]).find((vote) => vote.slot === slot)?.n ?? n });",
       },
     ],
   },
@@ -538,7 +519,7 @@ export const mutants = [
     edits: [
       {
         find: '  const newest = known.at(-1)?.seq ?? -Infinity;\n  if (seq <= newest) {',
-        replace: '  if (known.length > REMEMBERED) {',
+        replace: '  if (known.length > RESULTS_KEPT) {',
       },
     ],
   },
@@ -548,8 +529,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  const who = JSON.stringify([command.clientId ?? null]);\n',
-        replace: '  const who = JSON.stringify([command.clientId ?? null, index]);\n',
+        find: '  const key = JSON.stringify([command.clientId ?? null]);\n',
+        replace: '  const key = JSON.stringify([command.clientId ?? null, index]);\n',
       },
     ],
   },
@@ -584,9 +565,9 @@ export const mutants = [
     ],
   },
 
-  // Known by no name.
+  // Bugs without a mistake id.
   {
-    about: 'half of four acceptances choose a value',
+    about: 'treats two of four votes as a majority',
     edits: [
       {
         find: '  if (!isMajority([...voters, from], ctx)) return;',
@@ -595,18 +576,18 @@ export const mutants = [
     ],
   },
   {
-    about: 'a command is proposed under whatever ballot has begun while something was written',
+    about: 'proposes a command after a write, under the ballot that is current by then',
     edits: [
       {
-        find: 'command: Command, ctx: MultiPaxosContext): void {\n  ask(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        find: 'command: Command, ctx: MultiPaxosContext): void {\n  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
         replace:
-          'command: Command, ctx: MultiPaxosContext): Promise<void> {\n  const slot = state.nextSlot++;\n  await ctx.persist();\n  ask(state, [{ slot, v: command }], ctx);',
+          'command: Command, ctx: MultiPaxosContext): Promise<void> {\n  const slot = state.nextSlot++;\n  await ctx.persist();\n  startPhase2(state, [{ slot, v: command }], ctx);',
       },
       { find: 'export function propose(', replace: 'export async function propose(' },
     ],
   },
   {
-    about: 'what is accepted is on disk, and the promise that goes with it is not',
+    about: 'persists a vote without the promise that it implies',
     edits: [
       {
         find: '  onBallot(state, n, ctx);\n  state.accepted[slot] = { n, v };\n  void ctx.persist();\n',
@@ -615,7 +596,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a new ballot is not on disk when others hear of it',
+    about: 'sends prepares before its new ballot is on disk',
     edits: [
       {
         find: '  state.promised = n;\n  state.fromSlot = state.lastApplied + 1;',
@@ -628,7 +609,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'counts a promise after a write, for whatever ballot is under way by then',
+    about: 'counts a promise after a write, towards the ballot that is current by then',
     design: 'slot-by-slot',
     edits: [
       {
@@ -638,7 +619,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes up its ballot after a write, though it has promised a higher one by then',
+    about: 'adopts its ballot after a write, although it has promised a higher ballot by then',
     design: 'one-at-a-time',
     edits: [
       { find: 'export function startPrepare(', replace: 'export async function startPrepare(' },
@@ -646,7 +627,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares the ballot of an accept request before a write, and accepts afterwards',
+    about: 'checks the ballot of an accept request before a write, and accepts after the write',
     design: 'asked-by-rpc',
     edits: [
       {
@@ -656,7 +637,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'keeps the open slots of its earlier ballot, and asks for them again under the new one',
+    about: 'keeps the open slots of its earlier ballot, and resends them under the new ballot',
     edits: [
       { find: '  state.votes = {};\n', replace: '' },
       {
@@ -666,7 +647,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'notes a higher ballot only while it has one of its own',
+    about: 'records a higher ballot only while it has a ballot of its own',
     edits: [
       {
         find: 'if (state.promised === null || ctx.compare(n, state.promised) > 0) state.promised = n;',
@@ -675,12 +656,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'a late copy sets the session back',
+    about: 'lets a late duplicate lower the session’s seq',
     edits: [
       {
-        find: '    return seq === session.seq ?',
+        find: 'if (seq === session.seq)',
         replace:
-          '    state.sessions[key] = { seq, result: session.result } satisfies Session;\n    return seq === session.seq ?',
+          'state.sessions[key] = { seq, result: session.result } satisfies Session;\n    if (seq === session.seq)',
       },
     ],
   },
@@ -704,16 +685,16 @@ export const mutants = [
     ],
   },
   {
-    about: 'asks again for open slots only when a command arrives',
+    about: 'resends accept requests only when a command arrives',
     edits: [
       {
-        find: '  ask(state, [{ slot: state.nextSlot++, v: command }], ctx);',
-        replace: '  askAgain(state, ctx);\n  ask(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        find: '  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        replace: '  resendAccepts(state, ctx);\n  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
       },
       {
         find: 'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {',
         replace:
-          'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {\n  tellFollowers(state, ctx);\n}\n\nfunction askAgain(state: ReplicaState, ctx: MultiPaxosContext): void {',
+          'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {\n  sendWatermark(state, ctx);\n}\n\nfunction resendAccepts(state: ReplicaState, ctx: MultiPaxosContext): void {',
       },
     ],
   },

@@ -1,3 +1,6 @@
+// Runs phase 1 in batches of slots, all under one ballot. If a batch is full or its promises report any vote, the
+// leader prepares the next batch before it proposes a new command. It sends one `decide` per slot.
+
 import type {
   AcceptedSlot,
   AcceptSlot,
@@ -16,12 +19,12 @@ import type {
   SlotVote,
 } from '#harness';
 
-/** So many slots are prepared at once. */
-const BATCH = 10;
+/** The number of slots that one prepare covers. */
+const BATCH_SIZE = 10;
 
-/** What a leader or candidate remembers besides. */
+/** The progress of phase 1 at a candidate or leader. */
 interface Phase1 {
-  /** The batch under way; all before it is prepared. */
+  /** The first slot of the current batch. All earlier slots are prepared. */
   from: Slot;
   isOpen: boolean;
   /** Commands that wait for the next batch. */
@@ -30,10 +33,6 @@ interface Phase1 {
 
 const phase1 = (state: ReplicaState): Phase1 => state.own['phase1'] as Phase1;
 
-/**
- * Another correct design: phase 1 goes batch by batch, all under one ballot; when one is full, or has told of anything, the next is prepared
- * before a command is proposed. Chosen values are told one by one.
- */
 export function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): void {
   const n = ctx.nextBallot(state.promised);
   become(state, 'candidate', n);
@@ -50,26 +49,26 @@ function become(state: ReplicaState, role: ReplicaState['role'], ballot: Ballot 
 
 function beginBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
   const { from } = phase1(state);
-  state.promises = { [ctx.id]: tell(state, from, from + BATCH - 1) };
+  state.promises = { [ctx.id]: votesIn(state, from, from + BATCH_SIZE - 1) };
   void ctx.persist();
-  askForBatch(state, ctx);
+  sendPrepares(state, ctx);
 }
 
-function askForBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
+function sendPrepares(state: ReplicaState, ctx: MultiPaxosContext): void {
   const { from } = phase1(state);
   for (const peer of ctx.peers)
     if (!(peer in state.promises))
-      ctx.send(peer, { type: 'prepare', n: state.ballot as Ballot, fromSlot: from, toSlot: from + BATCH - 1 });
+      ctx.send(peer, { type: 'prepare', n: state.ballot as Ballot, fromSlot: from, toSlot: from + BATCH_SIZE - 1 });
 }
 
-function tell(state: ReplicaState, from: Slot, to: Slot | undefined): SlotVote[] {
+function votesIn(state: ReplicaState, from: Slot, to: Slot | undefined): SlotVote[] {
   const last = to ?? Math.max(0, ...Object.keys(state.accepted).map(Number));
-  const told: SlotVote[] = [];
+  const reported: SlotVote[] = [];
   for (let slot = from; slot <= last; slot++) {
     const vote = state.accepted[slot];
-    if (vote) told.push({ slot, ...vote });
+    if (vote) reported.push({ slot, ...vote });
   }
-  return told;
+  return reported;
 }
 
 export function onPrepare(
@@ -77,12 +76,12 @@ export function onPrepare(
   { n, fromSlot, toSlot }: PrepareSlots,
   ctx: MultiPaxosContext,
 ): PromiseSlots | Nack {
-  if (isRefused(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
+  if (isRejected(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
   void ctx.persist();
-  return { type: 'promise', n, accepted: tell(state, fromSlot, toSlot) };
+  return { type: 'promise', n, accepted: votesIn(state, fromSlot, toSlot) };
 }
 
-function isRefused(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
+function isRejected(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
   onBallot(state, n, ctx);
   return ctx.compare(n, state.promised as Ballot) < 0;
 }
@@ -92,40 +91,40 @@ export function onPromise(
   { from, request, reply }: From<PrepareSlots, PromiseSlots>,
   ctx: MultiPaxosContext,
 ): void {
-  if (!isMine(state, request.n, ctx)) return;
+  if (!isOwnBallot(state, request.n, ctx)) return;
   const batch = phase1(state);
   if (!batch.isOpen || request.fromSlot !== batch.from) return;
   state.promises[from] = reply.accepted;
-  const told = Object.values(state.promises) as (readonly SlotVote[])[];
-  if (told.length * 2 <= ctx.peers.length + 1) return;
+  const reported = Object.values(state.promises) as (readonly SlotVote[])[];
+  if (reported.length * 2 <= ctx.peers.length + 1) return;
   batch.isOpen = false;
   if (state.role === 'candidate') {
     become(state, 'leader', state.ballot);
     state.votes = {};
     state.nextSlot = state.fromSlot;
   }
-  settleBatch(state, told.flat(), ctx);
+  settleBatch(state, reported.flat(), ctx);
 }
 
-const isMine = ({ role, ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+const isOwnBallot = ({ role, ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
   role !== 'follower' && ballot !== null && ctx.compare(ballot, n) === 0;
 
-function settleBatch(state: ReplicaState, told: readonly SlotVote[], ctx: MultiPaxosContext): void {
-  const last = Math.max(...told.map(({ slot }) => slot));
+function settleBatch(state: ReplicaState, reported: readonly SlotVote[], ctx: MultiPaxosContext): void {
+  const last = Math.max(...reported.map(({ slot }) => slot));
   while (state.nextSlot <= last) {
     const slot = state.nextSlot++;
-    const here = told.filter((vote) => vote.slot === slot);
-    const best = here.find((one) => here.every((other) => ctx.compare(one.n, other.n) >= 0));
+    const slotVotes = reported.filter((vote) => vote.slot === slot);
+    const best = slotVotes.find((vote) => slotVotes.every((other) => ctx.compare(vote.n, other.n) >= 0));
     proposeIn(state, slot, best?.v ?? { op: 'noop' }, ctx);
   }
-  // Whoever has accepted something here may have gone on behind this batch: commands wait until that is known.
-  if (told.length > 0) return nextBatch(state, ctx);
+  // An earlier leader reached this batch and may have used later slots too, so new commands must wait.
+  if (reported.length > 0) return nextBatch(state, ctx);
   drain(state, ctx);
 }
 
 function nextBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
   const batch = phase1(state);
-  batch.from += BATCH;
+  batch.from += BATCH_SIZE;
   batch.isOpen = true;
   beginBatch(state, ctx);
 }
@@ -133,7 +132,7 @@ function nextBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
 function drain(state: ReplicaState, ctx: MultiPaxosContext): void {
   const batch = phase1(state);
   while (!batch.isOpen && batch.queue.length > 0) {
-    if (state.nextSlot >= batch.from + BATCH) return nextBatch(state, ctx);
+    if (state.nextSlot >= batch.from + BATCH_SIZE) return nextBatch(state, ctx);
     proposeIn(state, state.nextSlot++, batch.queue.shift() as Command, ctx);
   }
 }
@@ -152,7 +151,7 @@ function proposeIn(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosC
 }
 
 export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): AcceptedSlot | Nack {
-  if (isRefused(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
+  if (isRejected(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
   state.accepted[slot] = { n, v };
   void ctx.persist();
   return { type: 'accepted', n, slot };
@@ -164,7 +163,7 @@ export function onAccepted(
   ctx: MultiPaxosContext,
 ): void {
   const voters = state.votes[slot] as NodeId[] | undefined;
-  if (state.role !== 'leader' || !isMine(state, n, ctx) || voters === undefined || voters.includes(from)) return;
+  if (state.role !== 'leader' || !isOwnBallot(state, n, ctx) || voters === undefined || voters.includes(from)) return;
   voters.push(from);
   if (voters.length * 2 <= ctx.peers.length + 1) return;
   for (const to of ctx.peers) ctx.send(to, { type: 'decide', n, slot, v });
@@ -182,26 +181,26 @@ export function learn(
   ctx: MultiPaxosContext,
 ): void {
   state.chosen[slot] = v;
-  const due = state.lastApplied + 1;
-  const command = state.chosen[due];
+  const nextToApply = state.lastApplied + 1;
+  const command = state.chosen[nextToApply];
   if (command === undefined) return;
-  const result = apply(state, due, command, ctx);
-  state.lastApplied = due;
-  ctx.apply(due, command, result);
-  const next = state.chosen[due + 1];
-  if (next) learn(state, { slot: due + 1, v: next }, ctx);
+  const result = executeOnce(state, nextToApply, command, ctx);
+  state.lastApplied = nextToApply;
+  ctx.apply(nextToApply, command, result);
+  const next = state.chosen[nextToApply + 1];
+  if (next) learn(state, { slot: nextToApply + 1, v: next }, ctx);
 }
 
-function apply(state: ReplicaState, index: Slot, command: Command, ctx: MultiPaxosContext): ApplyResult {
-  const who = JSON.stringify([command.clientId ?? null]);
+function executeOnce(state: ReplicaState, index: Slot, command: Command, ctx: MultiPaxosContext): ApplyResult {
+  const key = JSON.stringify([command.clientId ?? null]);
   const seq = command.seq ?? null;
-  const before = state.sessions[who] as { readonly seq: number; readonly result: ApplyResult } | undefined;
-  if (seq !== null && before && before.seq >= seq) {
+  const session = state.sessions[key] as { readonly seq: number; readonly result: ApplyResult } | undefined;
+  if (seq !== null && session && session.seq >= seq) {
     ctx.execute(state.machine, { index, command: { op: 'noop' } });
-    return before.seq > seq ? { ok: false, error: 'superseded' } : before.result;
+    return session.seq > seq ? { ok: false, error: 'superseded' } : session.result;
   }
   const result = ctx.execute(state.machine, { index, command });
-  if (seq !== null) state.sessions[who] = { seq, result };
+  if (seq !== null) state.sessions[key] = { seq, result };
   return result;
 }
 
@@ -211,7 +210,7 @@ export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext)
 }
 
 export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
-  if (phase1(state).isOpen) askForBatch(state, ctx);
+  if (phase1(state).isOpen) sendPrepares(state, ctx);
   for (const [key, voters] of Object.entries(state.votes) as unknown as [string, NodeId[]][]) {
     const slot = Number(key);
     const vote = state.accepted[slot];

@@ -1,3 +1,7 @@
+// Sends one `decide` per slot as soon as the slot is chosen. Acceptors stay silent instead of sending nacks, and
+// handlers await their writes. The leader writes its own vote in parallel with the accept requests, and counts that
+// vote once it is on disk.
+
 import type {
   AcceptedSlot,
   AcceptSlot,
@@ -15,12 +19,8 @@ import type {
   SlotVote,
 } from '#harness';
 
-/**
- * Another correct design: each chosen value is told by itself, acceptors that refuse stay silent, handlers wait for their
- * writes, and a leader writes while the others are asked: its own vote counts when it is on disk.
- */
 export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): Promise<void> {
-  const n = ctx.nextBallot(highestHeard(state));
+  const n = ctx.nextBallot(highestSeen(state));
   Object.assign(state, { role: 'candidate', ballot: n, promised: n, fromSlot: firstOpen(state), promises: {} });
   await ctx.persist();
   if (!isCurrent(state, n, ctx)) return;
@@ -28,7 +28,7 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
   for (const peer of ctx.peers) ctx.send(peer, { type: 'prepare', n, fromSlot: state.fromSlot });
 }
 
-const highestHeard = (state: ReplicaState): Ballot | null =>
+const highestSeen = (state: ReplicaState): Ballot | null =>
   (state.own['heard'] as Ballot | undefined) ?? state.promised;
 
 function firstOpen({ chosen }: ReplicaState): Slot {
@@ -51,14 +51,14 @@ export async function onPrepare(
   { n, fromSlot, toSlot }: PrepareSlots,
   ctx: MultiPaxosContext,
 ): Promise<PromiseSlots | undefined> {
-  if (!mayAnswer(state, n, ctx)) return undefined;
+  if (!tryPromise(state, n, ctx)) return undefined;
   const accepted = openVotes(state, fromSlot, toSlot);
   await ctx.persist();
   return { type: 'promise', n, accepted };
 }
 
-/** From the first thing that it does for a ballot on, an acceptor has promised it. */
-function mayAnswer(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
+/** Promises `n` unless a higher ballot is promised. Returns whether the acceptor may handle the request. */
+function tryPromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
   const order = state.promised === null ? 1 : ctx.compare(n, state.promised);
   if (order > 0) state.promised = n;
   onBallot(state, n, ctx);
@@ -77,30 +77,30 @@ export function onPromise(
   if (2 * quorum.length <= ctx.peers.length + 1) return undefined;
   state.role = 'leader';
   state.votes = {};
-  const told = quorum.flat();
-  const last = told.reduce((max, { slot }) => Math.max(max, slot), state.fromSlot - 1);
+  const reported = quorum.flat();
+  const last = reported.reduce((max, { slot }) => Math.max(max, slot), state.fromSlot - 1);
   state.nextSlot = last + 1;
-  const asked: Promise<void>[] = [];
+  const pending: Promise<void>[] = [];
   for (let slot = state.fromSlot; slot <= last; slot++) {
-    const [best] = told.filter((vote) => vote.slot === slot).sort((one, other) => ctx.compare(other.n, one.n));
-    asked.push(ask(state, slot, best ? best.v : { op: 'noop' }, ctx));
+    const [best] = reported.filter((vote) => vote.slot === slot).sort((a, b) => ctx.compare(b.n, a.n));
+    pending.push(proposeIn(state, slot, best ? best.v : { op: 'noop' }, ctx));
   }
-  return Promise.all(asked).then(() => undefined);
+  return Promise.all(pending).then(() => undefined);
 }
 
 export function propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): Promise<void> {
   const slot = state.nextSlot;
   state.nextSlot = slot + 1;
-  return ask(state, slot, command, ctx);
+  return proposeIn(state, slot, command, ctx);
 }
 
-async function ask(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): Promise<void> {
+async function proposeIn(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): Promise<void> {
   const n = state.ballot as Ballot;
   state.accepted[slot] = { n, v };
   state.votes[slot] = {};
   for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, slot, v });
   await ctx.persist();
-  count(state, ctx.id, { n, slot, v }, ctx);
+  countVote(state, ctx.id, { n, slot, v }, ctx);
 }
 
 export async function onAccept(
@@ -108,7 +108,7 @@ export async function onAccept(
   { n, slot, v }: AcceptSlot,
   ctx: MultiPaxosContext,
 ): Promise<AcceptedSlot | undefined> {
-  if (!mayAnswer(state, n, ctx)) return undefined;
+  if (!tryPromise(state, n, ctx)) return undefined;
   state.accepted[slot] = { n, v };
   await ctx.persist();
   return { type: 'accepted', n, slot };
@@ -119,10 +119,10 @@ export function onAccepted(
   { from, request }: From<AcceptSlot, AcceptedSlot>,
   ctx: MultiPaxosContext,
 ): void {
-  count(state, from, request, ctx);
+  countVote(state, from, request, ctx);
 }
 
-function count(
+function countVote(
   state: ReplicaState,
   from: NodeId,
   { n, slot, v }: Omit<AcceptSlot, 'type'>,
@@ -150,13 +150,13 @@ export function learn(
   while (state.lastApplied + 1 in state.chosen) {
     const next = state.lastApplied + 1;
     const command = state.chosen[next] as Command;
-    const result = resultOf(state, next, command, ctx);
+    const result = executeOnce(state, next, command, ctx);
     state.lastApplied = next;
     ctx.apply(next, command, result);
   }
 }
 
-function resultOf(state: ReplicaState, index: Slot, command: Command, ctx: MultiPaxosContext): ApplyResult {
+function executeOnce(state: ReplicaState, index: Slot, command: Command, ctx: MultiPaxosContext): ApplyResult {
   const { clientId, seq = 0 } = command;
   if (clientId === undefined) return ctx.execute(state.machine, { index, command });
   const last = state.sessions[`of ${clientId}`] as { readonly seq: number; readonly result: ApplyResult } | undefined;
@@ -167,10 +167,10 @@ function resultOf(state: ReplicaState, index: Slot, command: Command, ctx: Multi
   return result;
 }
 
-/** Whoever was refused or deposed waits longer than the others before it tries again. */
+/** A preempted server waits longer than the others before it starts another ballot. */
 export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): void {
-  const heard = highestHeard(state);
-  if (heard === null || ctx.compare(heard, n) < 0) state.own['heard'] = n;
+  const seen = highestSeen(state);
+  if (seen === null || ctx.compare(seen, n) < 0) state.own['heard'] = n;
   if (state.ballot === null || ctx.compare(state.ballot, n) >= 0) return;
   Object.assign(state, { role: 'follower', ballot: null, promises: {}, votes: {} });
   ctx.setTimer('election', 250 + Math.floor(ctx.random() * 150));

@@ -1,3 +1,7 @@
+// Retries each accept request in its own RPC loop, so onHeartbeat does nothing. It stores a result for every request,
+// as in Paxos Made Moderately Complex §2, so requests may execute out of `seq` order. The leader replies at once to a
+// retry of an executed request.
+
 import type {
   AcceptedSlot,
   AcceptSlot,
@@ -18,11 +22,11 @@ import type {
 
 const majority = (ctx: MultiPaxosContext): number => Math.floor((ctx.peers.length + 1) / 2) + 1;
 
-function highest(state: ReplicaState, ctx: MultiPaxosContext): Ballot | null {
-  const heard = (state.own['heard'] ?? null) as Ballot | null;
-  if (heard === null) return state.promised;
-  if (state.promised === null) return heard;
-  return ctx.compare(heard, state.promised) > 0 ? heard : state.promised;
+function highestSeen(state: ReplicaState, ctx: MultiPaxosContext): Ballot | null {
+  const seen = (state.own['heard'] ?? null) as Ballot | null;
+  if (seen === null) return state.promised;
+  if (state.promised === null) return seen;
+  return ctx.compare(seen, state.promised) > 0 ? seen : state.promised;
 }
 
 function firstUnknown(state: ReplicaState): Slot {
@@ -31,22 +35,17 @@ function firstUnknown(state: ReplicaState): Slot {
   return slot;
 }
 
-function told(state: ReplicaState, from: Slot, to = Infinity): SlotVote[] {
+function votesIn(state: ReplicaState, from: Slot, to = Infinity): SlotVote[] {
   return Object.entries(state.accepted)
     .map(([slot, vote]) => ({ slot: Number(slot), n: vote.n, v: vote.v }))
     .filter(({ slot }) => slot >= from && slot <= to);
 }
 
-const stillLeads = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+const isLeaderOf = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
   state.role === 'leader' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;
 
-/**
- * Another correct design: each slot asks each acceptor by itself until it has an answer, and the heartbeat has nothing to do.
- * Every request is remembered by itself, as Paxos Made Moderately Complex §2 has it, so that an earlier one may come later; and
- * who asks again for what was executed is answered at once.
- */
 export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): Promise<void> {
-  const n = ctx.nextBallot(highest(state, ctx));
+  const n = ctx.nextBallot(highestSeen(state, ctx));
   state.role = 'candidate';
   state.ballot = n;
   state.promised = n;
@@ -54,10 +53,10 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
   state.promises = {};
   state.votes = {};
   const request: PrepareSlots = { type: 'prepare', n, fromSlot: state.fromSlot };
-  const mine = told(state, state.fromSlot);
+  const ownVotes = votesIn(state, state.fromSlot);
   await ctx.persist();
   await Promise.all([
-    onPromise(state, { from: ctx.id, request, reply: { type: 'promise', n, accepted: mine } }, ctx),
+    onPromise(state, { from: ctx.id, request, reply: { type: 'promise', n, accepted: ownVotes } }, ctx),
     ...ctx.peers.map(async (peer) => {
       const reply = (await ctx.rpc(peer, request).catch(() => undefined)) as PromiseSlots | Nack | undefined;
       if (reply?.type === 'promise') await onPromise(state, { from: peer, request, reply }, ctx);
@@ -75,7 +74,7 @@ export async function onPrepare(
     return { type: 'nack', n, promised: state.promised };
   onBallot(state, n, ctx);
   state.promised = n;
-  const accepted = told(state, fromSlot, toSlot);
+  const accepted = votesIn(state, fromSlot, toSlot);
   await ctx.persist();
   return { type: 'promise', n, accepted };
 }
@@ -99,7 +98,7 @@ export async function onPromise(
   state.nextSlot = last + 1;
   const open: Promise<void>[] = [];
   for (let slot = state.fromSlot; slot <= last; slot++) {
-    if (state.chosen[slot] === undefined) open.push(drive(state, slot, best.get(slot)?.v ?? { op: 'noop' }, ctx));
+    if (state.chosen[slot] === undefined) open.push(proposeIn(state, slot, best.get(slot)?.v ?? { op: 'noop' }, ctx));
   }
   await Promise.all(open);
 }
@@ -107,7 +106,7 @@ export async function onPromise(
 export async function propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): Promise<void> {
   const known = resultOf(state, command);
   if (known !== undefined) return ctx.reply(known);
-  await drive(state, state.nextSlot++, command, ctx);
+  await proposeIn(state, state.nextSlot++, command, ctx);
 }
 
 const requestOf = ({ clientId, seq }: Command): string | undefined =>
@@ -118,21 +117,26 @@ function resultOf({ sessions }: ReplicaState, command: Command): ApplyResult | u
   return request === undefined ? undefined : (sessions[request] as ApplyResult | undefined);
 }
 
-async function drive(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): Promise<void> {
+async function proposeIn(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): Promise<void> {
   const n = state.ballot as Ballot;
   const request: AcceptSlot = { type: 'accept', n, slot, v };
   state.accepted[slot] = { n, v };
   state.votes[slot] = [];
-  const onDisk = ctx.persist();
+  const persisted = ctx.persist();
   await Promise.all([
-    onDisk.then(() => onAccepted(state, { from: ctx.id, request, reply: { type: 'accepted', n, slot } }, ctx)),
-    ...ctx.peers.map((peer) => ask(state, peer, request, ctx)),
+    persisted.then(() => onAccepted(state, { from: ctx.id, request, reply: { type: 'accepted', n, slot } }, ctx)),
+    ...ctx.peers.map((peer) => requestVote(state, peer, request, ctx)),
   ]);
 }
 
-/** Until this peer has answered, or the value is chosen, or somebody else leads. */
-async function ask(state: ReplicaState, peer: NodeId, request: AcceptSlot, ctx: MultiPaxosContext): Promise<void> {
-  while (stillLeads(state, request.n, ctx) && state.chosen[request.slot] === undefined) {
+/** Retries until the peer replies, the slot is chosen, or this server steps down. */
+async function requestVote(
+  state: ReplicaState,
+  peer: NodeId,
+  request: AcceptSlot,
+  ctx: MultiPaxosContext,
+): Promise<void> {
+  while (isLeaderOf(state, request.n, ctx) && state.chosen[request.slot] === undefined) {
     const reply = (await ctx.rpc(peer, request, 100).catch(() => undefined)) as AcceptedSlot | Nack | undefined;
     if (reply?.type === 'nack') return onBallot(state, reply.promised, ctx);
     if (reply?.type === 'accepted') return onAccepted(state, { from: peer, request, reply }, ctx);
@@ -158,7 +162,7 @@ export function onAccepted(
   { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
   ctx: MultiPaxosContext,
 ): void {
-  if (!stillLeads(state, n, ctx) || state.chosen[slot] !== undefined) return;
+  if (!isLeaderOf(state, n, ctx) || state.chosen[slot] !== undefined) return;
   const votes = new Set((state.votes[slot] ?? []) as NodeId[]).add(from);
   state.votes[slot] = [...votes];
   if (votes.size < majority(ctx)) return;
@@ -189,8 +193,8 @@ export function learn(
 }
 
 export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): void {
-  const top = highest(state, ctx);
-  if (top === null || ctx.compare(n, top) > 0) state.own['heard'] = n;
+  const highest = highestSeen(state, ctx);
+  if (highest === null || ctx.compare(n, highest) > 0) state.own['heard'] = n;
   if (state.ballot !== null && ctx.compare(n, state.ballot) > 0) {
     state.role = 'follower';
     state.ballot = null;
@@ -198,5 +202,5 @@ export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext)
 }
 
 export function onHeartbeat(): void {
-  // Each slot asks again by itself, and whoever lags behind catches up.
+  // Nothing to do: each slot retries its own requests, and followers fetch the values that they missed.
 }

@@ -1,3 +1,7 @@
+// Sends accept requests first to the peers that promised, and to all peers only with the next heartbeat. The leader
+// sends no `decide` messages, so followers fetch the chosen values. A candidate retries sooner than the default
+// timeout.
+
 import type {
   AcceptedSlot,
   AcceptSlot,
@@ -16,18 +20,14 @@ import type {
   SlotVote,
 } from '#harness';
 
-/** What a leader has asked for in a slot, and who has accepted. */
+/** The value that the leader proposed in a slot, and the peers that accepted it. */
 interface Pending {
   readonly v: Command;
   readonly by: NodeId[];
 }
 
-/**
- * Another correct design: those who have promised are asked first, and everybody only with the next heartbeat. Followers are
- * told nothing of chosen values: they catch up. A candidate that has not won soon tries again, sooner than the timer has it.
- */
 export function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): void {
-  state.ballot = ctx.nextBallot(above(state.promised, (state.own['seen'] as Ballot | undefined) ?? null, ctx));
+  state.ballot = ctx.nextBallot(maxBallot(state.promised, (state.own['seen'] as Ballot | undefined) ?? null, ctx));
   state.promised = state.ballot;
   state.role = 'candidate';
   state.fromSlot = 1;
@@ -38,7 +38,7 @@ export function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): void 
   ctx.setTimer('election', 70 + Math.floor(ctx.random() * 100));
 }
 
-function above(a: Ballot | null, b: Ballot | null, ctx: MultiPaxosContext): Ballot | null {
+function maxBallot(a: Ballot | null, b: Ballot | null, ctx: MultiPaxosContext): Ballot | null {
   if (a === null || b === null) return a ?? b;
   return ctx.compare(a, b) > 0 ? a : b;
 }
@@ -64,37 +64,37 @@ export function onPromise(
   { from, request: { n }, reply }: From<PrepareSlots, PromiseSlots>,
   ctx: MultiPaxosContext,
 ): void {
-  if (state.role !== 'candidate' || !isUnderWay(state, n, ctx)) return;
+  if (state.role !== 'candidate' || !isOwnBallot(state, n, ctx)) return;
   state.promises[from] = reply.accepted;
   const others = Object.values(state.promises) as (readonly SlotVote[])[];
-  if (others.length < needed(ctx)) return;
+  if (others.length < peersNeeded(ctx)) return;
   state.role = 'leader';
   state.votes = {};
   const open = [...others.flat(), ...votesOf(state)].filter(({ slot }) => slot >= state.fromSlot);
   state.nextSlot = open.reduce((next, { slot }) => Math.max(next, slot + 1), state.fromSlot);
   for (let slot = state.fromSlot; slot < state.nextSlot; slot++) {
-    const top = open
+    const highest = open
       .filter((vote) => vote.slot === slot)
       .reduce<SlotVote | undefined>(
         (best, vote) => (best && ctx.compare(best.n, vote.n) >= 0 ? best : vote),
         undefined,
       );
-    put(state, slot, top ? top.v : { op: 'noop' }, ctx);
+    proposeIn(state, slot, highest ? highest.v : { op: 'noop' }, ctx);
   }
 }
 
-const isUnderWay = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+const isOwnBallot = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
   state.ballot !== null && ctx.compare(state.ballot, n) === 0;
 
-/** So many others make a majority together with this server. */
-const needed = ({ peers }: MultiPaxosContext): number => Math.floor((peers.length + 1) / 2);
+/** The number of peers that form a majority together with this server. */
+const peersNeeded = ({ peers }: MultiPaxosContext): number => Math.floor((peers.length + 1) / 2);
 
 export function propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): void {
-  put(state, state.nextSlot, command, ctx);
+  proposeIn(state, state.nextSlot, command, ctx);
   state.nextSlot += 1;
 }
 
-function put(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): void {
+function proposeIn(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext): void {
   const n = state.ballot as Ballot;
   state.accepted[slot] = { n, v };
   state.votes[slot] = { v, by: [] } satisfies Pending;
@@ -118,12 +118,12 @@ export function onAccepted(
   ctx: MultiPaxosContext,
 ): void {
   const pending = state.votes[slot] as Pending | undefined;
-  if (state.role !== 'leader' || !isUnderWay(state, n, ctx) || !pending || pending.by.includes(from)) return;
+  if (state.role !== 'leader' || !isOwnBallot(state, n, ctx) || !pending || pending.by.includes(from)) return;
   pending.by.push(from);
-  if (pending.by.length === needed(ctx)) learn(state, { slot, v: pending.v }, ctx);
+  if (pending.by.length === peersNeeded(ctx)) learn(state, { slot, v: pending.v }, ctx);
 }
 
-/** Nobody sends these here; a leader of another design might. */
+/** This design sends no `decide` messages, but a leader of another design might. */
 export function onDecide(state: ReplicaState, { n }: Decide, ctx: MultiPaxosContext): void {
   onBallot(state, n, ctx);
 }
@@ -138,12 +138,12 @@ export function learn(
     const command = state.chosen[state.lastApplied + 1];
     if (!command) return;
     state.lastApplied += 1;
-    const result = outcome(state, command, ctx);
+    const result = executeOnce(state, command, ctx);
     ctx.apply(state.lastApplied, command, result);
   }
 }
 
-function outcome(state: ReplicaState, command: Command, ctx: MultiPaxosContext): ApplyResult {
+function executeOnce(state: ReplicaState, command: Command, ctx: MultiPaxosContext): ApplyResult {
   const index = state.lastApplied;
   const key = command.clientId === undefined ? undefined : `c:${command.clientId}`;
   const last = key === undefined ? undefined : (state.sessions[key] as readonly [number, ApplyResult] | undefined);
@@ -157,7 +157,7 @@ function outcome(state: ReplicaState, command: Command, ctx: MultiPaxosContext):
 }
 
 export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): void {
-  state.own['seen'] = above((state.own['seen'] as Ballot | undefined) ?? null, n, ctx);
+  state.own['seen'] = maxBallot((state.own['seen'] as Ballot | undefined) ?? null, n, ctx);
   if (state.ballot === null || ctx.compare(state.ballot, n) >= 0) return;
   state.ballot = null;
   state.role = 'follower';
@@ -165,7 +165,7 @@ export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext)
 
 export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   for (const [key, pending] of Object.entries(state.votes) as unknown as [string, Pending][]) {
-    if (pending.by.length >= needed(ctx)) continue;
+    if (pending.by.length >= peersNeeded(ctx)) continue;
     for (const peer of ctx.peers)
       if (!pending.by.includes(peer))
         ctx.send(peer, { type: 'accept', n: state.ballot as Ballot, slot: Number(key), v: pending.v });
