@@ -1,3 +1,11 @@
+// Reference solution for task 15: Raft versus Multi-Paxos.
+//
+// Two adapters translate each stack's messages into a common form, so that the same code measures both. Every number is
+// counted in a trace, never taken from a formula. A claim holds only if it holds for every seed.
+//
+// Lesson steps: 1 kindOf; 2 entriesIn, attemptIn; 3 measure, measureSteadyPhase; 4 measureLeaderChange;
+// 5 runComparison, reportOf; 6 proxiesOf, claimOf.
+
 import {
   metricNames,
   stacks,
@@ -8,6 +16,7 @@ import {
   type Lab,
   type LabEvent,
   type Measures,
+  type MessageKind,
   type MetricName,
   type Plain,
   type ProxyMetric,
@@ -20,11 +29,16 @@ import {
   type StackReport,
 } from '#harness';
 
-/** Fields of a message, whatever they are. */
+/** An object whose fields are not typed, such as a message in a trace. */
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The request that a message is, or that it answers. */
+/** Returns the request that a reply belongs to, or else the message itself. A reply has the kind of its request. */
 const requestIn = ({ message, request }: Sent): Fields => (request ?? message) as Fields;
+
+interface RaftEntry {
+  readonly term: number;
+  readonly command: Plain;
+}
 
 /**
  * What Raft's messages are for, and what they carry: RequestVote, AppendEntries, InstallSnapshot, and the replies
@@ -42,8 +56,9 @@ export const raft: ReplicatedLog = {
   entriesIn({ message, request }: Sent): readonly Carried[] {
     const { type, entries, prevLogIndex } = message as Fields;
     if (request || type !== 'AppendEntries') return [];
-    return (entries as readonly { readonly term: number; readonly command: Plain }[]).map(({ term, command }, i) => ({
-      at: (prevLogIndex as number) + 1 + i,
+    const firstIndex = (prevLogIndex as number) + 1;
+    return (entries as readonly RaftEntry[]).map(({ term, command }, i) => ({
+      at: firstIndex + i,
       stamp: term,
       command,
     }));
@@ -52,12 +67,13 @@ export const raft: ReplicatedLog = {
   /** The term of a RequestVote, unless it is only a pre-vote (`preVote`). */
   attemptIn({ message, request }: Sent) {
     const { type, term, preVote } = message as Fields;
+    // A pre-vote only asks whether the sender could win, so it starts no election.
     return !request && type === 'RequestVote' && preVote !== true ? (term as number) : undefined;
   },
 };
 
-/** An entry as Multi-Paxos's messages have it; `known` doesn't tell its ballot. */
-interface AtSlot {
+/** An entry in a Multi-Paxos message. The entries in a `known` reply have no ballot. */
+interface SlotEntry {
   readonly slot: number;
   readonly n?: Plain;
   readonly v: Plain;
@@ -77,10 +93,7 @@ export const multiPaxos: ReplicatedLog = {
 
   /** An accept has one, and so has a decide with a slot; a promise and a `known` may have any number. */
   entriesIn({ message }: Sent): readonly Carried[] {
-    const { type, slot, accepted, values } = message as Fields;
-    const isOne = (type === 'accept' || type === 'decide') && slot !== undefined;
-    const entries = isOne ? [message] : type === 'promise' ? accepted : type === 'known' ? values : [];
-    return (entries as readonly AtSlot[]).map(({ slot: at, n = null, v }) => ({ at, stamp: n, command: v }));
+    return slotEntriesIn(message as Fields).map(({ slot, n, v }) => ({ at: slot, stamp: n ?? null, command: v }));
   },
 
   /** The ballot of a prepare. */
@@ -90,95 +103,141 @@ export const multiPaxos: ReplicatedLog = {
   },
 };
 
-const readers: Readonly<Record<Stack, ReplicatedLog>> = { raft, 'multi-paxos': multiPaxos };
+/** Returns the entries in a Multi-Paxos message, in that protocol's own format. */
+function slotEntriesIn(message: Fields): readonly SlotEntry[] {
+  const { type, slot, n, v, accepted, values } = message;
+  if (type === 'promise') return accepted as readonly SlotEntry[];
+  if (type === 'known') return values as readonly SlotEntry[];
+  // A `decide` without a slot is a watermark, which carries no entry.
+  if ((type === 'accept' || type === 'decide') && slot !== undefined) return [{ slot, n, v } as SlotEntry];
+  return [];
+}
+
+const adapters: Readonly<Record<Stack, ReplicatedLog>> = { raft, 'multi-paxos': multiPaxos };
 
 /** The numbers of one run, as the contract defines them. A pure function. */
 export function measure(trace: RunTrace): Measures {
-  const { events, roundTripMs, spec } = trace;
-  const log = readers[spec.stack];
-  const isOf = (kind: string) => (sent: Sent) => log.kindOf(sent) === kind;
+  const adapter = adapters[trace.spec.stack];
+  return { steady: measureSteadyPhase(trace, adapter), change: measureLeaderChange(trace, adapter) };
+}
 
-  // The steady stretch.
-  const deafened = events.findIndex(({ kind }) => kind === 'deafened');
-  const steady = events.slice(
-    events.findIndex(({ kind }) => kind === 'asked'),
-    deafened,
-  );
-  const committed = committedIn(steady);
+/** Measures the events from the first `asked` to `deafened`. */
+function measureSteadyPhase(trace: RunTrace, adapter: ReplicatedLog): Measures['steady'] {
+  // Select events by position, not by time, because several events can share a millisecond.
+  const start = trace.events.findIndex(({ kind }) => kind === 'asked');
+  const end = trace.events.findIndex(({ kind }) => kind === 'deafened');
+  const phase = trace.events.slice(start, end);
+
+  const committed = committedIn(phase);
   const commands = sum(committed.map((entry) => entry.commands));
-  const replication = sentIn(steady).filter(isOf('replication'));
-
-  // The change.
-  const crashed = events.findIndex(({ kind }) => kind === 'crashed');
-  const before = events.slice(0, crashed);
-  const after = events.slice(crashed);
-  const newEntries = new Set(after.flatMap((event) => (event.kind === 'asked' ? [event.entry] : [])));
-  const end = after.findIndex((event) => event.kind === 'answered' && event.ok && newEntries.has(event.entry));
-  const change = after.slice(0, end + 1);
-  const messages = sentIn(change).filter((sent) => log.kindOf(sent) !== 'heartbeat');
-  const carried = messages.flatMap((sent) => log.entriesIn(sent));
-  const attempts = messages.flatMap((sent) => {
-    const attempt = log.attemptIn(sent);
-    return attempt === undefined ? [] : [textOf([sent.from, attempt])];
-  });
-
+  // Count heartbeats separately. Otherwise, an idle cluster would seem to have expensive commands.
+  const replication = messagesOfKind('replication', phase, adapter);
+  const heartbeats = messagesOfKind('heartbeat', phase, adapter);
   return {
-    steady: {
-      messagesPerCommand: replication.length / commands,
-      bytesPerCommand: sum(replication.map(({ bytes }) => bytes)) / commands,
-      heartbeatsPerCommand: sentIn(steady).filter(isOf('heartbeat')).length / commands,
-      roundTripsToCommit: sum(committed.map((entry) => entry.tookMs / roundTripMs)) / committed.length,
-    },
-    change: {
-      uncommitted: before.filter(({ kind }) => kind === 'asked').length - committedIn(before).length,
-      messages: messages.length,
-      entriesCarried: carried.length,
-      entriesInElections: sum(messages.filter(isOf('election')).map((sent) => log.entriesIn(sent).length)),
-      entriesRestamped: restamped(
-        sentIn(before).flatMap((sent) => log.entriesIn(sent)),
-        carried,
-      ),
-      electionsTried: new Set(attempts).size,
-      msToNewCommit: (change.at(-1)?.at ?? 0) - (change[0]?.at ?? 0),
-    },
+    messagesPerCommand: replication.length / commands,
+    bytesPerCommand: sum(replication.map(({ bytes }) => bytes)) / commands,
+    heartbeatsPerCommand: heartbeats.length / commands,
+    roundTripsToCommit: sum(committed.map((entry) => entry.tookMs / trace.roundTripMs)) / committed.length,
+  };
+}
+
+/** Measures the events from `crashed` to the first commit of an entry that was submitted after the crash. */
+function measureLeaderChange(trace: RunTrace, adapter: ReplicatedLog): Measures['change'] {
+  const crash = trace.events.findIndex(({ kind }) => kind === 'crashed');
+  const beforeCrash = trace.events.slice(0, crash);
+  const fromCrash = trace.events.slice(crash);
+  // The phase doesn't end with the election, because the new leader may still have to finish old entries. Stopping
+  // there would hide the accept requests that Multi-Paxos sends for them (Paxos Made Simple §3).
+  const newEntries = new Set(askedIn(fromCrash).map(({ entry }) => entry));
+  const end = fromCrash.findIndex((event) => event.kind === 'answered' && event.ok && newEntries.has(event.entry));
+  const phase = fromCrash.slice(0, end + 1);
+
+  const messages = sentIn(phase).filter((sent) => adapter.kindOf(sent) !== 'heartbeat');
+  const carried = carriedBy(messages, adapter);
+  return {
+    uncommitted: askedIn(beforeCrash).length - committedIn(beforeCrash).length,
+    messages: messages.length,
+    entriesCarried: carried.length,
+    entriesInElections: carriedBy(messagesOfKind('election', phase, adapter), adapter).length,
+    entriesRestamped: countRestamped(carriedBy(sentIn(beforeCrash), adapter), carried),
+    electionsTried: countElections(messages, adapter),
+    msToNewCommit: (phase.at(-1)?.at ?? 0) - (phase[0]?.at ?? 0),
   };
 }
 
 const sentIn = (events: readonly LabEvent[]): readonly Sent[] => events.filter((event) => event.kind === 'sent');
+const askedIn = (events: readonly LabEvent[]) => events.filter((event) => event.kind === 'asked');
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
-/** Equal data may have its fields in another order when it comes from another server. */
-const textOf = (value: unknown): string =>
-  JSON.stringify(value, (_, inner: unknown) => (isPlainObject(inner) ? sorted(inner) : inner));
-const sorted = (fields: Fields): Fields =>
+
+/** Returns the messages of one kind that were sent in these events, including replies, repeats and lost messages. */
+function messagesOfKind(kind: MessageKind, events: readonly LabEvent[], adapter: ReplicatedLog): readonly Sent[] {
+  return sentIn(events).filter((sent) => adapter.kindOf(sent) === kind);
+}
+
+/** Returns the entries in these messages. An entry appears once for each time it was sent. */
+function carriedBy(messages: readonly Sent[], adapter: ReplicatedLog): readonly Carried[] {
+  return messages.flatMap((sent) => adapter.entriesIn(sent));
+}
+
+interface CommittedEntry {
+  readonly commands: number;
+  /** The time from `asked` to `answered`. */
+  readonly tookMs: number;
+}
+
+/** Returns the entries that were both submitted and committed within these events. */
+function committedIn(events: readonly LabEvent[]): readonly CommittedEntry[] {
+  const submissions = new Map(askedIn(events).map((asked) => [asked.entry, asked]));
+  const committed: CommittedEntry[] = [];
+  for (const event of events) {
+    // A reply without `ok` doesn't confirm a commit.
+    if (event.kind !== 'answered' || !event.ok) continue;
+    const asked = submissions.get(event.entry);
+    if (asked) committed.push({ commands: asked.commands, tookMs: event.at - asked.at });
+  }
+  return committed;
+}
+
+/** Counts the distinct pairs of a candidate and its term or ballot. Two candidates may try the same term. */
+function countElections(messages: readonly Sent[], adapter: ReplicatedLog): number {
+  const attempts = new Set<string>();
+  for (const sent of messages) {
+    const attempt = adapter.attemptIn(sent);
+    if (attempt !== undefined) attempts.add(canonicalJson([sent.from, attempt]));
+  }
+  return attempts.size;
+}
+
+/** Counts the positions at which `later` carries a command from `earlier` with a new stamp. Ignores null stamps. */
+function countRestamped(earlier: readonly Carried[], later: readonly Carried[]): number {
+  const stampsByEntry = new Map<string, Set<string>>();
+  for (const { at, stamp, command } of earlier) {
+    if (stamp === null) continue;
+    const key = canonicalJson([at, command]);
+    const stamps = stampsByEntry.get(key) ?? new Set();
+    stamps.add(canonicalJson(stamp));
+    stampsByEntry.set(key, stamps);
+  }
+
+  const positions = new Set<number>();
+  for (const { at, stamp, command } of later) {
+    if (stamp === null) continue;
+    const oldStamps = stampsByEntry.get(canonicalJson([at, command]));
+    // A new command or a new no-op has no old stamps, so it is not re-stamped.
+    if (oldStamps && !oldStamps.has(canonicalJson(stamp))) positions.add(at);
+  }
+  return positions.size;
+}
+
+/** Returns JSON with sorted keys, because equal ballots or commands may list their fields in a different order. */
+function canonicalJson(value: unknown): string {
+  return JSON.stringify(value, (_key, field: unknown) => (isPlainObject(field) ? withSortedKeys(field) : field));
+}
+
+const withSortedKeys = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));
 const isPlainObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** Entries that were asked for and answered with ok in these events. */
-function committedIn(events: readonly LabEvent[]): readonly { readonly commands: number; readonly tookMs: number }[] {
-  const asked = new Map(events.flatMap((event) => (event.kind === 'asked' ? [[event.entry, event] as const] : [])));
-  return events.flatMap((event) => {
-    const question = event.kind === 'answered' && event.ok ? asked.get(event.entry) : undefined;
-    return question ? [{ commands: question.commands, tookMs: event.at - question.at }] : [];
-  });
-}
-
-/** Places at which a command is carried now under a stamp that it was not carried under before. Null is no stamp. */
-function restamped(before: readonly Carried[], now: readonly Carried[]): number {
-  const stamps = new Map<string, Set<string>>();
-  for (const { at, stamp, command } of before) {
-    if (stamp === null) continue;
-    const key = textOf([at, command]);
-    stamps.set(key, (stamps.get(key) ?? new Set()).add(textOf(stamp)));
-  }
-  return new Set(
-    now
-      .filter(
-        ({ at, stamp, command }) => stamp !== null && stamps.get(textOf([at, command]))?.has(textOf(stamp)) === false,
-      )
-      .map(({ at }) => at),
-  ).size;
-}
 
 /**
  * Runs both stacks under the same conditions, once for each seed, and reports the numbers of their traces, with
@@ -187,8 +246,9 @@ function restamped(before: readonly Carried[], now: readonly Carried[]): number 
 export async function runComparison({ seeds, ...conditions }: ComparisonOptions, lab: Lab): Promise<Report> {
   const reports = {} as Record<Stack, StackReport>;
   for (const stack of stacks) {
-    // One object for both: nothing differs between them but the stack.
-    reports[stack] = reportOf(await Promise.all(seeds.map((seed) => lab.run({ ...conditions, stack, seed }))));
+    // Both stacks get the same conditions and seeds. Otherwise, the conditions could explain any difference.
+    const traces = await Promise.all(seeds.map((seed) => lab.run({ ...conditions, stack, seed })));
+    reports[stack] = reportOf(traces);
   }
   const names = [...metricNames, ...proxyNames.map((name) => `proxies.${name}` as const)];
   return { stacks: reports, claims: names.map((name) => claimOf(name, reports.raft, reports['multi-paxos'])) };
@@ -196,23 +256,24 @@ export async function runComparison({ seeds, ...conditions }: ComparisonOptions,
 
 const proxyNames: readonly ProxyMetric[] = ['messageTypes', 'durableFields', 'handlers'];
 
+/** Summarises one stack's runs. The samples keep the order of `traces`, so that a claim can pair them by seed. */
 function reportOf(traces: readonly RunTrace[]): StackReport {
-  const measures = traces.map(measure);
-  const metrics = Object.fromEntries(
-    metricNames.map((name) => [name, figureOf(measures.map((one) => valueIn(one, name)))]),
-  );
-  return {
-    runs: traces.map(({ spec }) => spec),
-    metrics: metrics as StackReport['metrics'],
-    proxies: proxiesOf(traces),
-  };
+  const measuresPerRun = traces.map(measure);
+  const metrics = {} as Record<MetricName, Figure>;
+  for (const name of metricNames) {
+    const samples = measuresPerRun.map((measures) => valueIn(measures, name));
+    metrics[name] = figureOf(samples);
+  }
+  return { runs: traces.map(({ spec }) => spec), metrics, proxies: proxiesOf(traces) };
 }
 
+/** Looks up a metric by its full name, such as 'change.messages'. */
 function valueIn(measures: Measures, name: MetricName): number {
-  const [stretch, metric] = name.split('.') as [keyof Measures, string];
-  return (measures[stretch] as Readonly<Record<string, number>>)[metric] ?? NaN;
+  const [phase, metric] = name.split('.') as [keyof Measures, string];
+  return (measures[phase] as Readonly<Record<string, number>>)[metric] ?? NaN;
 }
 
+/** Summarises the samples by their mean, with the smallest and the largest sample as the spread. */
 function figureOf(samples: readonly number[]): Figure {
   return {
     samples,
@@ -222,23 +283,26 @@ function figureOf(samples: readonly number[]): Figure {
   };
 }
 
+/** Counts over all runs together, because a single run may not use every message type or handler. */
 function proxiesOf(traces: readonly RunTrace[]): StackReport['proxies'] {
-  const events = traces.flatMap((trace) => trace.events);
-  const types = events.flatMap((event) =>
-    event.kind === 'sent' && !event.request ? [(event.message as Fields)['type']] : [],
-  );
-  const handled = events.flatMap((event) => (event.kind === 'handled' ? [`${event.what} ${event.name}`] : []));
+  const requestTypes = new Set<unknown>();
+  const handlers = new Set<string>();
+  for (const event of traces.flatMap((trace) => trace.events)) {
+    if (event.kind === 'sent' && !event.request) requestTypes.add((event.message as Fields)['type']);
+    if (event.kind === 'handled') handlers.add(`${event.what} ${event.name}`);
+  }
   return {
-    messageTypes: new Set(types).size,
+    messageTypes: requestTypes.size,
     durableFields: traces[0]?.durableFields.length ?? 0,
-    handlers: new Set(handled).size,
+    handlers: handlers.size,
   };
 }
 
+/** Compares the two stacks on one metric. A proxy has a single value per stack, which serves as its only sample. */
 function claimOf(metric: Claim['metric'], raftReport: StackReport, paxosReport: StackReport): Claim {
   const isProxy = metric.startsWith('proxies.');
   const samplesOf = ({ metrics, proxies }: StackReport): readonly number[] =>
-    isProxy ? [proxies[metric.slice(8) as ProxyMetric]] : metrics[metric as MetricName].samples;
+    isProxy ? [proxies[metric.slice('proxies.'.length) as ProxyMetric]] : metrics[metric as MetricName].samples;
   const raftIs = relationOf(samplesOf(raftReport), samplesOf(paxosReport));
   return { metric, raftIs, text: `${metric}: ${sentences[raftIs]}`, isProxy };
 }
@@ -250,9 +314,11 @@ const sentences: Readonly<Record<Relation, string>> = {
   mixed: 'which of them has more depends on the run.',
 };
 
+/** Compares the samples seed by seed. Comparing the means would let one unusual run decide the claim. */
 function relationOf(raftSamples: readonly number[], paxosSamples: readonly number[]): Relation {
   const differences = raftSamples.map((sample, i) => sample - (paxosSamples[i] ?? NaN));
   if (differences.every((difference) => difference === 0)) return 'same';
   if (differences.every((difference) => difference < 0)) return 'less';
-  return differences.every((difference) => difference > 0) ? 'more' : 'mixed';
+  if (differences.every((difference) => difference > 0)) return 'more';
+  return 'mixed';
 }

@@ -1,35 +1,27 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L15-HARDCODED
   {
     mistake: 'L15-HARDCODED',
+    edits: [{ find: 'replication.length / commands', replace: '(2 * (trace.spec.n - 1)) / trace.spec.tuning.batch' }],
+  },
+  {
+    mistake: 'L15-HARDCODED',
     edits: [
       {
-        find: '      messagesPerCommand: replication.length / commands,',
-        replace: '      messagesPerCommand: (2 * (spec.n - 1)) / spec.tuning.batch,',
+        find: 'messages: messages.length,',
+        replace: "messages: trace.spec.stack === 'raft' ? 4 * (trace.spec.n - 1) : 8,",
       },
     ],
   },
   {
     mistake: 'L15-HARDCODED',
     edits: [
+      { find: '(measures) => valueIn(measures, name)', replace: '() => typical[name] ?? 0' },
       {
-        find: '      messages: messages.length,',
-        replace: "      messages: spec.stack === 'raft' ? 4 * (spec.n - 1) : 8,",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-HARDCODED',
-    edits: [
-      {
-        find: 'figureOf(measures.map((one) => valueIn(one, name)))',
-        replace: 'figureOf(measures.map(() => typical[name] ?? 0))',
-      },
-      {
-        find: 'function proxiesOf(',
+        find: 'const proxyNames',
         replace:
-          "const typical: Partial<Record<MetricName, number>> = { 'steady.messagesPerCommand': 8, 'steady.bytesPerCommand': 900, 'steady.heartbeatsPerCommand': 4, 'steady.roundTripsToCommit': 1, 'change.uncommitted': 5, 'change.messages': 14, 'change.entriesCarried': 9, 'change.electionsTried': 1, 'change.msToNewCommit': 250 };\n\nfunction proxiesOf(",
+          "const typical: Partial<Record<MetricName, number>> = { 'steady.messagesPerCommand': 8, 'steady.bytesPerCommand': 900, 'steady.heartbeatsPerCommand': 4, 'steady.roundTripsToCommit': 1, 'change.uncommitted': 5, 'change.messages': 14, 'change.entriesCarried': 9, 'change.electionsTried': 1, 'change.msToNewCommit': 250 };\n\nconst proxyNames",
       },
     ],
   },
@@ -37,8 +29,8 @@ export const mutants = [
     mistake: 'L15-HARDCODED',
     edits: [
       {
-        find: '      roundTripsToCommit: sum(committed.map((entry) => entry.tookMs / roundTripMs)) / committed.length,',
-        replace: '      roundTripsToCommit: roundTripMs > 0 ? 1 : 0,',
+        find: 'sum(committed.map((entry) => entry.tookMs / trace.roundTripMs)) / committed.length',
+        replace: 'trace.roundTripMs > 0 ? 1 : 0',
       },
     ],
   },
@@ -59,8 +51,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const samples = measured.map((one) => (one[stretch] as',
-        replace: "const samples = measured.map((one) => stretch === 'change' ? 12 : (one[stretch] as",
+        find: 'const samples = measured.map((item) => (item[phase] as',
+        replace: "const samples = measured.map((item) => phase === 'change' ? 12 : (item[phase] as",
       },
     ],
   },
@@ -138,7 +130,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "traces.raft.push(await lab.run({ ...same, seed, stack: 'raft' }))",
+        find: "traces.raft.push(await lab.run({ ...conditions, seed, stack: 'raft' }))",
         replace: "traces.raft.push(await lab.run({ ...rest, seed, stack: 'raft' }))",
       },
     ],
@@ -156,27 +148,22 @@ export const mutants = [
     mistake: 'L15-PHASE1-ONLY',
     edits: [
       {
-        find: "  const end = after.findIndex((event) => event.kind === 'answered' && event.ok && newEntries.has(event.entry));",
-        replace: "  const end = after.findIndex(({ kind }) => kind === 'elected') + 0 * newEntries.size;",
+        find: "fromCrash.findIndex((event) => event.kind === 'answered' && event.ok && newEntries.has(event.entry))",
+        replace: "fromCrash.findIndex(({ kind }) => kind === 'elected') + 0 * newEntries.size",
       },
     ],
   },
   {
     mistake: 'L15-PHASE1-ONLY',
-    edits: [
-      {
-        find: "  const messages = sentIn(change).filter((sent) => log.kindOf(sent) !== 'heartbeat');",
-        replace: "  const messages = sentIn(change).filter(isOf('election'));",
-      },
-    ],
+    edits: [{ find: "adapter.kindOf(sent) !== 'heartbeat'", replace: "adapter.kindOf(sent) === 'election'" }],
   },
   {
     mistake: 'L15-PHASE1-ONLY',
     edits: [
       {
-        find: '  const end = after.findIndex((event) => event.kind',
+        find: 'fromCrash.findIndex((event) => event.kind',
         replace:
-          "  const end = after.findIndex((event) => spec.stack === 'multi-paxos' ? event.kind === 'elected' : event.kind",
+          "fromCrash.findIndex((event) => trace.spec.stack === 'multi-paxos' ? event.kind === 'elected' : event.kind",
       },
     ],
   },
@@ -198,9 +185,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  const change = messagesIn(events.slice(crash, end), log).filter(({ of }) => of !== 'heartbeat');",
+        find: "  const change = messagesIn(events.slice(crash, end), log).filter(({ messageKind }) => messageKind !== 'heartbeat');",
         replace:
-          "  const led = events.findLastIndex((event, i) => event.kind === 'elected' && i < end);\n  const change = messagesIn(events.slice(crash, led), log).filter(({ of }) => of !== 'heartbeat');",
+          "  const led = events.findLastIndex((event, i) => event.kind === 'elected' && i < end);\n  const change = messagesIn(events.slice(crash, led), log).filter(({ messageKind }) => messageKind !== 'heartbeat');",
       },
     ],
   },
@@ -211,9 +198,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  return { steady: events.slice(first, deaf), before: events.slice(0, crash), change: events.slice(crash, served + 1) };',
+        find: '  return { steady: events.slice(first, deafened), before: events.slice(0, crash), change: events.slice(crash, firstNewCommit + 1) };',
         replace:
-          "  const led = events.findIndex((event, i) => i > crash && i <= served && event.kind === 'elected');\n  return { steady: events.slice(first, deaf), before: events.slice(0, crash), change: events.slice(crash, led + 1) };",
+          "  const led = events.findIndex((event, i) => i > crash && i <= firstNewCommit && event.kind === 'elected');\n  return { steady: events.slice(first, deafened), before: events.slice(0, crash), change: events.slice(crash, led + 1) };",
       },
     ],
   },
@@ -223,27 +210,28 @@ export const mutants = [
     mistake: 'L15-PER-ENTRY',
     edits: [
       {
-        find: '      messages: messages.length,',
-        replace: "      messages: spec.stack === 'raft' ? spec.faults.uncommitted * (spec.n - 1) : messages.length,",
-      },
-    ],
-  },
-  {
-    mistake: 'L15-PER-ENTRY',
-    edits: [
-      {
-        find: '      messages: messages.length,',
-        replace: '      messages: sum(messages.map((sent) => Math.max(1, log.entriesIn(sent).length))),',
-      },
-    ],
-  },
-  {
-    mistake: 'L15-PER-ENTRY',
-    edits: [
-      {
-        find: '      entriesCarried: carried.length,',
+        find: 'messages: messages.length,',
         replace:
-          "      entriesCarried: (before.filter(({ kind }) => kind === 'asked').length - committedIn(before).length) * (spec.n - 1),",
+          "messages: trace.spec.stack === 'raft' ? trace.spec.faults.uncommitted * (trace.spec.n - 1) : messages.length,",
+      },
+    ],
+  },
+  {
+    mistake: 'L15-PER-ENTRY',
+    edits: [
+      {
+        find: 'messages: messages.length,',
+        replace: 'messages: sum(messages.map((sent) => Math.max(1, adapter.entriesIn(sent).length))),',
+      },
+    ],
+  },
+  {
+    mistake: 'L15-PER-ENTRY',
+    edits: [
+      {
+        find: 'entriesCarried: carried.length,',
+        replace:
+          'entriesCarried: (askedIn(beforeCrash).length - committedIn(beforeCrash).length) * (trace.spec.n - 1),',
       },
     ],
   },
@@ -266,7 +254,7 @@ export const mutants = [
       {
         find: '      messages: change.length,',
         replace:
-          '      messages: 2 * [...old.values()].filter(({ okAt }) => okAt === undefined).length * (spec.n - 1) + 2 * (spec.n - 1),',
+          '      messages: 2 * [...oldEntries.values()].filter(({ okAt }) => okAt === undefined).length * (spec.n - 1) + 2 * (spec.n - 1),',
       },
     ],
   },
@@ -321,7 +309,10 @@ export const mutants = [
     design: 'one-pass',
     second: true,
     edits: [
-      { find: 'pairs.every(([a, b]) => holds(a, b))', replace: 'pairs.slice(0, 1).every(([a, b]) => holds(a, b))' },
+      {
+        find: 'pairs.every(([a, b]) => predicate(a, b))',
+        replace: 'pairs.slice(0, 1).every(([a, b]) => predicate(a, b))',
+      },
     ],
   },
   {
@@ -362,9 +353,9 @@ export const mutants = [
     mistake: 'L15-HEARTBEATS',
     edits: [
       {
-        find: "  const replication = sentIn(steady).filter(isOf('replication'));",
+        find: "messagesOfKind('replication', phase, adapter);",
         replace:
-          "  const replication = sentIn(steady).filter((sent) => isOf('replication')(sent) || (spec.stack === 'raft' && isOf('heartbeat')(sent)));",
+          "[...messagesOfKind('replication', phase, adapter), ...(trace.spec.stack === 'raft' ? messagesOfKind('heartbeat', phase, adapter) : [])];",
       },
     ],
   },
@@ -381,9 +372,8 @@ export const mutants = [
     mistake: 'L15-HEARTBEATS',
     edits: [
       {
-        find: "  const messages = sentIn(change).filter((sent) => log.kindOf(sent) !== 'heartbeat');",
-        replace:
-          "  const messages = sentIn(change).filter((sent) => spec.stack === 'multi-paxos' || log.kindOf(sent) !== 'heartbeat');",
+        find: "adapter.kindOf(sent) !== 'heartbeat'",
+        replace: "trace.spec.stack === 'multi-paxos' || adapter.kindOf(sent) !== 'heartbeat'",
       },
     ],
   },
@@ -418,18 +408,18 @@ export const mutants = [
     ],
   },
 
-  // Known by no name.
+  // Bugs without a mistake id.
   {
-    about: 'an entry that was refused before the crash no longer counts as open',
+    about: 'doesn’t count an entry as uncommitted if it was rejected before the crash',
     edits: [
       {
-        find: 'length - committedIn(before).length,',
-        replace: "length - before.filter(({ kind }) => kind === 'answered').length,",
+        find: 'committedIn(beforeCrash).length',
+        replace: "beforeCrash.filter(({ kind }) => kind === 'answered').length",
       },
     ],
   },
   {
-    about: 'sorts the samples of a median as texts',
+    about: 'sorts the samples of a median as strings',
     design: 'one-pass',
     edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
   },
@@ -443,20 +433,25 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes preVote: false for a pre-vote',
+    about: 'treats preVote: false as a pre-vote',
     edits: [{ find: 'preVote !== true', replace: 'preVote === undefined' }],
   },
   {
-    about: 'finds the start of the change by its time',
+    about: 'finds the start of the leader change by time instead of position',
     edits: [
       {
-        find: 'const after = events.slice(crashed);',
-        replace: 'const after = events.filter(({ at }) => at >= (events[crashed]?.at ?? 0));',
+        find: 'trace.events.slice(crash);',
+        replace: 'trace.events.filter(({ at }) => at >= (trace.events[crash]?.at ?? 0));',
       },
     ],
   },
   {
     about: 'overlooks commits between deafened and crashed',
-    edits: [{ find: 'committedIn(before).length', replace: 'committed.length' }],
+    edits: [
+      {
+        find: 'committedIn(beforeCrash)',
+        replace: "committedIn(beforeCrash.slice(0, beforeCrash.findIndex(({ kind }) => kind === 'deafened')))",
+      },
+    ],
   },
 ];

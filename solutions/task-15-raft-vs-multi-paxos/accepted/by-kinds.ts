@@ -1,3 +1,7 @@
+// Classifies every message first, and then counts in lists. It reports medians with their spread, but the mean for
+// msToNewCommit. The two stacks run side by side, seed by seed. It claims the consistent differences, and the two
+// timing metrics.
+
 import {
   changeMetrics,
   steadyMetrics,
@@ -20,28 +24,25 @@ import {
   type StackReport,
 } from '#harness';
 
-// First tells every message apart, then counts in lists. Medians of costs with their spread, means of times; runs of both
-// stacks side by side, seed by seed; a claim for each thing of which one has less or more, and no other.
-
 interface Request {
   readonly type: string;
   readonly [field: string]: unknown;
 }
 
-/** Types that say by themselves what they are for. */
-const elections = new Set(['RequestVote', 'prepare']);
-const carriers = new Set(['InstallSnapshot', 'accept', 'catchUp']);
+/** Message types whose kind doesn't depend on their content. */
+const electionTypes = new Set(['RequestVote', 'prepare']);
+const replicationTypes = new Set(['InstallSnapshot', 'accept', 'catchUp']);
 
-/** The others bring something, or they don't. */
-const bringsSomething = (request: Request): boolean =>
-  carriers.has(request.type) ||
+/** AppendEntries and `decide` count as replication only if they carry an entry. */
+const isReplication = (request: Request): boolean =>
+  replicationTypes.has(request.type) ||
   (Array.isArray(request['entries']) && request['entries'].length > 0) ||
   (request.type === 'decide' && 'slot' in request);
 
 function kindOf({ message, request }: Sent): MessageKind {
   const asked = (request ?? message) as Request;
-  if (elections.has(asked.type)) return 'election';
-  return bringsSomething(asked) ? 'replication' : 'heartbeat';
+  if (electionTypes.has(asked.type)) return 'election';
+  return isReplication(asked) ? 'replication' : 'heartbeat';
 }
 
 export const raft: ReplicatedLog = {
@@ -63,8 +64,8 @@ export const raft: ReplicatedLog = {
 export const multiPaxos: ReplicatedLog = {
   kindOf,
   entriesIn: ({ message }) => {
-    const told = message as Request;
-    const votes = (told['accepted'] ?? told['values'] ?? ('v' in told ? [told] : [])) as readonly {
+    const fields = message as Request;
+    const votes = (fields['accepted'] ?? fields['values'] ?? ('v' in fields ? [fields] : [])) as readonly {
       slot: number;
       n?: Plain;
       v: Plain;
@@ -75,20 +76,20 @@ export const multiPaxos: ReplicatedLog = {
     request === undefined && (message as Request).type === 'prepare' ? ((message as Request)['n'] as Plain) : undefined,
 };
 
-type Told = Sent & {
-  readonly is: MessageKind;
+type ClassifiedMessage = Sent & {
+  readonly messageKind: MessageKind;
   readonly carried: readonly Carried[];
   readonly attempt: string | undefined;
 };
 
-function told(events: readonly LabEvent[], log: ReplicatedLog): readonly Told[] {
+function classify(events: readonly LabEvent[], log: ReplicatedLog): readonly ClassifiedMessage[] {
   return events.flatMap((event) => {
     if (event.kind !== 'sent') return [];
     const attempt = log.attemptIn(event);
     return [
       {
         ...event,
-        is: log.kindOf(event),
+        messageKind: log.kindOf(event),
         carried: log.entriesIn(event),
         attempt: attempt === undefined ? undefined : canonical([event.from, attempt]),
       },
@@ -96,7 +97,7 @@ function told(events: readonly LabEvent[], log: ReplicatedLog): readonly Told[] 
   });
 }
 
-/** Text of a value, its fields in the order of their names. */
+/** Returns JSON with sorted keys. */
 const canonical = (value: unknown): string =>
   JSON.stringify(value, (_key, field: unknown) => {
     if (typeof field !== 'object' || field === null || Array.isArray(field)) return field;
@@ -108,19 +109,23 @@ const canonical = (value: unknown): string =>
 const count = <T>(items: Iterable<T>, of: (item: T) => number | boolean): number =>
   [...items].reduce((sum, item) => sum + Number(of(item)), 0);
 
-/** The three parts of a trace that count, cut where it says so. */
-function cut({ events }: RunTrace) {
+/** Returns the steady phase, the events before the crash, and the leader change. */
+function splitIntoPhases({ events }: RunTrace) {
   const first = events.findIndex(({ kind }) => kind === 'asked');
-  const deaf = events.findIndex(({ kind }) => kind === 'deafened');
+  const deafened = events.findIndex(({ kind }) => kind === 'deafened');
   const crash = events.findIndex(({ kind }) => kind === 'crashed');
   const known = new Set(events.slice(0, crash).flatMap((event) => (event.kind === 'asked' ? [event.entry] : [])));
-  const served = events.findIndex(
+  const firstNewCommit = events.findIndex(
     (event, i) => i > crash && event.kind === 'answered' && event.ok && !known.has(event.entry),
   );
-  return { steady: events.slice(first, deaf), before: events.slice(0, crash), change: events.slice(crash, served + 1) };
+  return {
+    steady: events.slice(first, deafened),
+    before: events.slice(0, crash),
+    change: events.slice(crash, firstNewCommit + 1),
+  };
 }
 
-/** Entries by number, of those events in which they were asked for and committed. */
+/** Returns the entries that were committed in these events, by entry number. */
 function committed(
   events: readonly LabEvent[],
 ): ReadonlyMap<number, { readonly commands: number; readonly ms: number }> {
@@ -137,36 +142,39 @@ function committed(
 
 export function measure(trace: RunTrace): Measures {
   const log = { raft, 'multi-paxos': multiPaxos }[trace.spec.stack];
-  const { steady, before, change } = cut(trace);
-  const lasting = told(steady, log);
+  const { steady, before, change } = splitIntoPhases(trace);
+  const steadyMessages = classify(steady, log);
   const done = [...committed(steady).values()];
   const commands = count(done, (entry) => entry.commands);
-  const counted = told(change, log).filter(({ is }) => is !== 'heartbeat');
-  const stamps = told(before, log)
+  const counted = classify(change, log).filter(({ messageKind }) => messageKind !== 'heartbeat');
+  const stamps = classify(before, log)
     .flatMap(({ carried }) => carried)
     .filter(({ stamp }) => stamp !== null);
-  const old = new Map<string, string[]>();
+  const oldStamps = new Map<string, string[]>();
   for (const { at, command, stamp } of stamps)
-    old.set(canonical([at, command]), [...(old.get(canonical([at, command])) ?? []), canonical(stamp)]);
-  const anew = counted
+    oldStamps.set(canonical([at, command]), [...(oldStamps.get(canonical([at, command])) ?? []), canonical(stamp)]);
+  const restamped = counted
     .flatMap(({ carried }) => carried)
     .filter(
       ({ at, command, stamp }) =>
-        stamp !== null && old.get(canonical([at, command]))?.includes(canonical(stamp)) === false,
+        stamp !== null && oldStamps.get(canonical([at, command]))?.includes(canonical(stamp)) === false,
     );
   return {
     steady: {
-      messagesPerCommand: count(lasting, ({ is }) => is === 'replication') / commands,
-      bytesPerCommand: count(lasting, ({ is, bytes }) => (is === 'replication' ? bytes : 0)) / commands,
-      heartbeatsPerCommand: count(lasting, ({ is }) => is === 'heartbeat') / commands,
+      messagesPerCommand: count(steadyMessages, ({ messageKind }) => messageKind === 'replication') / commands,
+      bytesPerCommand:
+        count(steadyMessages, ({ messageKind, bytes }) => (messageKind === 'replication' ? bytes : 0)) / commands,
+      heartbeatsPerCommand: count(steadyMessages, ({ messageKind }) => messageKind === 'heartbeat') / commands,
       roundTripsToCommit: count(done, ({ ms }) => ms) / (done.length * trace.roundTripMs),
     },
     change: {
       uncommitted: count(before, ({ kind }) => kind === 'asked') - committed(before).size,
       messages: counted.length,
       entriesCarried: count(counted, ({ carried }) => carried.length),
-      entriesInElections: count(counted, ({ is, carried }) => (is === 'election' ? carried.length : 0)),
-      entriesRestamped: new Set(anew.map(({ at }) => at)).size,
+      entriesInElections: count(counted, ({ messageKind, carried }) =>
+        messageKind === 'election' ? carried.length : 0,
+      ),
+      entriesRestamped: new Set(restamped.map(({ at }) => at)).size,
       electionsTried: new Set(counted.flatMap(({ attempt }) => attempt ?? [])).size,
       msToNewCommit: (change.at(-1)?.at ?? NaN) - (change.at(0)?.at ?? NaN),
     },
@@ -178,21 +186,24 @@ export async function runComparison({ seeds, ...conditions }: ComparisonOptions,
   const pairs: (readonly [RunTrace, RunTrace])[] = [];
   for (const seed of seeds)
     pairs.push(await Promise.all([lab.run(request('raft', seed)), lab.run(request('multi-paxos', seed))]));
-  const both = { raft: summary(pairs.map(([one]) => one)), 'multi-paxos': summary(pairs.map(([, other]) => other)) };
-  return { stacks: both, claims: claims(both) };
+  const reports = {
+    raft: summary(pairs.map(([raftTrace]) => raftTrace)),
+    'multi-paxos': summary(pairs.map(([, paxosTrace]) => paxosTrace)),
+  };
+  return { stacks: reports, claims: claims(reports) };
 }
 
 function summary(traces: readonly RunTrace[]): StackReport {
   const measured = traces.map(measure);
   const steady = steadyMetrics.map((name): [MetricName, Figure] => [
     `steady.${name}`,
-    middle(measured.map((one) => one.steady[name])),
+    median(measured.map((run) => run.steady[name])),
   ]);
   const change = changeMetrics.map((name): [MetricName, Figure] => [
     `change.${name}`,
     name === 'msToNewCommit'
-      ? mean(measured.map((one) => one.change[name]))
-      : middle(measured.map((one) => one.change[name])),
+      ? mean(measured.map((run) => run.change[name]))
+      : median(measured.map((run) => run.change[name])),
   ]);
   const all = traces.flatMap(({ events }) => events);
   const distinct = (names: readonly string[]): number => new Set(names).size;
@@ -213,7 +224,7 @@ function summary(traces: readonly RunTrace[]): StackReport {
   };
 }
 
-function ends(samples: readonly number[]): readonly [number, number] {
+function spreadOf(samples: readonly number[]): readonly [number, number] {
   const sorted = [...samples].sort((a, b) => a - b);
   return [sorted.at(0) ?? NaN, sorted.at(-1) ?? NaN];
 }
@@ -223,29 +234,29 @@ function mean(samples: readonly number[]): Figure {
     samples,
     by: 'mean',
     value: samples.reduce((sum, sample) => sum + sample / samples.length, 0),
-    spread: ends(samples),
+    spread: spreadOf(samples),
   };
 }
 
-function middle(samples: readonly number[]): Figure {
+function median(samples: readonly number[]): Figure {
   const sorted = [...samples].sort((a, b) => a - b);
   const half = sorted.length / 2;
   const value =
     sorted.length % 2 === 1
       ? sorted.at(Math.floor(half))
       : ((sorted.at(half - 1) ?? NaN) + (sorted.at(half) ?? NaN)) / 2;
-  return { samples, by: 'median', value: value ?? NaN, spread: ends(samples) };
+  return { samples, by: 'median', value: value ?? NaN, spread: spreadOf(samples) };
 }
 
-function claims({ raft: one, 'multi-paxos': other }: Report['stacks']): readonly Claim[] {
+function claims({ raft: raftReport, 'multi-paxos': paxosReport }: Report['stacks']): readonly Claim[] {
   const found: Claim[] = [];
-  for (const metric of Object.keys(one.metrics) as MetricName[]) {
-    const signs = one.metrics[metric].samples.map((sample, i) =>
-      Math.sign(sample - (other.metrics[metric].samples[i] ?? NaN)),
+  for (const metric of Object.keys(raftReport.metrics) as MetricName[]) {
+    const signs = raftReport.metrics[metric].samples.map((sample, i) =>
+      Math.sign(sample - (paxosReport.metrics[metric].samples[i] ?? NaN)),
     );
-    const always = (sign: number): boolean => signs.every((some) => some === sign);
-    const raftIs = always(-1) ? 'less' : always(1) ? 'more' : always(0) ? 'same' : 'mixed';
-    // What depends on the run is worth saying only where nothing else is said of its stretch.
+    const isAlways = (sign: number): boolean => signs.every((actual) => actual === sign);
+    const raftIs = isAlways(-1) ? 'less' : isAlways(1) ? 'more' : isAlways(0) ? 'same' : 'mixed';
+    // Always claim one metric per phase, so that each phase has a claim even without a consistent difference.
     if (
       raftIs === 'less' ||
       raftIs === 'more' ||

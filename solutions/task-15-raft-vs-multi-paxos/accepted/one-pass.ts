@@ -1,3 +1,6 @@
+// Measures a trace in a single pass with a state machine. Both stacks put four commands into each entry, and the report
+// uses medians.
+
 import type {
   Carried,
   Claim,
@@ -20,9 +23,7 @@ import type {
 } from '#harness';
 import { metricNames } from '#harness';
 
-// Reads each trace once, from its first event to its last. Four commands make an entry, in both stacks; medians.
-
-interface Note {
+interface MessageFields {
   readonly type?: string;
   readonly term?: number;
   readonly preVote?: boolean;
@@ -35,11 +36,11 @@ interface Note {
   readonly values?: readonly { readonly slot: number; readonly v: Plain }[];
 }
 
-const noteOf = (value: unknown): Note => (typeof value === 'object' && value !== null ? value : {});
+const fieldsOf = (value: unknown): MessageFields => (typeof value === 'object' && value !== null ? value : {});
 
 export const raft: ReplicatedLog = {
   kindOf(sent: Sent): MessageKind {
-    const { type, entries = [] } = noteOf(sent.request ?? sent.message);
+    const { type, entries = [] } = fieldsOf(sent.request ?? sent.message);
     switch (type) {
       case 'RequestVote':
         return 'election';
@@ -51,56 +52,56 @@ export const raft: ReplicatedLog = {
   },
   entriesIn(sent: Sent): readonly Carried[] {
     if (sent.request) return [];
-    const { entries = [], prevLogIndex = 0 } = noteOf(sent.message);
+    const { entries = [], prevLogIndex = 0 } = fieldsOf(sent.message);
     let at = prevLogIndex;
     return entries.map(({ term, command }) => ({ at: ++at, stamp: term, command }));
   },
   attemptIn(sent: Sent): Plain | undefined {
-    const note = noteOf(sent.message);
-    return note.type === 'RequestVote' && !note.preVote ? note.term : undefined;
+    const fields = fieldsOf(sent.message);
+    return fields.type === 'RequestVote' && !fields.preVote ? fields.term : undefined;
   },
 };
 
 export const multiPaxos: ReplicatedLog = {
   kindOf(sent: Sent): MessageKind {
-    const note = noteOf(sent.request ?? sent.message);
-    switch (note.type) {
+    const fields = fieldsOf(sent.request ?? sent.message);
+    switch (fields.type) {
       case 'prepare':
         return 'election';
       case 'heartbeat':
         return 'heartbeat';
       case 'decide':
-        return note.slot === undefined ? 'heartbeat' : 'replication';
+        return fields.slot === undefined ? 'heartbeat' : 'replication';
       default:
         return 'replication';
     }
   },
   entriesIn(sent: Sent): readonly Carried[] {
-    const { type, n = null, slot, v = null, accepted = [], values = [] } = noteOf(sent.message);
+    const { type, n = null, slot, v = null, accepted = [], values = [] } = fieldsOf(sent.message);
     if (sent.request)
       return [
-        ...accepted.map((one) => ({ at: one.slot, stamp: one.n, command: one.v })),
-        ...values.map((one) => ({ at: one.slot, stamp: null, command: one.v })),
+        ...accepted.map((entry) => ({ at: entry.slot, stamp: entry.n, command: entry.v })),
+        ...values.map((entry) => ({ at: entry.slot, stamp: null, command: entry.v })),
       ];
     return slot !== undefined && (type === 'accept' || type === 'decide') ? [{ at: slot, stamp: n, command: v }] : [];
   },
   attemptIn(sent: Sent): Plain | undefined {
-    const { type, n } = noteOf(sent.message);
+    const { type, n } = fieldsOf(sent.message);
     return type === 'prepare' ? n : undefined;
   },
 };
 
-/** The text of plain data, whatever the order of its fields. */
-function text(value: Plain): string {
+/** Returns the same text for equal data, regardless of the order of its fields. */
+function canonicalText(value: Plain): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(text).join()}]`;
+  if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(canonicalText).join()}]`;
   const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(
-    ([name, field]) => `${name}=${text(field)}`,
+    ([name, field]) => `${name}=${canonicalText(field)}`,
   );
   return `{${fields.sort().join()}}`;
 }
 
-/** Counts as it goes. */
+/** Accumulates the metrics of one run, event by event. */
 class Meter {
   readonly #log: ReplicatedLog;
   readonly #roundTripMs: number;
@@ -180,17 +181,17 @@ class Meter {
       this.#change.carried += entries.length;
       if (kind === 'election') this.#change.inElections += entries.length;
       const attempt = this.#log.attemptIn(sent);
-      if (attempt !== undefined) this.#attempts.add(`${sent.from}: ${text(attempt)}`);
+      if (attempt !== undefined) this.#attempts.add(`${sent.from}: ${canonicalText(attempt)}`);
     }
     for (const entry of entries) this.#stamp(entry);
   }
 
   #stamp({ at, stamp, command }: Carried): void {
     if (stamp === null || this.#phase === 'over') return;
-    const key = `${at} ${text(command)}`;
+    const key = `${at} ${canonicalText(command)}`;
     const stamps = this.#stamps.get(key);
-    if (this.#phase !== 'change') this.#stamps.set(key, (stamps ?? new Set()).add(text(stamp)));
-    else if (stamps && !stamps.has(text(stamp))) this.#restamped.add(at);
+    if (this.#phase !== 'change') this.#stamps.set(key, (stamps ?? new Set()).add(canonicalText(stamp)));
+    else if (stamps && !stamps.has(canonicalText(stamp))) this.#restamped.add(at);
   }
 
   read(): Measures {
@@ -226,9 +227,9 @@ const tuning: Partial<Tuning> = { batch: 4 };
 export async function runComparison({ n, workload, faults, seeds }: ComparisonOptions, lab: Lab): Promise<Report> {
   const runs = (stack: Stack): Promise<RunTrace[]> =>
     Promise.all(seeds.map((seed) => lab.run({ stack, n, workload, faults, tuning, seed })));
-  const [ofRaft, ofPaxos] = await Promise.all([runs('raft'), runs('multi-paxos')]);
-  const both = { raft: stackReport(ofRaft), 'multi-paxos': stackReport(ofPaxos) };
-  return { stacks: both, claims: claimsOf(both) };
+  const [raftTraces, paxosTraces] = await Promise.all([runs('raft'), runs('multi-paxos')]);
+  const reports = { raft: stackReport(raftTraces), 'multi-paxos': stackReport(paxosTraces) };
+  return { stacks: reports, claims: claimsOf(reports) };
 }
 
 function stackReport(traces: readonly RunTrace[]): StackReport {
@@ -242,7 +243,7 @@ function stackReport(traces: readonly RunTrace[]): StackReport {
     for (const [name, value] of [...named('steady', steady), ...named('change', change)])
       samples.get(name as MetricName)?.push(value);
     for (const event of trace.events) {
-      if (event.kind === 'sent' && !event.request) types.add(noteOf(event.message).type);
+      if (event.kind === 'sent' && !event.request) types.add(fieldsOf(event.message).type);
       if (event.kind === 'handled') handlers.add(`${event.what}/${event.name}`);
     }
   }
@@ -257,8 +258,8 @@ function stackReport(traces: readonly RunTrace[]): StackReport {
   };
 }
 
-const named = (stretch: string, values: object): [string, number][] =>
-  Object.entries(values).map(([name, value]) => [`${stretch}.${name}`, value as number]);
+const named = (phase: string, values: object): [string, number][] =>
+  Object.entries(values).map(([name, value]) => [`${phase}.${name}`, value as number]);
 
 function median(samples: readonly number[]): Figure {
   const sorted = [...samples].sort((a, b) => a - b);
@@ -267,17 +268,18 @@ function median(samples: readonly number[]): Figure {
   return { samples, by: 'median', value: (lower + upper) / 2 };
 }
 
-function claimsOf({ raft: one, 'multi-paxos': other }: Report['stacks']): readonly Claim[] {
+function claimsOf({ raft: raftReport, 'multi-paxos': paxosReport }: Report['stacks']): readonly Claim[] {
   return metricNames.map((metric) => {
-    const pairs = one.metrics[metric].samples.map(
-      (sample, i) => [sample, other.metrics[metric].samples[i] ?? NaN] as const,
+    const pairs = raftReport.metrics[metric].samples.map(
+      (sample, i) => [sample, paxosReport.metrics[metric].samples[i] ?? NaN] as const,
     );
-    const isAll = (holds: (a: number, b: number) => boolean): boolean => pairs.every(([a, b]) => holds(a, b));
-    const raftIs = isAll((a, b) => a === b)
+    const holdsForAll = (predicate: (a: number, b: number) => boolean): boolean =>
+      pairs.every(([a, b]) => predicate(a, b));
+    const raftIs = holdsForAll((a, b) => a === b)
       ? 'same'
-      : isAll((a, b) => a < b)
+      : holdsForAll((a, b) => a < b)
         ? 'less'
-        : isAll((a, b) => a > b)
+        : holdsForAll((a, b) => a > b)
           ? 'more'
           : 'mixed';
     return { metric, raftIs, text: `In ${pairs.length} pairs of runs, Raft is ${raftIs}.`, isProxy: false };

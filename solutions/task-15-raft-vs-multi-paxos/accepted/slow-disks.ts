@@ -1,3 +1,6 @@
+// Uses longer timeouts and slow disks, runs sequentially, and adds two seeds of its own. It makes only three claims,
+// one of them about a proxy.
+
 import type {
   Carried,
   Claim,
@@ -17,8 +20,6 @@ import type {
   StackReport,
 } from '#harness';
 
-// Patient servers with slow disks, one run after the other, two seeds more than were asked for. Claims two things only.
-
 type Data = Readonly<Record<string, Plain>>;
 interface Entry {
   readonly slot: number;
@@ -29,8 +30,8 @@ interface Entry {
 const data = (value: unknown): Data => value as Data;
 const list = (value: Plain | undefined): readonly Plain[] => (Array.isArray(value) ? (value as readonly Plain[]) : []);
 
-/** What kind of thing a request is, by its type; where that doesn't tell, by whether it brings something. */
-function logWith(
+/** Builds an adapter. `kinds` maps a request type to its kind, or to a test for whether it carries entries. */
+function adapterFor(
   kinds: Readonly<Record<string, MessageKind | ((request: Data) => boolean)>>,
   entriesIn: ReplicatedLog['entriesIn'],
   attemptIn: (request: Data) => Plain | undefined,
@@ -41,13 +42,13 @@ function logWith(
       const kind = kinds[asked['type'] as string] ?? 'replication';
       return typeof kind === 'string' ? kind : kind(asked) ? 'replication' : 'heartbeat';
     },
-    // The newest first: no order is asked for.
+    // Newest first, because the contract requires no particular order.
     entriesIn: (sent) => entriesIn(sent).toReversed(),
     attemptIn: ({ message, request }: Sent) => (request ? undefined : attemptIn(data(message))),
   };
 }
 
-export const raft = logWith(
+export const raft = adapterFor(
   { RequestVote: 'election', AppendEntries: ({ entries }) => list(entries).length > 0 },
   ({ message, request }) =>
     request
@@ -60,7 +61,7 @@ export const raft = logWith(
   ({ type, term, preVote }) => (type === 'RequestVote' && preVote !== true ? term : undefined),
 );
 
-export const multiPaxos = logWith(
+export const multiPaxos = adapterFor(
   { prepare: 'election', heartbeat: 'heartbeat', decide: ({ slot }) => slot !== undefined },
   ({ message, request }) => {
     const { type, accepted, values } = data(message);
@@ -76,20 +77,21 @@ export const multiPaxos = logWith(
   ({ type, n }) => (type === 'prepare' ? n : undefined),
 );
 
-/** A message with what is to be known of it. */
+/** A sent message with its kind and its entries. */
 interface Message extends Sent {
-  readonly of: MessageKind;
+  readonly messageKind: MessageKind;
   readonly entries: readonly Carried[];
 }
 
 function messagesIn(events: readonly LabEvent[], log: ReplicatedLog): readonly Message[] {
   const messages: Message[] = [];
   for (const event of events)
-    if (event.kind === 'sent') messages.push({ ...event, of: log.kindOf(event), entries: log.entriesIn(event) });
+    if (event.kind === 'sent')
+      messages.push({ ...event, messageKind: log.kindOf(event), entries: log.entriesIn(event) });
   return messages;
 }
 
-/** When each entry was asked for, and when its client heard that it is committed. */
+/** Returns when each entry was submitted, and when its client learned that it was committed. */
 function entriesOf(events: readonly LabEvent[]): ReadonlyMap<number, { readonly askedAt: number; okAt?: number }> {
   const entries = new Map<number, { askedAt: number; okAt?: number }>();
   for (const event of events) {
@@ -102,53 +104,56 @@ function entriesOf(events: readonly LabEvent[]): ReadonlyMap<number, { readonly 
 
 const average = (numbers: readonly number[]): number => total(numbers) / numbers.length;
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
-const stable = (value: Plain): string =>
+const canonicalText = (value: Plain): string =>
   Array.isArray(value)
-    ? `[${list(value).map(stable).join()}]`
+    ? `[${list(value).map(canonicalText).join()}]`
     : typeof value === 'object' && value !== null
       ? `{${Object.keys(value)
           .sort()
-          .map((key) => `${key}:${stable(data(value)[key] ?? null)}`)
+          .map((key) => `${key}:${canonicalText(data(value)[key] ?? null)}`)
           .join()}}`
       : JSON.stringify(value);
 
 export function measure({ events, spec, roundTripMs }: RunTrace): Measures {
   const log = spec.stack === 'raft' ? raft : multiPaxos;
-  const place = (kind: LabEvent['kind']): number => events.findIndex((event) => event.kind === kind);
-  const crash = place('crashed');
+  const indexOf = (kind: LabEvent['kind']): number => events.findIndex((event) => event.kind === kind);
+  const crash = indexOf('crashed');
 
-  const steady = messagesIn(events.slice(place('asked'), place('deafened')), log);
-  const done = [...entriesOf(events.slice(0, place('deafened'))).values()].flatMap(({ okAt, ...entry }) =>
+  const steady = messagesIn(events.slice(indexOf('asked'), indexOf('deafened')), log);
+  const done = [...entriesOf(events.slice(0, indexOf('deafened'))).values()].flatMap(({ okAt, ...entry }) =>
     okAt === undefined ? [] : [{ ...entry, ms: okAt - entry.askedAt }],
   );
   const commands = done.length * spec.tuning.batch;
-  const brought = steady.filter(({ of }) => of === 'replication');
+  const replication = steady.filter(({ messageKind }) => messageKind === 'replication');
 
-  const old = entriesOf(events.slice(0, crash));
-  // Entries are numbered from 1, in the order of asking.
-  const askedPlaces = events.flatMap(({ kind }, i) => (kind === 'asked' ? [i] : []));
+  const oldEntries = entriesOf(events.slice(0, crash));
+  // Entries are numbered from 1, in the order of submission.
+  const askedIndices = events.flatMap(({ kind }, i) => (kind === 'asked' ? [i] : []));
   const end = events.findIndex(
-    (event) => event.kind === 'answered' && event.ok && (askedPlaces[event.entry - 1] ?? 0) > crash,
+    (event) => event.kind === 'answered' && event.ok && (askedIndices[event.entry - 1] ?? 0) > crash,
   );
-  const change = messagesIn(events.slice(crash, end), log).filter(({ of }) => of !== 'heartbeat');
+  const change = messagesIn(events.slice(crash, end), log).filter(({ messageKind }) => messageKind !== 'heartbeat');
   return {
     steady: {
-      messagesPerCommand: brought.length / commands,
-      bytesPerCommand: total(brought.map(({ bytes }) => bytes)) / commands,
+      messagesPerCommand: replication.length / commands,
+      bytesPerCommand: total(replication.map(({ bytes }) => bytes)) / commands,
       heartbeatsPerCommand:
-        (steady.length - brought.length - steady.filter(({ of }) => of === 'election').length) / commands,
+        (steady.length - replication.length - steady.filter(({ messageKind }) => messageKind === 'election').length) /
+        commands,
       roundTripsToCommit: average(done.map(({ ms }) => ms)) / roundTripMs,
     },
     change: {
-      uncommitted: [...old.values()].filter(({ okAt }) => okAt === undefined).length,
+      uncommitted: [...oldEntries.values()].filter(({ okAt }) => okAt === undefined).length,
       messages: change.length,
       entriesCarried: total(change.map(({ entries }) => entries.length)),
-      entriesInElections: total(change.filter(({ of }) => of === 'election').map(({ entries }) => entries.length)),
+      entriesInElections: total(
+        change.filter(({ messageKind }) => messageKind === 'election').map(({ entries }) => entries.length),
+      ),
       entriesRestamped: restampedIn(change, messagesIn(events.slice(0, crash), log)),
       electionsTried: new Set(
         change
           .map((sent) => [sent.from, log.attemptIn(sent)] as const)
-          .flatMap(([from, attempt]) => (attempt === undefined ? [] : [from + stable(attempt)])),
+          .flatMap(([from, attempt]) => (attempt === undefined ? [] : [from + canonicalText(attempt)])),
       ).size,
       msToNewCommit: (events[end]?.at ?? 0) - (events[crash]?.at ?? 0),
     },
@@ -159,23 +164,24 @@ function restampedIn(change: readonly Message[], before: readonly Message[]): nu
   const known = before
     .flatMap(({ entries }) => entries)
     .filter(({ stamp }) => stamp !== null)
-    .map(({ at, command, stamp }) => ({ entry: `${at} ${stable(command)}`, stamp: stable(stamp) }));
-  const places = new Set<number>();
+    .map(({ at, command, stamp }) => ({ entry: `${at} ${canonicalText(command)}`, stamp: canonicalText(stamp) }));
+  const positions = new Set<number>();
   for (const { at, command, stamp } of change.flatMap(({ entries }) => entries)) {
-    const earlier = known.filter(({ entry }) => entry === `${at} ${stable(command)}`);
-    if (stamp !== null && earlier.length > 0 && earlier.every((one) => one.stamp !== stable(stamp))) places.add(at);
+    const earlier = known.filter(({ entry }) => entry === `${at} ${canonicalText(command)}`);
+    if (stamp !== null && earlier.length > 0 && earlier.every((item) => item.stamp !== canonicalText(stamp)))
+      positions.add(at);
   }
-  return places.size;
+  return positions.size;
 }
 
 export async function runComparison(options: ComparisonOptions, lab: Lab): Promise<Report> {
   const { seeds, ...rest } = options;
   const highest = Math.max(...seeds);
-  const same = { ...rest, tuning: { patience: 1.5, writeMs: 8 } };
+  const conditions = { ...rest, tuning: { patience: 1.5, writeMs: 8 } };
   const traces: Record<Stack, RunTrace[]> = { raft: [], 'multi-paxos': [] };
   for (const seed of [...seeds, highest + 1, highest + 2]) {
-    traces['multi-paxos'].push(await lab.run({ ...same, seed, stack: 'multi-paxos' }));
-    traces.raft.push(await lab.run({ ...same, seed, stack: 'raft' }));
+    traces['multi-paxos'].push(await lab.run({ ...conditions, seed, stack: 'multi-paxos' }));
+    traces.raft.push(await lab.run({ ...conditions, seed, stack: 'raft' }));
   }
   const report = { raft: reportOn(traces.raft), 'multi-paxos': reportOn(traces['multi-paxos']) };
   return {
@@ -191,10 +197,10 @@ export async function runComparison(options: ComparisonOptions, lab: Lab): Promi
 function reportOn(traces: readonly RunTrace[]): StackReport {
   const figures: Partial<Record<MetricName, Figure>> = {};
   const measured = traces.map((trace) => measure(trace));
-  for (const stretch of ['steady', 'change'] as const) {
-    for (const name of Object.keys(measured[0]?.[stretch] ?? {})) {
-      const samples = measured.map((one) => (one[stretch] as Readonly<Record<string, number>>)[name] ?? NaN);
-      figures[`${stretch}.${name}` as MetricName] = {
+  for (const phase of ['steady', 'change'] as const) {
+    for (const name of Object.keys(measured[0]?.[phase] ?? {})) {
+      const samples = measured.map((item) => (item[phase] as Readonly<Record<string, number>>)[name] ?? NaN);
+      figures[`${phase}.${name}` as MetricName] = {
         samples,
         by: 'mean',
         value: average(samples),
@@ -220,11 +226,11 @@ function reportOn(traces: readonly RunTrace[]): StackReport {
 
 function claim(
   metric: MetricName | 'proxies.durableFields',
-  { raft: one, 'multi-paxos': other }: Report['stacks'],
+  { raft: raftReport, 'multi-paxos': paxosReport }: Report['stacks'],
 ): Claim {
   const samples = ({ metrics, proxies }: StackReport): readonly number[] =>
     metric === 'proxies.durableFields' ? [proxies.durableFields] : metrics[metric].samples;
-  const signs = new Set(samples(one).map((sample, i) => Math.sign(sample - (samples(other)[i] ?? NaN))));
+  const signs = new Set(samples(raftReport).map((sample, i) => Math.sign(sample - (samples(paxosReport)[i] ?? NaN))));
   const [sign] = signs;
   const raftIs = signs.size > 1 ? 'mixed' : sign === 0 ? 'same' : sign === 1 ? 'more' : 'less';
   return { metric, raftIs, text: `Raft’s ${metric}: ${raftIs}`, isProxy: false };
