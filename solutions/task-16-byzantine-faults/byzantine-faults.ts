@@ -1,3 +1,10 @@
+// Reference solution for task 16: Byzantine faults.
+//
+// Raft and Paxos are safe because any two majorities share a server. Each attack makes the Byzantine server the only
+// shared one. That server runs a correct program inside a wrapper, which drops, changes and forges its messages.
+//
+// Lesson steps: 1 classifyFault; 2 byzantine (the wrapper); 3 attack; 4 withChecksum; 5 withstands.
+
 import type {
   Addressed,
   Adversaries,
@@ -20,33 +27,43 @@ import type {
  * it by themselves. Lamport, Shostak & Pease 1982, §1: a faulty node may do anything; weaker classes allow less.
  */
 export function classifyFault(observations: readonly Observation[]): Classified {
-  const lie = twoWords(observations);
-  if (lie) return { class: 'byzantine', witness: lie };
-  const omission = goesOnAfterMissing(observations);
+  // Test for the strongest class first, because each class includes the weaker ones. Only the node's own behaviour
+  // counts: the node isn't responsible for the network, and an accuser may itself be Byzantine.
+  const equivocation = findEquivocation(observations);
+  if (equivocation) return { class: 'byzantine', witness: equivocation };
+  const omission = findOmission(observations);
   if (omission) return { class: 'omission', witness: omission };
-  const stop = observations.findIndex(({ kind }) => kind === 'missed' || kind === 'restarted');
-  return stop >= 0 ? { class: 'crash', witness: [stop] } : { class: 'none', witness: [] };
+  const crash = observations.findIndex(({ kind }) => kind === 'missed' || kind === 'restarted');
+  if (crash >= 0) return { class: 'crash', witness: [crash] };
+  return { class: 'none', witness: [] };
 }
 
-/** Two signed words at one place, whatever lies between: a restart brings back what was promised. */
-function twoWords(observations: readonly Observation[]): readonly number[] | undefined {
-  const words = new Map<string, { readonly value: string; readonly at: number }>();
-  for (const [at, seen] of observations.entries()) {
-    if (seen.kind !== 'signed') continue;
-    const before = words.get(seen.place);
-    if (before && before.value !== seen.value) return [before.at, at];
-    if (!before) words.set(seen.place, { value: seen.value, at });
+/**
+ * Finds two `signed` observations with the same `place` and different values, and returns their positions. A restart
+ * between them is no excuse, because a correct node persists its vote before sending it.
+ */
+function findEquivocation(observations: readonly Observation[]): readonly number[] | undefined {
+  const firstSigned = new Map<string, { readonly value: string; readonly position: number }>();
+  for (const [position, observation] of observations.entries()) {
+    if (observation.kind !== 'signed') continue;
+    const { place, value } = observation;
+    const first = firstSigned.get(place);
+    // A correct node may sign the same value again, for example when it resends its vote.
+    if (first && first.value !== value) return [first.position, position];
+    if (!first) firstSigned.set(place, { value, position });
   }
   return undefined;
 }
 
-/** Something missed, and an act after it, in one life. */
-function goesOnAfterMissing(observations: readonly Observation[]): readonly number[] | undefined {
-  let missed: number | undefined;
-  for (const [at, { kind }] of observations.entries()) {
-    if (kind === 'restarted') missed = undefined;
-    else if (kind === 'missed') missed ??= at;
-    else if (missed !== undefined && (kind === 'sent' || kind === 'signed' || kind === 'late')) return [missed, at];
+/** Finds a missed message followed by activity, with no restart between them. Returns the two positions. */
+function findOmission(observations: readonly Observation[]): readonly number[] | undefined {
+  let firstMissed: number | undefined;
+  for (const [position, { kind }] of observations.entries()) {
+    // A crash explains the messages that the node missed before it restarted.
+    if (kind === 'restarted') firstMissed = undefined;
+    if (kind === 'missed') firstMissed ??= position;
+    const isActivity = kind === 'sent' || kind === 'signed' || kind === 'late';
+    if (isActivity && firstMissed !== undefined) return [firstMissed, position];
   }
   return undefined;
 }
@@ -61,8 +78,11 @@ export const byzantine = {
       case 'selective':
         return behaviour.to.includes(to) ? [message] : [];
       case 'equivocate':
-        return [behaviour.to.includes(to) ? (lies.contradict(message) ?? message) : message];
+        if (!behaviour.to.includes(to)) return [message];
+        // Not every message has a conflicting version.
+        return [lies.contradict(message) ?? message];
       case 'bit-flip':
+        // `count` grows with each message, so the flipped bit varies.
         return [lies.flip(message, count)];
       case 'replay':
         return [message, message];
@@ -83,6 +103,7 @@ export const byzantine = {
       case 'selective':
         return behaviour.to.includes(to) ? [reply] : [];
       case 'bit-flip':
+        // A reply is always an object, so this check only narrows the type.
         return [typeof reply === 'object' && reply !== null ? lies.flip(reply, count) : reply];
       default:
         return [reply];
@@ -95,26 +116,34 @@ export const byzantine = {
     { from, message }: { readonly from: NodeId; readonly message: Message },
     { peers, lies }: View,
   ): Heard {
+    // Raft and Paxos vote in replies, which `grants` forges. PBFT sends its votes to all servers, so it needs `says`.
     switch (behaviour.do) {
       case 'double-vote': {
-        const says = lies.votesFor(message).flatMap((vote) => peers.map((to) => ({ to, message: vote })));
+        const says = lies.votesFor(message).flatMap((vote) => addressTo(peers, vote));
         return { says, grants: lies.grant(message, 'double-vote') };
       }
       case 'forge-ack': {
-        const says = lies
-          .acknowledge(message)
-          .flatMap(({ to, message: word }) =>
-            (to === undefined ? peers : [to]).map((one) => ({ to: one, message: word })),
-          );
+        const says: Addressed[] = [];
+        for (const ack of lies.acknowledge(message)) {
+          const recipients = ack.to === undefined ? peers : [ack.to];
+          says.push(...addressTo(recipients, ack.message));
+        }
         return { says, grants: lies.grant(message, 'forge-ack') };
       }
-      case 'replay':
-        return { says: peers.filter((peer) => peer !== from).map((to) => ({ to, message })) };
+      case 'replay': {
+        const recipients = peers.filter((peer) => peer !== from);
+        return { says: addressTo(recipients, message) };
+      }
       default:
         return { says: [] };
     }
   },
 };
+
+/** Addresses the same message to each recipient. */
+function addressTo(recipients: readonly NodeId[], message: Message): readonly Addressed[] {
+  return recipients.map((to) => ({ to, message }));
+}
 
 /**
  * Three servers, S1 to S3, one of them faulty, and a script that makes the correct nodes break a rule: ES, two
@@ -124,6 +153,7 @@ export const byzantine = {
 export function attack(goal: Goal): LoneAttack {
   switch (goal) {
     case 'ES':
+      // S1 and S2 can't reach each other, so both campaign for term 1. S3 votes for both, and both get a majority.
       return {
         faulty: { S3: { do: 'double-vote' } },
         script: [
@@ -139,6 +169,7 @@ export function attack(goal: Goal): LoneAttack {
         ],
       };
     case 'LC':
+      // S1 commits an entry that S3 acknowledges but doesn't store. S3 then elects S2, which never saw the entry.
       return {
         faulty: { S3: { do: 'forge-ack' } },
         script: [
@@ -147,21 +178,22 @@ export function attack(goal: Goal): LoneAttack {
           { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1 } } },
           wait(300),
           { do: 'connect', groups: [['S1'], ['S2', 'S3']] },
-          // The first attempt may be of a term that S3 has voted in.
+          // The first election of S2 is for term 1, and S3 has already voted in that term.
           ...elect('S2'),
           ...elect('S2'),
         ],
       };
     case 'AGREE':
+      // The majorities of C1 and C2 share only S3. S3 hides its vote for 'a', so C2 is free to propose 'b'.
       return {
         faulty: { S3: { do: 'double-vote' } },
         script: [
-          { do: 'cut', links: [...between('C1', 'S2'), ...between('C2', 'S1')] },
+          { do: 'cut', links: [...linksBetween('C1', 'S2'), ...linksBetween('C2', 'S1')] },
           { do: 'ask', node: 'C1', message: { propose: 'a' } },
           wait(100),
           { do: 'ask', node: 'C2', message: { propose: 'b' } },
           wait(100),
-          // Its first ballot may be below the one that S2 or S3 knows.
+          // The first ballot of C2 may be too low, so let C2 retry with a higher ballot.
           { do: 'timeout', node: 'C2', timer: 'retry' },
           wait(100),
         ],
@@ -170,19 +202,31 @@ export function attack(goal: Goal): LoneAttack {
 }
 
 const wait = (ms: number): LoneAttackStep => ({ do: 'wait', ms });
+
+/** Starts an election at `node`, and waits for the votes. */
 const elect = (node: NodeId): readonly LoneAttackStep[] => [{ do: 'timeout', node, timer: 'election' }, wait(100)];
-const between = (a: NodeId, b: NodeId): readonly (readonly [NodeId, NodeId])[] => [
+
+/** Returns both directions of a link, because `cut` takes one-way links. */
+const linksBetween = (a: NodeId, b: NodeId): readonly (readonly [NodeId, NodeId])[] => [
   [a, b],
   [b, a],
 ];
 
 /** Whether the protocol is made for n servers, if these are faulty in this way. */
 export function withstands({ protocol, n, checksum }: System, faulty: Adversaries): boolean {
-  const behaviours = Object.values(faulty).filter(({ do: kind }) => kind !== 'delay');
-  if (protocol === 'pbft' || protocol === 'tendermint') return n >= 3 * behaviours.length + 1;
-  const omits = ({ do: kind }: Behaviour): boolean =>
-    kind === 'silent' || kind === 'selective' || (kind === 'bit-flip' && checksum);
-  return behaviours.every(omits) && n >= 2 * behaviours.length + 1;
+  // Being slow is not a fault, so a `delay` server doesn't count towards f.
+  const behaviours = Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay');
+  const f = behaviours.length;
+  // With fewer servers, two quorums could share only Byzantine servers (Castro & Liskov 1999, §3).
+  if (protocol === 'pbft' || protocol === 'tendermint') return n >= 3 * f + 1;
+  // Raft and Paxos believe every message, so one Byzantine server breaks them (Paxos Made Simple §2.1). They also need
+  // a majority of working servers.
+  return behaviours.every((behaviour) => isOmission(behaviour, checksum)) && n >= 2 * f + 1;
+}
+
+/** Whether a behaviour only loses messages. A checksum turns a corrupted message into a lost one. */
+function isOmission({ do: kind }: Behaviour, hasChecksum: boolean): boolean {
+  return kind === 'silent' || kind === 'selective' || (kind === 'bit-flip' && hasChecksum);
 }
 
 /**
@@ -194,10 +238,12 @@ export function withChecksum(transport: Transport, digest: (value: unknown) => s
     send(to: NodeId, message: Message): void {
       transport.send(to, { type: 'checked', message, checksum: digest(message) } as Message);
     },
-    onReceive(hear: (from: NodeId, message: Message) => void): void {
-      transport.onReceive((from, frame) => {
-        const { message, checksum } = frame as Partial<{ readonly message: Message; readonly checksum: string }>;
-        if (message !== undefined && digest(message) === checksum) hear(from, message);
+    onReceive(listener: (from: NodeId, message: Message) => void): void {
+      transport.onReceive((from, envelope) => {
+        const { message, checksum } = envelope as Partial<{ readonly message: Message; readonly checksum: string }>;
+        // The flipped bit may be in a field name, so either field may be missing. Dropping a corrupted message is safe,
+        // because the protocols tolerate lost messages.
+        if (message !== undefined && digest(message) === checksum) listener(from, message);
       });
     },
   };

@@ -1,14 +1,9 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L16-SILENCE
   {
     mistake: 'L16-SILENCE',
-    edits: [
-      {
-        find: "  return stop >= 0 ? { class: 'crash', witness: [stop] }",
-        replace: "  return stop >= 0 ? { class: 'byzantine', witness: [stop] }",
-      },
-    ],
+    edits: [{ find: "{ class: 'crash',", replace: "{ class: 'byzantine'," }],
   },
   {
     mistake: 'L16-SILENCE',
@@ -21,12 +16,7 @@ export const mutants = [
   },
   {
     mistake: 'L16-SILENCE',
-    edits: [
-      {
-        find: "    else if (kind === 'missed') missed ??= at;",
-        replace: "    else if (kind === 'missed') return [at];",
-      },
-    ],
+    edits: [{ find: 'firstMissed ??= position;', replace: 'return [position];' }],
   },
   {
     mistake: 'L16-SILENCE',
@@ -34,8 +24,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "      return raised({ ...state, gap: state.gap ?? at }, 'crash', [at]);",
-        replace: "      return raised({ ...state, gap: state.gap ?? at }, 'omission', [at]);",
+        find: "      return raiseTo({ ...state, firstMissed: state.firstMissed ?? at }, 'crash', [at]);",
+        replace: "      return raiseTo({ ...state, firstMissed: state.firstMissed ?? at }, 'omission', [at]);",
       },
     ],
   },
@@ -45,8 +35,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  seen.forEach((one, at) => (one.kind === 'restarted' ? lives.push([]) : lives.at(-1)?.push(at)));",
-        replace: '  seen.forEach((_one, at) => lives.at(-1)?.push(at));',
+        find: "  history.forEach((item, at) => (item.kind === 'restarted' ? uptimes.push([]) : uptimes.at(-1)?.push(at)));",
+        replace: '  history.forEach((_item, at) => uptimes.at(-1)?.push(at));',
       },
     ],
   },
@@ -56,8 +46,21 @@ export const mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        find: "kind === 'missed' || kind === 'restarted');\n  return",
-        replace: "kind === 'missed' || kind === 'restarted' || kind === 'unheard');\n  return",
+        find: "kind === 'missed' || kind === 'restarted'",
+        replace: "kind === 'missed' || kind === 'restarted' || kind === 'unheard'",
+      },
+    ],
+  },
+  {
+    mistake: 'L16-BLAME-NETWORK',
+    edits: [{ find: "if (kind === 'missed')", replace: "if (kind === 'missed' || kind === 'lost')" }],
+  },
+  {
+    mistake: 'L16-BLAME-NETWORK',
+    edits: [
+      {
+        find: "if (observation.kind !== 'signed') continue;",
+        replace: "if (observation.kind !== 'signed' && observation.kind !== 'accused') continue;",
       },
     ],
   },
@@ -65,27 +68,9 @@ export const mutants = [
     mistake: 'L16-BLAME-NETWORK',
     edits: [
       {
-        find: "else if (kind === 'missed') missed ??= at;",
-        replace: "else if (kind === 'missed' || kind === 'lost') missed ??= at;",
-      },
-    ],
-  },
-  {
-    mistake: 'L16-BLAME-NETWORK',
-    edits: [
-      {
-        find: "if (seen.kind !== 'signed') continue;",
-        replace: "if (seen.kind !== 'signed' && seen.kind !== 'accused') continue;",
-      },
-    ],
-  },
-  {
-    mistake: 'L16-BLAME-NETWORK',
-    edits: [
-      {
-        find: '  const omission = goesOn',
+        find: 'const omission =',
         replace:
-          "  const twice = observations.findIndex((one, at) => one.kind === 'arrived' && observations.slice(0, at).some((other) => other.kind === 'arrived' && other.to === one.to && other.message === one.message));\n  if (twice >= 0) return { class: 'byzantine', witness: [twice] };\n  const omission = goesOn",
+          "const duplicate = observations.findIndex((observation, position) => observation.kind === 'arrived' && observations.slice(0, position).some((earlier) => earlier.kind === 'arrived' && earlier.to === observation.to && earlier.message === observation.message));\n  if (duplicate >= 0) return { class: 'byzantine', witness: [duplicate] };\n  const omission =",
       },
     ],
   },
@@ -95,9 +80,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '    default:\n      return state;\n  }\n}\n\nfunction acted',
+        find: '    default:\n      return state;\n  }\n}\n\nfunction afterActivity',
         replace:
-          "    case 'garbled':\n      return raised(state, 'byzantine', [at]);\n    default:\n      return state;\n  }\n}\n\nfunction acted",
+          "    case 'garbled':\n      return raiseTo(state, 'byzantine', [at]);\n    default:\n      return state;\n  }\n}\n\nfunction afterActivity",
       },
     ],
   },
@@ -107,8 +92,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "    else if (seen.kind === 'missed' && act",
-        replace: "    else if ((seen.kind === 'missed' || seen.kind === 'unheard') && act",
+        find: "    else if (observation.kind === 'missed' && activity",
+        replace: "    else if ((observation.kind === 'missed' || observation.kind === 'unheard') && activity",
       },
     ],
   },
@@ -118,8 +103,9 @@ export const mutants = [
     mistake: 'L16-AMNESIA',
     edits: [
       {
-        find: "    if (seen.kind !== 'signed') continue;",
-        replace: "    if (seen.kind === 'restarted') words.clear();\n    if (seen.kind !== 'signed') continue;",
+        find: "    if (observation.kind !== 'signed') continue;",
+        replace:
+          "    if (observation.kind === 'restarted') firstSigned.clear();\n    if (observation.kind !== 'signed') continue;",
       },
     ],
   },
@@ -127,9 +113,8 @@ export const mutants = [
     mistake: 'L16-AMNESIA',
     edits: [
       {
-        find: "  if (lie) return { class: 'byzantine', witness: lie };",
-        replace:
-          "  if (lie && !observations.slice(...lie).some(({ kind }) => kind === 'restarted')) return { class: 'byzantine', witness: lie };",
+        find: 'if (equivocation)',
+        replace: "if (equivocation && !observations.slice(...equivocation).some(({ kind }) => kind === 'restarted'))",
       },
     ],
   },
@@ -139,8 +124,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "      return raised({ ...state, gap: null }, 'crash', [at]);",
-        replace: "      return raised({ ...state, gap: null, words: new Map() }, 'crash', [at]);",
+        find: "      return raiseTo({ ...state, firstMissed: null }, 'crash', [at]);",
+        replace: "      return raiseTo({ ...state, firstMissed: null, signed: new Map() }, 'crash', [at]);",
       },
     ],
   },
@@ -150,8 +135,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '    if (other) return',
-        replace: '    if (other && restartsBetween(observations, other.at, at).length === 0) return',
+        find: '    if (conflict) return',
+        replace: '    if (conflict && restartsBetween(observations, conflict.at, at).length === 0) return',
       },
     ],
   },
@@ -168,12 +153,7 @@ export const mutants = [
   },
   {
     mistake: 'L16-WEAK-ADVERSARY',
-    edits: [
-      {
-        find: '[behaviour.to.includes(to) ? (lies.contradict(message) ?? message) : message]',
-        replace: "[behaviour.to.includes(to) ? ({ type: 'garbage', noise: count } as Message) : message]",
-      },
-    ],
+    edits: [{ find: 'lies.contradict(message) ?? message', replace: "{ type: 'garbage', noise: count } as Message" }],
   },
   {
     mistake: 'L16-WEAK-ADVERSARY',
@@ -230,9 +210,9 @@ export const mutants = [
     mistake: 'L16-SUPER-ADVERSARY',
     edits: [
       {
-        find: 'peers.map((to) => ({ to, message: vote })));\n        return',
+        find: 'addressTo(peers, vote)',
         replace:
-          'peers.flatMap((to) => [to, ...peers].map((name) => ({ to, message: { ...vote, replica: name, signer: name } as Message }))));\n        return',
+          'peers.flatMap((to) => [to, ...peers].map((name) => ({ to, message: { ...vote, replica: name, signer: name } as Message })))',
       },
     ],
   },
@@ -264,22 +244,22 @@ export const mutants = [
   // L16-ALWAYS-HANDLED
   {
     mistake: 'L16-ALWAYS-HANDLED',
-    edits: [{ find: 'return n >= 3 * behaviours.length + 1;', replace: 'return behaviours.length < n;' }],
+    edits: [{ find: 'n >= 3 * f + 1', replace: 'f < n' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
-    edits: [{ find: 'return n >= 3 * behaviours.length + 1;', replace: 'return n >= 2 * behaviours.length + 1;' }],
+    edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 2 * f + 1' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
-    edits: [{ find: " || (kind === 'bit-flip' && checksum);", replace: ';' }],
+    edits: [{ find: " || (kind === 'bit-flip' && hasChecksum);", replace: ';' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
     edits: [
       {
-        find: 'if (message !== undefined && digest(message) === checksum) hear',
-        replace: 'if (message !== undefined && checksum !== undefined) hear',
+        find: 'if (message !== undefined && digest(message) === checksum) listener',
+        replace: 'if (message !== undefined && checksum !== undefined) listener',
       },
     ],
   },
@@ -293,7 +273,7 @@ export const mutants = [
     mistake: 'L16-ALWAYS-HANDLED',
     design: 'rules',
     second: true,
-    edits: [{ find: 'Math.floor((system.n - 1) / (isForLies ? 3 : 2));', replace: 'Math.floor((system.n - 1) / 2);' }],
+    edits: [{ find: 'Math.floor((system.n - 1) / (isBft ? 3 : 2));', replace: 'Math.floor((system.n - 1) / 2);' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
@@ -301,74 +281,65 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '        if (checksum === digest(message)) hear(from, message);',
-        replace: "        if (checksum !== '') hear(from, message);",
+        find: '        if (checksum === digest(message)) listener(from, message);',
+        replace: "        if (checksum !== '') listener(from, message);",
       },
     ],
   },
 
-  // Known by no name.
+  // Bugs without a mistake id.
   {
-    about: 'what is replayed goes back to the one from whom it came, too',
-    edits: [
-      {
-        find: 'peers.filter((peer) => peer !== from).map((to) => ({ to, message }))',
-        replace: 'peers.map((to) => ({ to, message }))',
-      },
-    ],
+    about: 'replays a message to its sender too',
+    edits: [{ find: 'addressTo(recipients, message)', replace: 'addressTo(peers, message)' }],
   },
   {
-    about: 'a slow replica counts as one of the f faulty ones',
-    edits: [{ find: 'n >= 3 * behaviours.length + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
+    about: 'counts a slow replica as one of the f faulty replicas',
+    edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
   },
   {
-    about: 'replaying counts as an omission',
+    about: 'treats replaying as an omission',
     edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'replay' ||" }],
   },
   {
-    about: 'Paxos is thought to need 3f + 1 servers',
-    edits: [
-      { find: 'n >= 2 * behaviours.length + 1', replace: "n >= (protocol === 'raft' ? 2 : 3) * behaviours.length + 1" },
-    ],
+    about: 'requires 3f + 1 servers for Paxos',
+    edits: [{ find: 'n >= 2 * f + 1', replace: "n >= (protocol === 'raft' ? 2 : 3) * f + 1" }],
   },
   {
-    about: 'the same bit is flipped every time',
+    about: 'flips the same bit every time',
     edits: [{ find: 'lies.flip(message, count)', replace: 'lies.flip(message, 0)' }],
   },
   {
-    about: 'only the first of its votes goes out',
+    about: 'sends only the first of its votes',
     edits: [{ find: 'lies.votesFor(message)', replace: 'lies.votesFor(message).slice(0, 1)' }],
   },
   {
-    about: 'replies are replayed, too',
+    about: 'replays replies too',
     edits: [{ find: 'return [reply];', replace: "return behaviour.do === 'replay' ? [reply, reply] : [reply];" }],
   },
   {
-    about: 'a server that forges acknowledgements sends nothing else',
-    edits: [{ find: 'return [message];', replace: "return behaviour.do === 'forge-ack' ? [] : [message];" }],
+    about: 'sends none of the program’s messages when it forges acknowledgements',
+    edits: [
+      {
+        find: 'default:\n        return [message];',
+        replace: "default:\n        return behaviour.do === 'forge-ack' ? [] : [message];",
+      },
+    ],
   },
   {
     about: 'flips the same bit of every reply',
     edits: [{ find: 'lies.flip(reply, count)', replace: 'lies.flip(reply, 0)' }],
   },
   {
-    about: 'takes an empty word for none',
-    edits: [
-      {
-        find: 'if (before && before.value !== seen.value)',
-        replace: 'if (before?.value && before.value !== seen.value)',
-      },
-    ],
+    about: 'treats an empty signed value as no value',
+    edits: [{ find: 'if (first && first.value', replace: 'if (first?.value && first.value' }],
   },
   {
-    about: 'a replay leaves out the last peer where the sender is a client',
-    edits: [
-      { find: 'peers.filter((peer) => peer !== from).map(', replace: 'peers.toSpliced(peers.indexOf(from), 1).map(' },
-    ],
+    about: 'omits the last peer when it replays a client’s message',
+    edits: [{ find: 'peers.filter((peer) => peer !== from)', replace: 'peers.toSpliced(peers.indexOf(from), 1)' }],
   },
   {
-    about: 'lies only to the first recipient',
-    edits: [{ find: '[behaviour.to.includes(to) ? (lies', replace: '[behaviour.to[0] === to ? (lies' }],
+    about: 'equivocates only to the first recipient',
+    edits: [{ find: '!behaviour.to.includes(to)', replace: 'behaviour.to[0] !== to' }],
   },
   {
     about: 'drops the replies of a slow server',

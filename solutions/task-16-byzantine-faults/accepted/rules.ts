@@ -1,3 +1,6 @@
+// Has one rule per fault class, strongest first, and its witnesses list more evidence than they need. A puppet attacks
+// Paxos, and a second copy of the message serves as the checksum.
+
 import type {
   Addressed,
   Adversaries,
@@ -16,33 +19,31 @@ import type {
   View,
 } from '#harness';
 
-/** Another correct design: a rule for each class, the strongest first, whose witnesses hold all that there is; and a puppet attacks Paxos. */
-
-type Rule = readonly [FaultClass, (seen: readonly Observation[]) => readonly number[]];
+type Rule = readonly [FaultClass, (history: readonly Observation[]) => readonly number[]];
 
 const rules: readonly Rule[] = [
   [
     'byzantine',
-    (seen) =>
-      placesOf(
-        seen,
-        (one) =>
-          one.kind === 'signed' &&
-          seen.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value),
+    (history) =>
+      positionsOf(
+        history,
+        (item) =>
+          item.kind === 'signed' &&
+          history.some((other) => other.kind === 'signed' && other.place === item.place && other.value !== item.value),
       ),
   ],
   [
     'omission',
-    (seen) => {
-      const lives = livesOf(seen);
-      const life = lives.find((places) => {
-        const gap = places.findIndex((at) => seen[at]?.kind === 'missed');
-        return gap >= 0 && places.slice(gap).some((at) => isAct(seen[at]));
+    (history) => {
+      const uptimes = splitAtRestarts(history);
+      const uptime = uptimes.find((positions) => {
+        const firstMissed = positions.findIndex((at) => history[at]?.kind === 'missed');
+        return firstMissed >= 0 && positions.slice(firstMissed).some((at) => isActivity(history[at]));
       });
-      return (life ?? []).filter((at) => seen[at]?.kind === 'missed' || isAct(seen[at]));
+      return (uptime ?? []).filter((at) => history[at]?.kind === 'missed' || isActivity(history[at]));
     },
   ],
-  ['crash', (seen) => placesOf(seen, ({ kind }) => kind === 'missed' || kind === 'restarted')],
+  ['crash', (history) => positionsOf(history, ({ kind }) => kind === 'missed' || kind === 'restarted')],
 ];
 
 export function classifyFault(observations: readonly Observation[]): Classified {
@@ -53,25 +54,25 @@ export function classifyFault(observations: readonly Observation[]): Classified 
   return { class: 'none', witness: [] };
 }
 
-function isAct(one: Observation | undefined): boolean {
-  return one?.kind === 'sent' || one?.kind === 'signed' || one?.kind === 'late';
+function isActivity(item: Observation | undefined): boolean {
+  return item?.kind === 'sent' || item?.kind === 'signed' || item?.kind === 'late';
 }
 
-function placesOf(seen: readonly Observation[], is: (one: Observation) => boolean): readonly number[] {
-  return [...seen.keys()].filter((at) => is(seen[at] as Observation));
+function positionsOf(history: readonly Observation[], matches: (item: Observation) => boolean): readonly number[] {
+  return [...history.keys()].filter((at) => matches(history[at] as Observation));
 }
 
-/** The places of each life, which ends where the next one starts. */
-function livesOf(seen: readonly Observation[]): readonly (readonly number[])[] {
-  const lives: number[][] = [[]];
-  seen.forEach((one, at) => (one.kind === 'restarted' ? lives.push([]) : lives.at(-1)?.push(at)));
-  return lives;
+/** Returns the positions of the observations, grouped into the periods between restarts. */
+function splitAtRestarts(history: readonly Observation[]): readonly (readonly number[])[] {
+  const uptimes: number[][] = [[]];
+  history.forEach((item, at) => (item.kind === 'restarted' ? uptimes.push([]) : uptimes.at(-1)?.push(at)));
+  return uptimes;
 }
 
 export const byzantine = {
   sends(behaviour: Behaviour, { to, message }: Addressed, { lies, count }: View): readonly Message[] {
     if (behaviour.do === 'silent') return [];
-    if (behaviour.do === 'selective') return behaviour.to.filter((one) => one === to).map(() => message);
+    if (behaviour.do === 'selective') return behaviour.to.filter((item) => item === to).map(() => message);
     if (behaviour.do === 'replay') return [message, message];
     if (behaviour.do === 'bit-flip') return [lies.flip(message, 7 * count + 1)];
     const other = behaviour.do === 'equivocate' && behaviour.to.includes(to) ? lies.contradict(message) : undefined;
@@ -84,7 +85,7 @@ export const byzantine = {
     { lies, count }: View,
   ): readonly unknown[] {
     if (behaviour.do === 'silent') return [];
-    if (behaviour.do === 'selective') return behaviour.to.filter((one) => one === to).map(() => reply);
+    if (behaviour.do === 'selective') return behaviour.to.filter((item) => item === to).map(() => reply);
     if (behaviour.do === 'bit-flip') return [lies.flip(reply as object, 7 * count + 1)];
     return [reply];
   },
@@ -94,8 +95,8 @@ export const byzantine = {
     { from, message }: { readonly from: NodeId; readonly message: Message },
     { peers, lies }: View,
   ): Heard {
-    const toAll = (word: Message, but?: NodeId): readonly Addressed[] =>
-      peers.filter((to) => to !== but).map((to) => ({ to, message: word }));
+    const toAll = (forged: Message, except?: NodeId): readonly Addressed[] =>
+      peers.filter((to) => to !== except).map((to) => ({ to, message: forged }));
     if (behaviour.do === 'replay') return { says: toAll(message, from) };
     if (behaviour.do === 'double-vote')
       return {
@@ -103,10 +104,12 @@ export const byzantine = {
         grants: lies.grant(message, 'double-vote'),
       };
     if (behaviour.do !== 'forge-ack') return { says: [] };
-    const said = lies
+    const says = lies
       .acknowledge(message)
-      .flatMap((word) => (word.to === undefined ? toAll(word.message) : [{ to: word.to, message: word.message }]));
-    return { says: said, grants: lies.grant(message, 'forge-ack') };
+      .flatMap((forged) =>
+        forged.to === undefined ? toAll(forged.message) : [{ to: forged.to, message: forged.message }],
+      );
+    return { says, grants: lies.grant(message, 'forge-ack') };
   },
 };
 
@@ -146,7 +149,7 @@ const attacks: Readonly<Record<Goal, LoneAttack>> = {
       pause(),
     ],
   },
-  // No acceptor may propose: this one does, after C1 has learned its value.
+  // The Byzantine acceptor sends accept requests of its own, after C1 has learned its value.
   AGREE: {
     faulty: { S3: { do: 'puppet' } },
     script: [
@@ -173,7 +176,7 @@ export function attack(goal: Goal): LoneAttack {
   return attacks[goal];
 }
 
-const isLie: Readonly<Record<Behaviour['do'], (system: System) => boolean>> = {
+const isByzantine: Readonly<Record<Behaviour['do'], (system: System) => boolean>> = {
   'silent': () => false,
   'selective': () => false,
   'delay': () => false,
@@ -188,21 +191,21 @@ const isLie: Readonly<Record<Behaviour['do'], (system: System) => boolean>> = {
 
 export function withstands(system: System, faulty: Adversaries): boolean {
   const all = Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay');
-  const isForLies = system.protocol === 'pbft' || system.protocol === 'tendermint';
-  const f = Math.floor((system.n - 1) / (isForLies ? 3 : 2));
-  return all.length <= f && (isForLies || !all.some((behaviour) => isLie[behaviour.do](system)));
+  const isBft = system.protocol === 'pbft' || system.protocol === 'tendermint';
+  const f = Math.floor((system.n - 1) / (isBft ? 3 : 2));
+  return all.length <= f && (isBft || !all.some((behaviour) => isByzantine[behaviour.do](system)));
 }
 
-/** Everything is sent twice in one message, and both must be the same. */
+/** The envelope holds two copies of the message, and the receiver compares them. */
 export function withChecksum(transport: Transport, digest: (value: unknown) => string): Transport {
   return {
     send(to, message) {
       transport.send(to, { type: 'twice', one: message, other: message } as Message);
     },
-    onReceive(hear) {
-      transport.onReceive((from, frame) => {
-        if (!('one' in frame) || !('other' in frame)) return;
-        if (digest(frame.one) === digest(frame.other)) hear(from, frame.one as Message);
+    onReceive(listener) {
+      transport.onReceive((from, envelope) => {
+        if (!('one' in envelope) || !('other' in envelope)) return;
+        if (digest(envelope.one) === digest(envelope.other)) listener(from, envelope.one as Message);
       });
     },
   };

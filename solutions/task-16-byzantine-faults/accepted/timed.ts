@@ -1,3 +1,6 @@
+// Scans the observations backwards, so its witnesses name the last evidence instead of the first. It uses the optional
+// class 'timing'. The checksum is a field of the message, so there is no envelope.
+
 import type {
   Addressed,
   Adversaries,
@@ -15,37 +18,42 @@ import type {
   View,
 } from '#harness';
 
-/** Another correct design: looks life by life, knows a class for lateness, and names the last evidence rather than the first. */
-
 export function classifyFault(observations: readonly Observation[]): Classified {
-  const numbered = observations.map((seen, at) => ({ seen, at }));
-  for (const { seen, at } of numbered.toReversed()) {
-    if (seen.kind !== 'signed') continue;
-    const other = numbered.find(
-      (one) =>
-        one.at < at && one.seen.kind === 'signed' && one.seen.place === seen.place && one.seen.value !== seen.value,
+  const numbered = observations.map((observation, at) => ({ observation, at }));
+  for (const { observation, at } of numbered.toReversed()) {
+    if (observation.kind !== 'signed') continue;
+    const conflict = numbered.find(
+      (earlier) =>
+        earlier.at < at &&
+        earlier.observation.kind === 'signed' &&
+        earlier.observation.place === observation.place &&
+        earlier.observation.value !== observation.value,
     );
-    // The restarts between the two show that it has forgotten; they are told along.
-    if (other) return { class: 'byzantine', witness: [other.at, ...restartsBetween(observations, other.at, at), at] };
+    // The witness includes the restarts between the two, which suggest that the node forgot its vote.
+    if (conflict)
+      return { class: 'byzantine', witness: [conflict.at, ...restartsBetween(observations, conflict.at, at), at] };
   }
-  const late = numbered.findLast(({ seen }) => seen.kind === 'late');
+  const late = numbered.findLast(({ observation }) => observation.kind === 'late');
   if (late) return { class: 'timing', witness: [late.at] };
-  let act: number | undefined;
-  for (const { seen, at } of numbered.toReversed()) {
-    if (seen.kind === 'restarted') act = undefined;
-    else if (seen.kind === 'sent' || seen.kind === 'signed') act = at;
-    else if (seen.kind === 'missed' && act !== undefined) return { class: 'omission', witness: [at, act] };
+  let activity: number | undefined;
+  for (const { observation, at } of numbered.toReversed()) {
+    if (observation.kind === 'restarted') activity = undefined;
+    else if (observation.kind === 'sent' || observation.kind === 'signed') activity = at;
+    else if (observation.kind === 'missed' && activity !== undefined)
+      return { class: 'omission', witness: [at, activity] };
   }
-  const stop = numbered.findLast(({ seen }) => seen.kind === 'missed' || seen.kind === 'restarted');
-  return stop ? { class: 'crash', witness: [stop.at] } : { class: 'none', witness: [] };
+  const crash = numbered.findLast(
+    ({ observation }) => observation.kind === 'missed' || observation.kind === 'restarted',
+  );
+  return crash ? { class: 'crash', witness: [crash.at] } : { class: 'none', witness: [] };
 }
 
 function restartsBetween(observations: readonly Observation[], from: number, to: number): readonly number[] {
   return [...observations.keys()].filter((at) => at > from && at < to && observations[at]?.kind === 'restarted');
 }
 
-/** What a node treats otherwise: everybody, or those that the behaviour names. */
-function concerns(behaviour: Behaviour, to: NodeId): boolean {
+/** Whether the behaviour applies to messages for this recipient. */
+function affects(behaviour: Behaviour, to: NodeId): boolean {
   return behaviour.do === 'selective'
     ? !behaviour.to.includes(to)
     : behaviour.do === 'equivocate'
@@ -53,13 +61,13 @@ function concerns(behaviour: Behaviour, to: NodeId): boolean {
       : true;
 }
 
-function isAddressed(word: { readonly to?: NodeId; readonly message: Message }): word is Addressed {
-  return word.to !== undefined;
+function isAddressed(forged: { readonly to?: NodeId; readonly message: Message }): forged is Addressed {
+  return forged.to !== undefined;
 }
 
 export const byzantine = {
   sends(behaviour: Behaviour, { to, message }: Addressed, { lies, count }: View): readonly Message[] {
-    if (!concerns(behaviour, to)) return [message];
+    if (!affects(behaviour, to)) return [message];
     const { do: kind } = behaviour;
     if (kind === 'silent' || kind === 'selective') return [];
     if (kind === 'equivocate') return [lies.contradict(message) ?? message];
@@ -72,7 +80,7 @@ export const byzantine = {
     { to, reply }: { readonly to: NodeId; readonly reply: unknown },
     { lies, count }: View,
   ): readonly unknown[] {
-    if (!concerns(behaviour, to)) return [reply];
+    if (!affects(behaviour, to)) return [reply];
     const { do: kind } = behaviour;
     if (kind === 'silent' || kind === 'selective') return [];
     return [kind === 'bit-flip' && typeof reply === 'object' && reply ? lies.flip(reply, count * count) : reply];
@@ -84,7 +92,7 @@ export const byzantine = {
     { peers, lies }: View,
   ): Heard {
     const { do: kind } = behaviour;
-    const words =
+    const forgeries =
       kind === 'double-vote'
         ? lies.votesFor(message).map((vote) => ({ message: vote }))
         : kind === 'forge-ack'
@@ -92,8 +100,10 @@ export const byzantine = {
           : kind === 'replay'
             ? [{ message }]
             : [];
-    const says = words.flatMap((word) =>
-      isAddressed(word) ? [{ to: word.to, message: word.message }] : peers.map((to) => ({ to, message: word.message })),
+    const says = forgeries.flatMap((forged) =>
+      isAddressed(forged)
+        ? [{ to: forged.to, message: forged.message }]
+        : peers.map((to) => ({ to, message: forged.message })),
     );
     const grants = kind === 'double-vote' || kind === 'forge-ack' ? lies.grant(message, kind) : undefined;
     return {
@@ -105,7 +115,7 @@ export const byzantine = {
 
 export function attack(goal: Goal): LoneAttack {
   const script: LoneAttackStep[] = [];
-  const then = (...steps: readonly LoneAttackStep[]): void => void script.push(...steps, { do: 'wait', ms: 200 });
+  const runAndWait = (...steps: readonly LoneAttackStep[]): void => void script.push(...steps, { do: 'wait', ms: 200 });
   if (goal === 'AGREE') {
     script.push({
       do: 'cut',
@@ -116,13 +126,13 @@ export function attack(goal: Goal): LoneAttack {
         ['S3', 'C1'],
       ],
     });
-    then({ do: 'ask', node: 'C1', message: { propose: { color: 'red' } } });
-    then({ do: 'ask', node: 'C2', message: { propose: { color: 'blue' } } });
-    for (let i = 0; i < 3; i++) then({ do: 'timeout', node: 'C2', timer: 'retry' });
+    runAndWait({ do: 'ask', node: 'C1', message: { propose: { color: 'red' } } });
+    runAndWait({ do: 'ask', node: 'C2', message: { propose: { color: 'blue' } } });
+    for (let i = 0; i < 3; i++) runAndWait({ do: 'timeout', node: 'C2', timer: 'retry' });
     return { faulty: { S2: { do: 'forge-ack' } }, script };
   }
   if (goal === 'LC') {
-    then({ do: 'timeout', node: 'S1', timer: 'election' });
+    runAndWait({ do: 'timeout', node: 'S1', timer: 'election' });
     script.push({
       do: 'connect',
       groups: [
@@ -130,8 +140,8 @@ export function attack(goal: Goal): LoneAttack {
         ['S2', 'S3'],
       ],
     });
-    then({ do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 'x' } } });
-    then({ do: 'timeout', node: 'S2', timer: 'election' });
+    runAndWait({ do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 'x' } } });
+    runAndWait({ do: 'timeout', node: 'S2', timer: 'election' });
     return { faulty: { S3: { do: 'double-vote' } }, script };
   }
   script.push({
@@ -141,8 +151,8 @@ export function attack(goal: Goal): LoneAttack {
       ['S3', 'S1'],
     ],
   });
-  then({ do: 'timeout', node: 'S2', timer: 'election' });
-  then({ do: 'timeout', node: 'S3', timer: 'election' });
+  runAndWait({ do: 'timeout', node: 'S2', timer: 'election' });
+  runAndWait({ do: 'timeout', node: 'S3', timer: 'election' });
   return { faulty: { S1: { do: 'double-vote' } }, script };
 }
 
@@ -153,10 +163,10 @@ export function withstands({ protocol, n, checksum }: System, faulty: Adversarie
   switch (protocol) {
     case 'raft':
     case 'paxos': {
-      const left = kinds.filter(
+      const byzantineKinds = kinds.filter(
         (kind) => kind !== 'silent' && kind !== 'selective' && !(checksum && kind === 'bit-flip'),
       );
-      return left.length === 0 && n - kinds.length > n / 2;
+      return byzantineKinds.length === 0 && n - kinds.length > n / 2;
     }
     case 'pbft':
     case 'tendermint':
@@ -164,15 +174,15 @@ export function withstands({ protocol, n, checksum }: System, faulty: Adversarie
   }
 }
 
-/** The checksum is a field of the message itself, whose other fields it covers. A field with that name is escaped. */
+/** Adds the checksum as a field of the message. An existing field with that name is escaped. */
 export function withChecksum(transport: Transport, digest: (value: unknown) => string): Transport {
   return {
     send: (to, message) =>
       transport.send(to, { ...renameFields(message, /^checksum/, 'checksum_'), checksum: digest(message) } as Message),
-    onReceive: (hear) => {
+    onReceive: (listener) => {
       transport.onReceive((from, { checksum, ...fields }: Message & { readonly checksum?: unknown }) => {
         const message = renameFields(fields, /^checksum_/, 'checksum');
-        if (checksum === digest(message)) hear(from, message);
+        if (checksum === digest(message)) listener(from, message);
       });
     },
   };
