@@ -1,4 +1,4 @@
-/** Edits that introduce each common mistake into the reference. */
+/** Bugs injected into the reference. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'MC-ON-COMMIT',
@@ -158,8 +158,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm',
-        replace: 'state.configuration.index > state.commitIndex',
+        find: '): ChangeReply | undefined {\n  if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm)',
+        replace: '): ChangeReply | undefined {\n  if (state.configuration.index > state.commitIndex)',
       },
     ],
   },
@@ -205,7 +205,7 @@ export const mutants = [
   { mistake: 'MC-NO-TIMEOUT', second: true, edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
   {
     mistake: 'MC-EARLY-REPLY',
-    edits: [{ find: 'delete change.catchUp;', replace: 'finish(state, { ok: true }, ctx);' }],
+    edits: [{ find: 'delete change.catchUp;', replace: 'finishChange(state, { ok: true }, ctx);' }],
   },
   {
     mistake: 'MC-EARLY-REPLY',
@@ -237,13 +237,16 @@ export const mutants = [
       },
     ],
   },
-  { mistake: 'MC-LEFTOVER', edits: [{ find: "finish(state, { ok: false, error: 'unknown' }, ctx);", replace: '' }] },
+  {
+    mistake: 'MC-LEFTOVER',
+    edits: [{ find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);", replace: '' }],
+  },
   {
     mistake: 'MC-LEFTOVER',
     second: true,
     edits: [
       {
-        find: "finish(state, { ok: false, error: 'unknown' }, ctx);",
+        find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
         replace:
           "const change = changeOf(state);\nif (change) ctx.reply({ ok: false, error: 'unknown' }, change.request);",
       },
@@ -258,7 +261,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes half for a majority',
+    about: 'treats half of the members as a majority',
     edits: [{ find: '.length > members.length', replace: '.length >= members.length' }],
   },
   { about: 'removes the last member', edits: [{ find: ' || members.length === 1', replace: '' }] },

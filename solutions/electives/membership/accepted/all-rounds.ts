@@ -1,5 +1,6 @@
-// A patient leader with the highest limits, which always runs all twenty rounds and judges only the last. A request
-// becomes a job that advanceChange moves through its stages, using deadlines instead of elapsed times.
+// Uses the highest limits, always runs all twenty rounds, and checks only the duration of the last round. A request
+// becomes a job that advanceChange moves through its stages. It uses deadlines instead of elapsed times.
+
 import {
   raftTiming,
   type ChangeReply,
@@ -38,7 +39,7 @@ interface Job {
 
 const jobOf = (state: MembershipState): Job | null | undefined => state.own['job'] as Job | null | undefined;
 
-function latest(state: MembershipState, entries: MembershipState['log']): Configuration {
+function latestConfiguration(state: MembershipState, entries: MembershipState['log']): Configuration {
   return entries.reduce<Configuration>(
     (found, { command }, offset) =>
       command.op === 'configure' ? { index: state.lastDiscardedIndex + 1 + offset, servers: command.servers } : found,
@@ -46,7 +47,7 @@ function latest(state: MembershipState, entries: MembershipState['log']): Config
   );
 }
 
-function retired({ configuration, commitIndex }: MembershipState, id: NodeId): boolean {
+function isRemovalCommitted({ configuration, commitIndex }: MembershipState, id: NodeId): boolean {
   return configuration.index <= commitIndex && !configuration.servers.includes(id);
 }
 
@@ -69,17 +70,17 @@ function sync(state: MembershipState, stage: Syncing, ctx: MembershipContext): S
   return ctx.now() < round.slowAtMs ? append(state, [server, ...state.configuration.servers], ctx) : { kind: 'failed' };
 }
 
-function close(state: MembershipState, job: Job, reply: ChangeReply, ctx: MembershipContext): void {
+function finishJob(state: MembershipState, job: Job, reply: ChangeReply, ctx: MembershipContext): void {
   state.own['job'] = null;
   ctx.reply(reply, job.caller);
 }
 
 export function currentConfiguration(state: MembershipState): Configuration {
-  return latest(state, state.log);
+  return latestConfiguration(state, state.log);
 }
 
 export function snapshotConfiguration(state: MembershipState): Configuration {
-  return latest(state, state.log.slice(0, state.lastApplied - state.lastDiscardedIndex));
+  return latestConfiguration(state, state.log.slice(0, state.lastApplied - state.lastDiscardedIndex));
 }
 
 export function isQuorum({ configuration }: MembershipState, servers: readonly NodeId[]): boolean {
@@ -88,7 +89,7 @@ export function isQuorum({ configuration }: MembershipState, servers: readonly N
 }
 
 export function mayCampaign(state: MembershipState, ctx: MembershipContext): boolean {
-  return !retired(state, ctx.id);
+  return !isRemovalCommitted(state, ctx.id);
 }
 
 export function admitsVote(state: MembershipState, _request: RequestVote, ctx: MembershipContext): boolean {
@@ -107,9 +108,9 @@ export function onChangeRequest(
   ctx: MembershipContext,
 ): ChangeReply | undefined {
   const { index, servers } = state.configuration;
-  const valid = type === 'AddServer' ? !servers.includes(server) : servers.includes(server) && servers.length > 1;
+  const isValid = type === 'AddServer' ? !servers.includes(server) : servers.includes(server) && servers.length > 1;
   if (jobOf(state) || index > state.commitIndex) return { ok: false, error: 'busy' };
-  if (!valid) return { ok: false, error: 'invalid' };
+  if (!isValid) return { ok: false, error: 'invalid' };
   if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm) return { ok: false, error: 'not-ready' };
 
   const stage: Stage =
@@ -128,13 +129,13 @@ export function advanceChange(state: MembershipState, ctx: MembershipContext): v
   const job = jobOf(state);
   if (job) {
     if (job.stage.kind === 'syncing') job.stage = sync(state, job.stage, ctx);
-    if (job.stage.kind === 'failed') close(state, job, { ok: false, error: 'timeout' }, ctx);
-    if (job.stage.kind === 'appended' && job.stage.index <= state.commitIndex) close(state, job, { ok: true }, ctx);
+    if (job.stage.kind === 'failed') finishJob(state, job, { ok: false, error: 'timeout' }, ctx);
+    if (job.stage.kind === 'appended' && job.stage.index <= state.commitIndex) finishJob(state, job, { ok: true }, ctx);
   }
-  if (retired(state, ctx.id)) state.role = 'follower';
+  if (isRemovalCommitted(state, ctx.id)) state.role = 'follower';
 }
 
 export function onSteppedDown(state: MembershipState, ctx: MembershipContext): void {
   const job = jobOf(state);
-  if (job) close(state, job, { ok: false, error: 'unknown' }, ctx);
+  if (job) finishJob(state, job, { ok: false, error: 'unknown' }, ctx);
 }

@@ -1,5 +1,6 @@
-// An impatient leader with the lowest limits, which derives every configuration from the log's history. It keeps
-// replicating to a removed server until the removal commits, and admits votes whenever it knows no leader.
+// Uses the lowest limits, and derives every configuration from the log instead of reading `state.configuration`. It
+// replicates to a removed server until the removal is committed, and admits votes whenever it knows no leader.
+
 import {
   raftTiming,
   type ChangeReply,
@@ -35,21 +36,21 @@ interface Own {
 
 const own = (state: MembershipState): Own => state.own;
 
-function history(state: MembershipState): Configuration[] {
+function configurationsInLog(state: MembershipState): Configuration[] {
   return state.log.flatMap(({ command }, offset) =>
     command.op === 'configure' ? [{ index: state.lastDiscardedIndex + offset + 1, servers: [...command.servers] }] : [],
   );
 }
 
-function asOf(state: MembershipState, last: number): Configuration {
+function configurationAt(state: MembershipState, last: number): Configuration {
   return (
-    history(state)
+    configurationsInLog(state)
       .filter(({ index }) => index <= last)
       .pop() ?? state.baseConfiguration
   );
 }
 
-function settled(state: MembershipState): boolean {
+function isConfigurationCommitted(state: MembershipState): boolean {
   return currentConfiguration(state).index <= state.commitIndex;
 }
 
@@ -62,7 +63,7 @@ function configure(state: MembershipState, servers: NodeId[], ctx: MembershipCon
   void ctx.persist();
 }
 
-function answer(state: MembershipState, reply: ChangeReply, ctx: MembershipContext): void {
+function finishChange(state: MembershipState, reply: ChangeReply, ctx: MembershipContext): void {
   const { caller } = own(state);
   if (caller) ctx.reply(reply, caller.request);
   delete own(state).caller;
@@ -70,29 +71,29 @@ function answer(state: MembershipState, reply: ChangeReply, ctx: MembershipConte
 }
 
 export function currentConfiguration(state: MembershipState): Configuration {
-  return asOf(state, Infinity);
+  return configurationAt(state, Infinity);
 }
 
 export function snapshotConfiguration(state: MembershipState): Configuration {
-  return asOf(state, state.lastApplied);
+  return configurationAt(state, state.lastApplied);
 }
 
 export function isQuorum(state: MembershipState, servers: readonly NodeId[]): boolean {
-  return members(state).reduce((lead, member) => lead + (servers.includes(member) ? 1 : -1), 0) > 0;
+  return members(state).reduce((margin, member) => margin + (servers.includes(member) ? 1 : -1), 0) > 0;
 }
 
 export function mayCampaign(state: MembershipState, ctx: MembershipContext): boolean {
-  return !settled(state) || members(state).includes(ctx.id);
+  return !isConfigurationCommitted(state) || members(state).includes(ctx.id);
 }
 
 export function admitsVote(state: MembershipState, _request: RequestVote, ctx: MembershipContext): boolean {
-  const silent = ctx.now() >= state.heardAtMs + raftTiming.electionTimeoutMsMin;
-  return state.role !== 'leader' && (state.leaderId === null || silent);
+  const isLeaderSilent = ctx.now() >= state.heardAtMs + raftTiming.electionTimeoutMsMin;
+  return state.role !== 'leader' && (state.leaderId === null || isLeaderSilent);
 }
 
 export function replicationTargets(state: MembershipState, ctx: MembershipContext): readonly NodeId[] {
   const { index, servers } = currentConfiguration(state);
-  const previous = settled(state) ? [] : asOf(state, index - 1).servers;
+  const previous = isConfigurationCommitted(state) ? [] : configurationAt(state, index - 1).servers;
   return ctx.peers.filter(
     (peer) => servers.includes(peer) || previous.includes(peer) || peer === own(state).newcomer?.server,
   );
@@ -103,14 +104,14 @@ export function onChangeRequest(
   { type, server }: ChangeRequest,
   ctx: MembershipContext,
 ): ChangeReply | undefined {
-  const adding = type === 'AddServer';
+  const isAddition = type === 'AddServer';
   const others = members(state).filter((member) => member !== server);
-  if (adding === members(state).includes(server) || others.length === 0) return { ok: false, error: 'invalid' };
-  if (own(state).caller || !settled(state)) return { ok: false, error: 'busy' };
+  if (isAddition === members(state).includes(server) || others.length === 0) return { ok: false, error: 'invalid' };
+  if (own(state).caller || !isConfigurationCommitted(state)) return { ok: false, error: 'busy' };
   if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm) return { ok: false, error: 'not-ready' };
 
   own(state).caller = { request: ctx.request };
-  if (adding) {
+  if (isAddition) {
     own(state).newcomer = {
       server,
       roundsLeft: MAX_ROUNDS,
@@ -123,7 +124,11 @@ export function onChangeRequest(
   return undefined;
 }
 
-function observe(state: MembershipState, newcomer: Newcomer, ctx: MembershipContext): 'ready' | 'behind' | 'failed' {
+function advanceCatchUp(
+  state: MembershipState,
+  newcomer: Newcomer,
+  ctx: MembershipContext,
+): 'ready' | 'behind' | 'failed' {
   const atMs = ctx.now();
   const index = state.matchIndex[newcomer.server] ?? 0;
   if (index > newcomer.progress.index) newcomer.progress = { index, atMs };
@@ -137,18 +142,18 @@ function observe(state: MembershipState, newcomer: Newcomer, ctx: MembershipCont
 export function advanceChange(state: MembershipState, ctx: MembershipContext): void {
   const { newcomer } = own(state);
   if (newcomer) {
-    const verdict = observe(state, newcomer, ctx);
-    if (verdict === 'failed') answer(state, { ok: false, error: 'timeout' }, ctx);
-    if (verdict === 'ready') {
+    const status = advanceCatchUp(state, newcomer, ctx);
+    if (status === 'failed') finishChange(state, { ok: false, error: 'timeout' }, ctx);
+    if (status === 'ready') {
       delete own(state).newcomer;
       configure(state, [...members(state), newcomer.server], ctx);
     }
-  } else if (settled(state)) {
-    answer(state, { ok: true }, ctx);
+  } else if (isConfigurationCommitted(state)) {
+    finishChange(state, { ok: true }, ctx);
     if (!members(state).includes(ctx.id)) state.role = 'follower';
   }
 }
 
 export function onSteppedDown(state: MembershipState, ctx: MembershipContext): void {
-  answer(state, { ok: false, error: 'unknown' }, ctx);
+  finishChange(state, { ok: false, error: 'unknown' }, ctx);
 }
