@@ -48,7 +48,7 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
     'tasks/task-41-lease-reads/lease-reads.ts',
     'export const majority = (servers: string[]) => Math.ceil(servers.length / 2);',
   );
-  expect((await grade('41')).out).toContain('Most likely: half of the servers were taken for a majority');
+  expect((await grade('41')).out).toContain('Most likely: half of the servers count as a majority');
   expect((await grade('hint', '41')).out.replaceAll(/\s+/g, ' ')).toContain(
     'How many of four servers make a majority?',
   );

@@ -20,7 +20,7 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
         .option('elective', { type: 'boolean', default: false, describe: 'Create an elective, which has no number' })
         .option('part', { type: 'string', requiresArg: true, describe: 'Name of the part that the task implements' })
         .option('title', { type: 'string', requiresArg: true, describe: 'Task title (default: derived from the name)' })
-        .example('$0 dev new apply-channel --number 7 --part channel', 'Task 7')
+        .example('$0 dev new lease-reads --number 21', 'Task 21')
         .example('$0 dev new leases --elective', 'An elective'),
     async ({ slug, elective, number, part, title }) => {
       const created = await scaffold(session.root, {

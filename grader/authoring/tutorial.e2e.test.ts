@@ -8,16 +8,41 @@ import { emptyWorkbook } from '../testing/workbook.ts';
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const task = 'tasks/task-03-commitment';
 
-/** Extracts the files of the worked example in AUTHORING.md. Each path comes from the sentence above its code block. */
-function exampleFiles(): readonly (readonly [path: string, text: string])[] {
-  const guide = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
-  const section = /^## Your own tests and mistakes\n([^]*?)^## /m.exec(guide)?.[1] ?? '';
-  return [...section.matchAll(/`((?:tasks|solutions)\/[^`]+)`[^`]*\n\n```\w+\n([^]*?)^```/gm)].map(
-    ([, path = '', text = '']) => [path, text],
+type TutorialStep = { path: string; text: string } | { args: string[]; failure: string | undefined };
+
+/** A code block with its path in the sentence above it, or an indented command with the failure that it announces. */
+const STEP =
+  /`(?<path>(?:tasks|solutions)\/[^`]+\.\w+)`.*\n\n```\w+\n(?<text>[^]*?)^```|^ {4}npx grade (?<command>[^#\n]+)(?:# fails: (?<failure>.+))?/gm;
+
+const tutorial = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
+const [, extending = '', ...creating] = tutorial.split(/^## /m);
+
+function stepsOf(section: string): readonly TutorialStep[] {
+  return [...section.matchAll(STEP)].map(({ groups: { path, text = '', command = '', failure } = {} }) =>
+    path === undefined ? { args: command.trim().split(' '), failure } : { path, text },
   );
 }
 
-test('grades, diagnoses and checks the example in AUTHORING.md alongside the built-in tests', async () => {
+test('every command and code block of the tutorial is a step that these tests run', () => {
+  const count = (pattern: RegExp) => tutorial.match(pattern)?.length ?? 0;
+  expect([extending, ...creating].flatMap(stepsOf)).toHaveLength(count(/^ +npx /gm) + count(/^```\w/gm));
+});
+
+test('the tutorial creates a task and an elective', async () => {
+  const book = emptyWorkbook();
+  const { grade } = gradeIn(book);
+  for (const step of creating.flatMap(stepsOf)) {
+    if ('path' in step) {
+      book.write(step.path, step.text);
+      continue;
+    }
+    const { code, out, err } = await grade(...step.args);
+    expect({ code, err }, `${step.args.join(' ')}\n${out}`).toEqual({ code: step.failure ? 1 : 0, err: '' });
+    expect(out.toLowerCase()).toContain(step.failure ?? '');
+  }
+});
+
+test('the tutorial adds a test and a mistake to a shipped task', async () => {
   const book = emptyWorkbook();
   cpSync(join(repository, task), join(book.root, task), { recursive: true });
   book.write(`${task}/README.md`, '# A lesson without links to other tasks\n');
@@ -43,12 +68,12 @@ test('grades, diagnoses and checks the example in AUTHORING.md alongside the bui
     'solutions/task-03-commitment/mutants.ts',
   ])
     rmSync(join(book.root, unneeded), { recursive: true });
-  const files = exampleFiles();
-  expect(files).toHaveLength(4);
-  for (const [path, text] of files) book.write(path, text);
+  const files = stepsOf(extending).filter((step) => 'path' in step);
+  const [command] = stepsOf(extending).filter((step) => 'args' in step);
+  for (const { path, text } of files) book.write(path, text);
 
   const { grade } = gradeIn(book);
-  const { out, err } = await grade('dev', 'check', 'task-03', '--json');
+  const { out, err } = await grade(...(command?.args ?? []), '--json');
   expect(err).toBe('');
   const { problems, tasks } = JSON.parse(out) as {
     problems: string[];
@@ -67,7 +92,7 @@ test('grades, diagnoses and checks the example in AUTHORING.md alongside the bui
     expect(killedBy).toContain('our-seven');
   }
 
-  for (const [path, text] of files)
+  for (const { path, text } of files)
     book.write(path, text.replace("tag: 'three-of-seven'", "tag: ['three-of-seven', 'typo']"));
   const rejected = await grade('dev', 'check', 'task-03', '--brief', '--json');
   expect(rejected.out).toMatch(/ours-three\.ts:\d+: unknown row tag “typo”/);
