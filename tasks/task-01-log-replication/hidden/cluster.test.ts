@@ -112,7 +112,7 @@ test('does not count entries appended after the request was sent', () =>
     seeds: 10,
   }));
 
-const manyRefusals = (order: 'oldest-first' | 'newest-first'): Scenario => ({
+const rejectionBurst = (order: 'oldest-first' | 'newest-first'): Scenario => ({
   servers: 3,
   manualTimers: ['election'],
   start: { S1: { currentTerm: 1, log: logOf(1, 1, 1) }, S2: { currentTerm: 1, log: logOf(1, 1, 1) } },
@@ -146,8 +146,8 @@ const manyRefusals = (order: 'oldest-first' | 'newest-first'): Scenario => ({
 
 test('handles a burst of rejections from an empty follower', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM'] as const;
-  await simulate({ scenario: manyRefusals('oldest-first'), checkers, seeds: 5 });
-  await simulate({ scenario: manyRefusals('newest-first'), checkers, seeds: 5 });
+  await simulate({ scenario: rejectionBurst('oldest-first'), checkers, seeds: 5 });
+  await simulate({ scenario: rejectionBurst('newest-first'), checkers, seeds: 5 });
 });
 
 test('ignores a successful reply from its previous term as leader', () =>
@@ -193,7 +193,7 @@ test('ignores a successful reply from its previous term as leader', () =>
     seeds: 10,
   }));
 
-/** A heartbeat from S3 to S1, which both hold entry 1. */
+/** A heartbeat from S3 to S1. Both servers have entry 1. */
 const heartbeatOfTerm3: AppendEntries = {
   type: 'AppendEntries',
   term: 3,
@@ -205,9 +205,9 @@ const heartbeatOfTerm3: AppendEntries = {
 };
 
 /** Another server becomes leader while S1 is still writing its own entry to disk. */
-const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scenario => ({
+const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Scenario => ({
   ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: `S1 is deposed while it writes a new entry to disk; ${then}`,
+  name: `S1 is deposed while it writes a new entry to disk; ${outcome}`,
   script: [
     ...elect('S1', 2),
     until(
@@ -242,8 +242,8 @@ const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scena
 const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), wait(60)]);
 
 /**
- * Checks leaderId, because S2 may reject an AppendEntries that S1 wrongly sends after the write, leaving no trace in
- * any log.
+ * Checks S2's leaderId, because the logs may not show the bug. If S1 wrongly sends an AppendEntries after its write, S2
+ * may reject the entries.
  */
 const s2StaysFollower = deposedWhileWriting('S3 remains the leader of term 3', [
   {
@@ -254,7 +254,7 @@ const s2StaysFollower = deposedWhileWriting('S3 remains the leader of term 3', [
   },
 ]);
 
-/** S1 must persist a later term that it learns from a reply. */
+/** S1 learns of a higher term from a reply, and must persist that term. */
 const deposedByReply: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 steps down because a reply has a higher term, and then crashes',
@@ -282,8 +282,11 @@ const deposedByReply: Scenario = {
   ],
 };
 
-/** Catches code that awaits before adopting a reply's term, by which time its own term may be higher. */
-const twoLaterTerms: Scenario = {
+/**
+ * S1 sees two higher terms in quick succession. Catches code that awaits before it adopts a reply's term, although
+ * currentTerm may be higher by then.
+ */
+const twoHigherTerms: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 has a slow disk; it sees term 3 in a reply, and term 4 right after that',
   script: [
@@ -300,8 +303,11 @@ const twoLaterTerms: Scenario = {
   ],
 };
 
-/** Catches code that reads matchIndex before an await and uses the stale, lower value afterwards. */
-const successesAtOnce: Scenario = {
+/**
+ * Several successful replies arrive together. Catches code that reads matchIndex before an await and uses the stale,
+ * lower value afterwards.
+ */
+const successBurst: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'several successful replies from S2 arrive at once, the newest first',
   script: [
@@ -386,7 +392,7 @@ test('replicates despite message loss, duplication, delays and pauses', async ()
     seeds: 5,
   });
   await simulateAll({
-    scenarios: [twoLaterTerms, successesAtOnce],
+    scenarios: [twoHigherTerms, successBurst],
     checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'],
     seeds: 2,
   });

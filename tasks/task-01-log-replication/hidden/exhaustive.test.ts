@@ -17,7 +17,7 @@ const oneFollower: Omit<Explored, 'name' | 'may'> = {
 /** The leader must ignore the term that a client supplies. */
 const putWithWrongTerm = { ...put('x'), term: 99 };
 
-/** Unlimited, because implementations differ in how many messages they need. */
+/** The number of heartbeats is unlimited, because solutions differ in how many messages they need. */
 const heartbeats = { do: 'fire', nodes: ['S1'], timer: 'heartbeat' } as const;
 
 test('updates an empty follower, regardless of message order', () =>

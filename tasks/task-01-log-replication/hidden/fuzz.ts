@@ -22,9 +22,9 @@ import {
 import type { AppendEntriesReply, LogEntry, NodeId, Term } from '#tasks/task-01-log-replication';
 import {
   countsSuccess,
-  followsIn,
-  keepsLeading,
-  keepsMatch,
+  isFollowerIn,
+  staysLeader,
+  keepsMatchIndex,
   probesBefore,
   resetsProgress,
   sendsNewEntry,
@@ -32,7 +32,10 @@ import {
 
 type Check = NonNullable<RowStep['check']>;
 
-/** The reply to the request that call `sentAt` returned. It may arrive at any later time, any number of times. */
+/**
+ * A follower's reply to the request that call number `sentAt` returned. The reply may arrive at any later time, and
+ * more than once.
+ */
 interface Reply {
   readonly from: NodeId;
   readonly sentAt: number;
@@ -46,8 +49,9 @@ const deliver = ({ from, sentAt, reply }: Reply): Call => ({
 });
 
 /**
- * Builds the calls of a server that leads several terms. Its followers lack at most the last entry and receive every
- * request in order, so their replies are the same for every correct leader. The cluster runs cover the other cases.
+ * Builds the calls for a server that is the leader in several terms. Its followers lack at most the last entry and
+ * receive every request in order, so every correct leader gets the same replies. The cluster simulations cover the
+ * other cases.
  */
 class LeaderScript {
   readonly steps: RowStep[] = [];
@@ -71,10 +75,10 @@ class LeaderScript {
     const sets = { role: 'leader', currentTerm: this.#term, votedFor: this.#self, leaderId: this.#self, log };
     this.#addAsLeader({ call: 'becomeLeader', sets }, resetsProgress(this.#peers));
     for (const peer of this.#peers) this.#firstHeartbeat(peer);
-    drawList(this.#random, 10, () => (this.#peers.length === 0 ? this.#command() : this.#event()));
+    drawList(this.#random, 10, () => (this.#peers.length === 0 ? this.#command() : this.#randomEvent()));
   }
 
-  /** Another server leads in between, and may replace the uncommitted entries. */
+  /** Re-elects the server. Another server was the leader in between, and may have replaced the uncommitted entries. */
   leadAgain(commitIndex: number): void {
     const random = this.#random;
     const term = drawLaterTerm(random, this.#term);
@@ -87,19 +91,19 @@ class LeaderScript {
 
   #depose(term: Term): void {
     const random = this.#random;
-    const refusal = (): Reply => ({ ...random.pick(this.#replies), reply: { term, success: false } });
-    this.#add(deliver(refusal()), followsIn(term, null, 'the reply has a higher term'));
+    const rejection = (): Reply => ({ ...random.pick(this.#replies), reply: { term, success: false } });
+    this.#add(deliver(rejection()), isFollowerIn(term, null, 'the reply has a higher term'));
     const votedFor = random.pick([null, ...this.#peers]);
     drawList(random, 3, () => {
-      const late = deliver(random.chance(0.4) ? refusal() : random.pick(this.#replies));
+      const lateReply = deliver(random.chance(0.4) ? rejection() : random.pick(this.#replies));
       this.#add(
-        { ...late, sets: { votedFor } },
-        followsIn(term, votedFor, 'the reply’s term is not higher than currentTerm'),
+        { ...lateReply, sets: { votedFor } },
+        isFollowerIn(term, votedFor, 'the reply’s term is not higher than currentTerm'),
       );
     });
   }
 
-  #event(): void {
+  #randomEvent(): void {
     const kind = this.#random.pick(['command', 'heartbeat', 'round trip', 'reply', 'reply']);
     if (kind === 'command') return this.#command();
     if (kind === 'reply') return this.#receive(this.#random.pick(this.#replies.toReversed()));
@@ -120,15 +124,15 @@ class LeaderScript {
     this.#heartbeat(peer, probesBefore(peer, length));
   }
 
-  #heartbeat(from: NodeId, check?: Check, answer: Omit<AppendEntriesReply, 'term'> = { success: true }): Reply {
-    const reply = { from, sentAt: this.steps.length, reply: { term: this.#term, ...answer } };
+  #heartbeat(from: NodeId, check?: Check, replyFields: Omit<AppendEntriesReply, 'term'> = { success: true }): Reply {
+    const reply = { from, sentAt: this.steps.length, reply: { term: this.#term, ...replyFields } };
     if (this.#replies.some((earlier) => earlier.from === from)) this.#nowMs += 50;
     this.#replies.push(reply);
     this.#addAsLeader(
       { call: 'makeAppendEntries', with: from },
       (outcome) =>
         findWrongField(outcome.result, { type: 'AppendEntries' }, 'every heartbeat needs a message', 'the result’s ') ??
-        keepsMatch(this.#peers)(outcome) ??
+        keepsMatchIndex(this.#peers)(outcome) ??
         check?.(outcome),
     );
     return reply;
@@ -142,21 +146,22 @@ class LeaderScript {
     };
     const hint = random.chance(0.3) && { term: random.pick([0, this.#term - 1, this.#term, this.#term + 1]) };
     this.#log = [...this.#log, { term: this.#term, command }];
-    this.#addAsLeader({ call: 'onClientCommand', with: { command, ...hint } }, keepsMatch(this.#peers));
+    this.#addAsLeader({ call: 'onClientCommand', with: { command, ...hint } }, keepsMatchIndex(this.#peers));
   }
 
-  #receive(answer: Reply): void {
-    const { from, sentAt, reply } = answer;
-    if (!reply.success || reply.term !== this.#term) return this.#addAsLeader(deliver(answer), keepsMatch(this.#peers));
+  #receive(incoming: Reply): void {
+    const { from, sentAt, reply } = incoming;
+    if (!reply.success || reply.term !== this.#term)
+      return this.#addAsLeader(deliver(incoming), keepsMatchIndex(this.#peers));
     const others = this.#peers.filter((peer) => peer !== from);
     this.#addAsLeader(
-      deliver(answer),
-      (outcome) => countsSuccess(from, sentAt)(outcome) ?? keepsMatch(others)(outcome),
+      deliver(incoming),
+      (outcome) => countsSuccess(from, sentAt)(outcome) ?? keepsMatchIndex(others)(outcome),
     );
   }
 
   #addAsLeader(call: Call, check: Check): void {
-    const invariants = keepsLeading(this.#self, this.#term, this.#log);
+    const invariants = staysLeader(this.#self, this.#term, this.#log);
     this.#add(call, (outcome) => invariants(outcome) ?? check(outcome));
   }
 
@@ -187,8 +192,8 @@ export const leaderCalls: FuzzTarget = property({ rule: raftRules.replication, r
 const core: ConfigurationSpace = raftCoreSpace(['MATCH-SOUND', 'PROGRESS']);
 
 /**
- * A correct leader may send a request for every reply. Its traffic would grow exponentially on links that duplicate
- * more messages than they lose.
+ * A correct leader may send a new request after every reply. Its traffic would grow exponentially on links that
+ * duplicate more messages than they lose, so these links also lose messages.
  */
 export const space: ConfigurationSpace = {
   ...core,

@@ -3,8 +3,8 @@ import type { AppendEntries, LogEntry, RaftState } from '#tasks/task-01-log-repl
 
 /** Returns the AppendEntries messages that a call sent or returned. */
 export function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
-  const made = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
-  return [...made, result].filter(
+  const sent = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
+  return [...sent, result].filter(
     (value): value is AppendEntries => (value as AppendEntries | undefined)?.type === 'AppendEntries',
   );
 }
@@ -32,11 +32,11 @@ export function findMessageProblem(
       kind: 'wrong-prev-term',
       message: `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
     };
-  const wrong = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
-  if (wrong >= 0)
+  const wrongAt = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
+  if (wrongAt >= 0)
     return {
       kind: 'wrong-entries',
-      message: `entry ${prevLogIndex + 1 + wrong} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrong} in the leader’s log`,
+      message: `entry ${prevLogIndex + 1 + wrongAt} in the message (prevLogIndex ${prevLogIndex}) differs from entry ${prevLogIndex + 1 + wrongAt} in the leader’s log`,
     };
   if (leaderCommit > commitIndex)
     return `it sent leaderCommit ${leaderCommit}; expected at most its commitIndex, ${commitIndex}`;

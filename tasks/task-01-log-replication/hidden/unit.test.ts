@@ -10,8 +10,8 @@ import type {
 } from '#tasks/task-01-log-replication';
 import { findMessageProblem, isSameEntry, messagesOf } from './messages.ts';
 
-// A solution may track its in-flight requests. So every row starts with `becomeLeader`, and replies only to requests
-// that any correct leader must have sent by then.
+// A solution may track its in-flight requests. So every row starts with `becomeLeader`, and delivers replies only to
+// requests that every correct leader must have sent by then.
 
 type Log = readonly LogEntry[];
 type Call = Row['calls'][number];
@@ -20,7 +20,7 @@ type Outcomes = readonly CallOutcome[];
 
 const put = (key: string): object => ({ op: 'put', key, value: key });
 
-const start: Call = { call: 'becomeLeader' };
+const becomeLeader: Call = { call: 'becomeLeader' };
 /** The call that the server makes on every heartbeat. */
 const heartbeat: Call = { call: 'makeAppendEntries', with: 'S2' };
 const clientPut = (key: string, extra: object = {}): Call => ({
@@ -53,7 +53,7 @@ interface Example {
   readonly log: Log;
   readonly term: Term;
   /** Additional state of S1 before it becomes leader. */
-  readonly also?: Partial<RaftState>;
+  readonly extraState?: Partial<RaftState>;
   readonly servers?: readonly NodeId[];
   /** The calls that follow `becomeLeader`. */
   readonly calls: readonly Call[];
@@ -67,7 +67,7 @@ function row({
   name,
   log,
   term,
-  also,
+  extraState,
   servers = ['S1', 'S2', 'S3'],
   calls,
   leaves,
@@ -78,8 +78,8 @@ function row({
     name,
     self: 'S1',
     servers,
-    state: { role: 'leader', currentTerm: term, votedFor: 'S1', log: [...log], ...also },
-    calls: [start, ...calls],
+    state: { role: 'leader', currentTerm: term, votedFor: 'S1', log: [...log], ...extraState },
+    calls: [becomeLeader, ...calls],
     ...(leaves && { leaves }),
     check: allOf(...checks),
     because,
@@ -96,25 +96,25 @@ const wellFormed: Check = (outcomes) => {
   return undefined;
 };
 
-/** S1's final matchIndex for a peer. A missing value counts as 0. */
+/** Returns S1's final matchIndex for a peer. A missing value counts as 0. */
 const finalMatchIndex = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(-1)?.state.matchIndex?.[peer] ?? 0;
 const finalNextIndex = (outcomes: Outcomes, peer = 'S2'): Index | undefined => outcomes.at(-1)?.state.nextIndex?.[peer];
 
-const matchIs =
+const matchIndexIs =
   (index: Index): Check =>
   (outcomes) => {
-    const got = finalMatchIndex(outcomes);
-    return got === index
+    const actual = finalMatchIndex(outcomes);
+    return actual === index
       ? undefined
       : {
           kind: 'match-index',
-          message: `matchIndex[S2] = ${got}; expected ${index}`,
-          details: { actual: got, expected: index },
+          message: `matchIndex[S2] = ${actual}; expected ${index}`,
+          details: { actual, expected: index },
         };
   };
 
 /** Requires the last call to leave the peer's matchIndex unchanged. */
-const matchStays =
+const matchIndexStays =
   (peer = 'S2'): Check =>
   (outcomes) => {
     const before = finalMatchIndex(outcomes.slice(0, -1), peer);
@@ -145,19 +145,20 @@ const prevIndexBetween =
   };
 
 /**
- * Requires some message from the last `calls` calls, starting at the rejection, to have a prevLogIndex in the inclusive
- * range. It need not be the last: a pipelining leader continues after its in-flight entries (thesis §10.2.2).
+ * Requires a message from the last `callCount` calls to have a prevLogIndex in the inclusive range. The first of these
+ * calls delivers the rejection. Any of the messages counts, because a pipelining leader's next message starts after its
+ * in-flight entries (thesis §10.2.2).
  */
 const probesBetween =
-  (min: Index, max: Index, calls = 2): Check =>
+  (min: Index, max: Index, callCount = 2): Check =>
   (outcomes) => {
-    const tries = outcomes.slice(-calls).flatMap(messagesOf);
-    return tries.some(({ prevLogIndex }) => prevLogIndex >= min && prevLogIndex <= max)
+    const probes = outcomes.slice(-callCount).flatMap(messagesOf);
+    return probes.some(({ prevLogIndex }) => prevLogIndex >= min && prevLogIndex <= max)
       ? undefined
       : prevIndexBetween(min, max)(outcomes);
   };
 
-const LONG_TEXT = 100_000;
+const LARGE_VALUE_LENGTH = 100_000;
 
 const sendsEntry =
   (index: Index): Check =>
@@ -178,9 +179,8 @@ const progressIsReset: Check = (outcomes) => {
         message: `matchIndex[${peer}] = ${match}; expected 0`,
         details: { actual: match, expected: 0 },
       };
-    const first = finalNextIndex(outcomes, peer) ?? expected;
-    if (first !== expected)
-      return { kind: 'next-index', message: `nextIndex[${peer}] = ${first}; expected ${expected}` };
+    const next = finalNextIndex(outcomes, peer) ?? expected;
+    if (next !== expected) return { kind: 'next-index', message: `nextIndex[${peer}] = ${next}; expected ${expected}` };
   }
   return undefined;
 };
@@ -189,18 +189,18 @@ const logInTerm2 = logOf(1, 2, 2, 2, 2);
 const logInTerm4 = logOf(1, 3);
 
 /**
- * Builds a row in which S1 leads for the second time, to expose stale bookkeeping in any field. The first time, S2
- * acknowledged five entries and was sent a sixth.
+ * Builds a row in which S1 is the leader for the second time. Catches per-follower data that a solution fails to reset,
+ * in any field. In S1's first term as leader, S2 acknowledged five entries and S1 sent it a sixth.
  */
 function reelectedRow(example: Pick<Example, 'name' | 'calls' | 'checks' | 'because'>): Row {
-  const earlier = [heartbeat, replyTo(appendEntries(2, logInTerm2, 5), true), clientPut('w'), heartbeat];
-  const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...logInTerm4] } };
+  const firstTermCalls = [heartbeat, replyTo(appendEntries(2, logInTerm2, 5), true), clientPut('w'), heartbeat];
+  const reelection: Call = { ...becomeLeader, sets: { role: 'leader', currentTerm: 4, log: [...logInTerm4] } };
   return row({
     ...example,
     name: `S1 led term 2, lost its entries from that term, and now leads term 4; ${example.name}`,
     log: logInTerm2,
     term: 2,
-    calls: [...earlier, again, heartbeat, ...example.calls],
+    calls: [...firstTermCalls, reelection, heartbeat, ...example.calls],
   });
 }
 
@@ -229,7 +229,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         name: 'this server was the leader in an earlier term',
         log: logOf(1, 1, 2),
         term: 5,
-        also: { nextIndex: { S2: 9, S3: 2 }, matchIndex: { S2: 8, S3: 1 } },
+        extraState: { nextIndex: { S2: 9, S3: 2 }, matchIndex: { S2: 8, S3: 1 } },
         calls: [],
         checks: [progressIsReset],
         because:
@@ -239,7 +239,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         name: 'this server knows that two entries are committed',
         log: logOf(1, 1, 2),
         term: 3,
-        also: { commitIndex: 2 },
+        extraState: { commitIndex: 2 },
         calls: [],
         checks: [progressIsReset],
         because:
@@ -257,7 +257,7 @@ test('resets nextIndex and matchIndex after every election', () =>
       reelectedRow({
         name: 'S2 confirms entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
-        checks: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
+        checks: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIndexIs(2)(outcomes) : undefined)],
         because:
           'S2’s confirmations from term 2 don’t hold in term 4. Reset any per-follower data of your own along with matchIndex.',
       }),
@@ -358,23 +358,24 @@ const putXInTerm2: LogEntry = { term: 2, command: put('x') as LogEntry['command'
 
 const nineEntries = logOf(1, 1, 1, 1, 1, 1, 1, 1, 1);
 
-/** S1 leads term 2 with one entry of term 1, and S2 has confirmed that it holds it. */
+/** S2 confirms entry 1. S1 must be the leader of term 2, with one entry of term 1. */
 const confirmEntry1: readonly Call[] = [heartbeat, replyTo(appendEntries(2, logOf(1), 1), true)];
 
-/** More entries than a leader that sends them in batches is likely to put into one message. */
+/** Has more entries than a batching leader is likely to put into one message. */
 const longLog = logOf(...Array<Term>(1100).fill(1));
 const backlog = longLog.slice(0, 130);
 
 /**
- * Checks the last heartbeat first, since it starts at the same index whichever backtracking strategy the leader uses.
+ * Checks the heartbeats in reverse order, because the last one starts at the same index with every backtracking
+ * strategy.
  */
 const heartbeatsAreWellFormed: Check = (outcomes) =>
   wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
 
-const confirmedLong = replyTo(appendEntries(2, longLog, longLog.length), true);
-/** Two seconds allow for a leader that delays retransmission. */
+const confirmLongLog = replyTo(appendEntries(2, longLog, longLog.length), true);
+/** The heartbeats continue for two seconds, because a correct leader may delay retransmission. */
 const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) =>
-  [heartbeat, confirmedLong].map((call) => ({ ...call, atMs: 50 * (i + 1) })),
+  [heartbeat, confirmLongLog].map((call) => ({ ...call, atMs: 50 * (i + 1) })),
 ).flat();
 
 /** Requires a message that carries the lost entry, or has it as prevLogIndex so that S2 can reject it. */
@@ -391,7 +392,7 @@ const backlogRows: readonly Row[] = [
       name: 'the message with entry 1101 is lost',
       log: longLog,
       term: 2,
-      calls: [heartbeat, confirmedLong, clientPut('x'), ...heartbeatsFor2s],
+      calls: [heartbeat, confirmLongLog, clientPut('x'), ...heartbeatsFor2s],
       checks: [wellFormed, resendsLostEntry],
       because:
         'S2 is missing one entry. The leader must resend that entry as heartbeats continue, even when the log is long.',
@@ -456,7 +457,10 @@ test("builds AppendEntries from the follower's nextIndex", () =>
           term: 2,
           calls: [
             ...confirmEntry1,
-            { ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), hasLargeInput: true },
+            {
+              ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LARGE_VALUE_LENGTH) } }),
+              hasLargeInput: true,
+            },
             { ...heartbeat, hasLargeInput: true },
           ],
           checks: [sendsEntry(2)],
@@ -465,7 +469,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         }),
         shown: [
           'S1 leads term 2, and S2 has confirmed entry 1',
-          `onClientCommand(a put of ${LONG_TEXT} characters)`,
+          `onClientCommand(a put of ${LARGE_VALUE_LENGTH} characters)`,
           'makeAppendEntries("S2")',
         ],
       },
@@ -497,7 +501,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         name: 'S1 knows that two of its entries are committed',
         log: logOf(1, 1, 2),
         term: 3,
-        also: { commitIndex: 2 },
+        extraState: { commitIndex: 2 },
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
         checks: [wellFormed, sendsEntry(4)],
         because: 'leaderCommit is the leader’s commitIndex, even if the log has entries after that index.',
@@ -526,28 +530,33 @@ test("builds AppendEntries from the follower's nextIndex", () =>
     ],
   }));
 
-const figure7AgreesTo = { a: 9, b: 4, c: 10, d: 10, e: 5, f: 3 } as const satisfies Record<string, Index>;
+const figure7LastMatchingIndex = { a: 9, b: 4, c: 10, d: 10, e: 5, f: 3 } as const satisfies Record<string, Index>;
 
-/** The follower rejects each probe, without a conflict hint, until the leader reaches `agreesTo`. */
-function refusals(agreesTo: Index): Call[] {
+/**
+ * Builds calls in which the follower rejects each probe, without a conflict hint, until the leader reaches
+ * `lastMatchingIndex`.
+ */
+function rejections(lastMatchingIndex: Index): Call[] {
   const calls: Call[] = [heartbeat];
-  for (let index = figure7.leader.length; index > agreesTo; index--) {
+  for (let index = figure7.leader.length; index > lastMatchingIndex; index--) {
     calls.push(replyTo(appendEntries(8, figure7.leader, index, figure7.leader.slice(index)), false), heartbeat);
   }
   return calls;
 }
 
-function figure7Row(letter: keyof typeof figure7AgreesTo): Row {
-  const agreesTo = figure7AgreesTo[letter];
-  const refusing = agreesTo < 10;
+function figure7Row(letter: keyof typeof figure7LastMatchingIndex): Row {
+  const lastMatchingIndex = figure7LastMatchingIndex[letter];
+  const isRejecting = lastMatchingIndex < 10;
   return row({
     name: `the follower has log (${letter}) of Raft Fig. 7`,
     log: figure7.leader,
     term: 8,
-    calls: refusing ? refusals(agreesTo) : [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), true), heartbeat],
-    checks: refusing ? [probesBetween(0, agreesTo)] : [prevIndexBetween(10, 10), matchIs(10)],
-    because: refusing
-      ? `Log (${letter}) matches the leader’s log up to entry ${agreesTo}. Each rejection must move prevLogIndex back towards that index.`
+    calls: isRejecting
+      ? rejections(lastMatchingIndex)
+      : [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), true), heartbeat],
+    checks: isRejecting ? [probesBetween(0, lastMatchingIndex)] : [prevIndexBetween(10, 10), matchIndexIs(10)],
+    because: isRejecting
+      ? `Log (${letter}) matches the leader’s log up to entry ${lastMatchingIndex}. Each rejection must move prevLogIndex back towards that index.`
       : `Log (${letter}) has all ten of the leader’s entries. Its extra entries don’t matter until the leader has an entry 11.`,
   });
 }
@@ -593,7 +602,7 @@ test('lowers nextIndex after a rejection', () =>
         calls: [
           heartbeat,
           replyTo(appendEntries(2, logInTerm2, 5), false),
-          { ...start, sets: { role: 'leader', currentTerm: 4 } },
+          { ...becomeLeader, sets: { role: 'leader', currentTerm: 4 } },
           heartbeat,
           replyTo(appendEntries(4, logInTerm2, 5), false),
           heartbeat,
@@ -616,7 +625,7 @@ test('sets matchIndex from the request that succeeded', () =>
           log: logOf(1, 1),
           term: 2,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1), 2), true)],
-          checks: [matchIs(2), matchStays('S3')],
+          checks: [matchIndexIs(2), matchIndexStays('S3')],
           because:
             'A successful reply from S2 confirms S2’s log up to prevLogIndex. The reply confirms nothing about S3.',
         }),
@@ -633,7 +642,7 @@ test('sets matchIndex from the request that succeeded', () =>
             heartbeat,
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          checks: [matchIs(2)],
+          checks: [matchIndexIs(2)],
           because: 'The reply confirms S2’s log up to prevLogIndex, plus the one entry in the request.',
         }),
       ),
@@ -644,7 +653,7 @@ test('sets matchIndex from the request that succeeded', () =>
           log: logOf(1),
           term: 2,
           calls: [heartbeat, clientPut('x'), clientPut('y'), replyTo(appendEntries(2, logOf(1), 1), true)],
-          checks: [matchIs(1)],
+          checks: [matchIndexIs(1)],
           because: 'The heartbeat was sent when the log ended at entry 1, so its reply confirms only entry 1.',
         }),
       ),
@@ -661,7 +670,7 @@ test('sets matchIndex from the request that succeeded', () =>
             clientPut('y'),
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          checks: [matchIs(2)],
+          checks: [matchIndexIs(2)],
           because: 'The request carried only entry 2. Entry 3 was appended while the request was in flight.',
         }),
       ),
@@ -678,7 +687,7 @@ test('sets matchIndex from the request that succeeded', () =>
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
             replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
-          checks: [matchIs(2)],
+          checks: [matchIndexIs(2)],
           because: 'A duplicate reply confirms nothing new: the request still carried one entry after entry 1.',
         }),
       ),
@@ -696,14 +705,14 @@ const emptyFollowerCatchesUp: readonly Call[] = [
 
 const nextIsAboveMatch: Check = (outcomes) => {
   const match = finalMatchIndex(outcomes);
-  const first = finalNextIndex(outcomes) ?? match + 1;
-  return first > match
+  const next = finalNextIndex(outcomes) ?? match + 1;
+  return next > match
     ? undefined
     : {
         kind: 'next-not-above-match',
-        message: `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
+        message: `nextIndex[S2] = ${next} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
         details: {
-          next: first,
+          next,
           match,
         },
       };
@@ -727,7 +736,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
             replyTo(appendEntries(2, logOf(1), 1), true),
             heartbeat,
           ],
-          checks: [matchIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
+          checks: [matchIndexIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
           because: 'Replies may arrive out of order. S2 still holds entry 2, so matchIndex must not decrease.',
         }),
       ),
@@ -738,7 +747,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
           log: logOf(1),
           term: 2,
           calls: [...emptyFollowerCatchesUp, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
-          checks: [matchIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
+          checks: [matchIndexIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
           because:
             'S2 sent this rejection while its log was empty. S2 has confirmed entry 1 since then, so the rejection is stale.',
         }),
@@ -756,7 +765,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
             clientPut('x'),
             heartbeat,
           ],
-          checks: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
+          checks: [matchIndexIs(1), nextIsAboveMatch, sendsEntry(2)],
           because: 'nextIndex must never go back to an entry that the follower has already confirmed.',
         }),
       ),
@@ -846,7 +855,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
-          checks: [matchStays()],
+          checks: [matchIndexStays()],
           because:
             'S2 confirmed entry 2 of term 2. The leader’s entry 2 now has term 3, so the reply must not change matchIndex.',
         }),
@@ -859,7 +868,7 @@ test('steps down on a higher term and ignores replies from old terms', () =>
           term: 4,
           calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
-          checks: [matchStays()],
+          checks: [matchIndexStays()],
           because:
             'A reply to a request from term 2 proves nothing in term 4: the leader of term 3 may have deleted S2’s entry 2.',
         }),

@@ -30,8 +30,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a new entry carries the client’s term, or the previous entry’s',
       seen: ({ rows }) => {
-        const wrong = rows({ test: entryTermTest, kind: 'entry-term' });
-        return wrong.length > 0 && wrong.every(hasForeignTerm);
+        const failures = rows({ test: entryTermTest, kind: 'entry-term' });
+        return failures.length > 0 && failures.every(hasForeignTerm);
       },
     },
     {

@@ -41,10 +41,10 @@ export const mistake: Mistake = {
       says: 'a stale rejection lowered matchIndex, or lowered nextIndex to matchIndex or below',
       // If successful replies are already miscounted, these failures prove nothing about rejections.
       seen: ({ rows, passed }) => {
-        const wrong = rows({ test: lateReplyTest, tag: 'late-refusal' });
+        const failures = rows({ test: lateReplyTest, tag: 'late-refusal' });
         return (
           passed('counts what the answered request carried') &&
-          wrong.some((row) => isNextIndexTooLow(row) || isMatchIndexTooLow(row))
+          failures.some((row) => isNextIndexTooLow(row) || isMatchIndexTooLow(row))
         );
       },
     },

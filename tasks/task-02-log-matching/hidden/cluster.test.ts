@@ -95,7 +95,7 @@ const shorterMessageLast: Scenario = {
 };
 
 /** A delayed message from the leader of term 2 arrives after entry 2 of term 3 has been committed. */
-const olderLeaderLast: Scenario = {
+const staleLeaderLast: Scenario = {
   ...threeServers,
   name: 'a message from the old leader arrives after messages from the new leader',
   script: [
@@ -105,7 +105,7 @@ const olderLeaderLast: Scenario = {
     note('S1 sends entry 2 of term 2 to S2, but it is held back'),
     { do: 'hold', from: 'S1', to: 'S2' },
     { do: 'ask', node: 'S1', message: put('x') },
-    // Long enough for a leader that only sends on heartbeats.
+    // Waits for a heartbeat interval, because a correct leader may send entries only with heartbeats.
     wait(60),
     note('S3 wins term 3 with S2, and commits another entry 2'),
     connect(['S2', 'S3']),
@@ -154,10 +154,10 @@ const voteWhileWriting: Scenario = {
 };
 
 /**
- * Catches code that queues messages without rechecking the term: S2 is in S3's term by the time it dequeues S1's
- * message.
+ * S1's stale message waits in a queue at S2 while S2 adopts S3's term. Catches code that queues messages and doesn't
+ * recheck the term when it dequeues them.
  */
-const olderLeaderInTheQueue: Scenario = {
+const staleLeaderInQueue: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
   name: 'while S2 writes to disk, messages arrive from the new leader and then from the old leader',
   script: [
@@ -193,7 +193,8 @@ const olderLeaderInTheQueue: Scenario = {
 };
 
 /**
- * Catches code that awaits the write of term 2 and then appends that leader's entries, although it is now in term 3.
+ * Messages from the leaders of terms 2 and 3 reach S2 together. Catches code that awaits the write of term 2 and then
+ * appends that leader's entries, although currentTerm is now 3.
  */
 const twoTermsAtOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
@@ -245,7 +246,10 @@ function injectEntry(leaderId: string, term: number, prevLogIndex: number, prevL
   return { do: 'inject', from: leaderId, to: 'S2', message };
 }
 
-/** Catches code that awaits between the consistency check and the append, while the checked entry is replaced. */
+/**
+ * Catches code that awaits between the consistency check and the append. During that await, another message replaces
+ * the entry that passed the check.
+ */
 const checkedEntryReplaced: Scenario = {
   name: 'the leader of term 3 replaces S2’s entry 2; at the same time, the leader of term 4 appends after the old entry 2',
   servers: 5,
@@ -264,8 +268,8 @@ test('keeps committed entries when messages arrive late', async () => {
   const checkers = ['LM', 'LC', 'SMS', 'COMMIT-MONO'] as const;
   await simulate({ scenario: voteWhileWriting, checkers, seeds: 5 });
   await simulate({ scenario: shorterMessageLast, checkers, seeds: 5 });
-  await simulate({ scenario: olderLeaderLast, checkers, seeds: 5 });
-  await simulate({ scenario: olderLeaderInTheQueue, checkers, seeds: 3 });
+  await simulate({ scenario: staleLeaderLast, checkers, seeds: 5 });
+  await simulate({ scenario: staleLeaderInQueue, checkers, seeds: 3 });
   await simulate({ scenario: twoTermsAtOnce, checkers, seeds: 3 });
   await simulate({ scenario: checkedEntryReplaced, checkers, seeds: 1 });
 });
@@ -317,7 +321,10 @@ test("commits only entries that are known to match the leader's", () =>
     seeds: 5,
   }));
 
-/** Term, vote and role must change together. Table tests see neither the role during a write nor the data written. */
+/**
+ * currentTerm, votedFor and role must change together. This needs a cluster, because unit tests can't see the role
+ * during a write or the data on disk.
+ */
 const deposedByHeartbeat: Scenario = {
   ...threeServers,
   name: 'a heartbeat of term 3 reaches the leader of term 2, which then crashes',
@@ -357,7 +364,8 @@ const deposedByHeartbeat: Scenario = {
 };
 
 /**
- * S2 crashes after emitting `afterEffects` more effects. The entry that S1 then commits must survive the loss of S1.
+ * Builds a scenario in which S2 crashes after `afterEffects` more effects. S1 then commits an entry, which must survive
+ * when S1 crashes.
  */
 function crashWhileConfirming(afterEffects: number): Scenario {
   return {
@@ -404,7 +412,7 @@ const crashAfterHeartbeat: Scenario = {
 };
 
 /** S3 votes in term 3 while its write for a heartbeat of term 2 is still pending. */
-const laterTermWhileWriting: Scenario = {
+const higherTermWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 votes in term 3 while its disk write for a message from term 2 is pending',
   script: [
@@ -428,7 +436,7 @@ const laterTermWhileWriting: Scenario = {
 test('keeps its term and acknowledged entries after a crash', async () => {
   const checkers = ['DUR', 'LC', 'SMS', 'LM'] as const;
   await simulate({ scenario: crashAfterHeartbeat, checkers, seeds: 3 });
-  await simulate({ scenario: laterTermWhileWriting, checkers, seeds: 3 });
+  await simulate({ scenario: higherTermWhileWriting, checkers, seeds: 3 });
   for (const afterEffects of [0, 1, 2, 3])
     await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
   await simulate({ scenario: deposedByHeartbeat, checkers, seeds: 2 });

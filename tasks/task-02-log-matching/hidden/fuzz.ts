@@ -22,7 +22,7 @@ import {
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 
-/** Judges one call by the receiver's steps in Raft Fig. 2. */
+/** Checks one call against the steps for an AppendEntries receiver in Raft Fig. 2. */
 function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | undefined {
   const { before, state, result } = outcome;
   const { currentTerm, votedFor, role, log, commitIndex, leaderId } = before;
@@ -36,8 +36,8 @@ function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | u
       findWrongField(state, { currentTerm, votedFor, role, log, commitIndex, leaderId }, reason)
     );
   }
-  const ownTerm = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
-  const success = ownTerm === prevLogTerm;
+  const localPrevTerm = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
+  const success = localPrevTerm === prevLogTerm;
   return (
     findWrongField(state, { currentTerm: term, role: 'follower' }, `the sender leads term ${term}`) ??
     findWrongField(
@@ -46,8 +46,11 @@ function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | u
       'votedFor is cleared when the term rises, and only then',
     ) ??
     checkReply({ term }, 'a reply carries currentTerm') ??
-    checkReply({ success }, `this log has ${ownTerm === undefined ? 'no entry' : `term ${ownTerm}`} at prevLogIndex`) ??
-    (success ? checkAccepted(message, outcome) : checkRefused(message, outcome)) ??
+    checkReply(
+      { success },
+      `this log has ${localPrevTerm === undefined ? 'no entry' : `term ${localPrevTerm}`} at prevLogIndex`,
+    ) ??
+    (success ? checkAccepted(message, outcome) : checkRejected(message, outcome)) ??
     findMissingWrite(outcome, success ? ['currentTerm', 'log'] : ['currentTerm'])
   );
 }
@@ -64,38 +67,41 @@ function checkAccepted(
           [...before.log.slice(0, prevLogIndex), ...entries],
           `from index ${prevLogIndex + firstNew + 1} on, the log must hold only the message’s entries`,
         ];
-  const verified = prevLogIndex + entries.length;
+  const lastVerifiedIndex = prevLogIndex + entries.length;
   return (
     findWrongField(state, { log }, reason) ??
     findWrongField(
       state,
-      { commitIndex: Math.max(before.commitIndex, Math.min(leaderCommit, verified)) },
-      `commitIndex was ${before.commitIndex}, leaderCommit is ${leaderCommit}, and the message verifies the log up to index ${verified}`,
+      { commitIndex: Math.max(before.commitIndex, Math.min(leaderCommit, lastVerifiedIndex)) },
+      `commitIndex was ${before.commitIndex}, leaderCommit is ${leaderCommit}, and the message verifies the log up to index ${lastVerifiedIndex}`,
     )
   );
 }
 
-/** The entry that failed the consistency check is wrong, so it may be deleted with all that follow it. */
-function checkRefused({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): string | undefined {
+/**
+ * Checks the state after a failed consistency check. The follower may delete the mismatched entry and all later
+ * entries, because they conflict with the leader's log.
+ */
+function checkRejected({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): string | undefined {
   const log = before.log.slice(0, Math.max(prevLogIndex - 1, (state as Partial<RaftState>).log?.length ?? 0));
   return findWrongField(state, { log, commitIndex: before.commitIndex }, 'the message failed the consistency check');
 }
 
-/** Favours messages that start near the point where the leader's log and the follower's diverge. */
+/** Draws an AppendEntries from `leader`. Favours messages that start near the index where the two logs diverge. */
 function drawMessage(random: Random, leader: Leadership, followerLog: Leadership['log']): AppendEntries {
   const { term, leaderId, log, commitIndex } = leader;
-  const agreed = log.findLastIndex((entry, i) => entry.term === followerLog[i]?.term) + 1;
+  const lastMatchingIndex = log.findLastIndex((entry, i) => entry.term === followerLog[i]?.term) + 1;
   const prevLogIndex = drawIndex(
     random,
     0,
-    random.pick([agreed, agreed, Math.min(agreed + 1, log.length), log.length]),
+    random.pick([lastMatchingIndex, lastMatchingIndex, Math.min(lastMatchingIndex + 1, log.length), log.length]),
   );
   const count = random.chance(0.4) ? log.length : drawEntryCount(random);
   const leaderCommit = drawIndex(random, 0, commitIndex);
   return { ...appendFromLog(log, { term, prevLogIndex, count, leaderCommit }), leaderId };
 }
 
-/** Draws mostly new messages from successive leaders, and some late or repeated ones. */
+/** Draws mostly new messages from successive leaders, and some late or duplicate ones. */
 function drawMessages(random: Random, leaders: readonly Leadership[], initialLog: Leadership['log']): AppendEntries[] {
   const messages: AppendEntries[] = [];
   let likelyLog = initialLog;
@@ -113,17 +119,20 @@ function drawMessages(random: Random, leaders: readonly Leadership[], initialLog
   return messages.length > 0 ? messages : [drawMessage(random, random.pick(leaders), initialLog)];
 }
 
-/** Draws a server that has followed `leader`, or a leader that took over from it in an unused term. */
+/**
+ * Draws the initial state of `self`: a follower of `leader`, or the leader of the next term if no other server leads
+ * that term.
+ */
 function drawState(
   random: Random,
   self: string,
   leader: Leadership,
   leaders: readonly Leadership[],
 ): Pick<RaftState, 'currentTerm' | 'log'> & Partial<RaftState> {
-  const leads = leaders.every(({ term }) => term !== leader.term + 1) && random.chance(0.2);
-  const log = leader.log.slice(0, drawIndex(random, leads ? leader.commitIndex : 0, leader.log.length));
+  const isLeader = leaders.every(({ term }) => term !== leader.term + 1) && random.chance(0.2);
+  const log = leader.log.slice(0, drawIndex(random, isLeader ? leader.commitIndex : 0, leader.log.length));
   const commitIndex = drawIndex(random, 0, Math.min(log.length, leader.commitIndex));
-  return leads
+  return isLeader
     ? { currentTerm: leader.term + 1, role: 'leader', votedFor: self, leaderId: self, log, commitIndex }
     : { currentTerm: leader.term, votedFor: random.pick([null, leader.leaderId, self]), log, commitIndex };
 }
@@ -135,14 +144,14 @@ function receiverRow(random: Random): Row {
   let term = state.currentTerm;
   let sets: Partial<RaftState> | undefined;
   const steps = drawMessages(random, leaders, state.log).map((message, i): RowStep => {
-    // An election may come before the message.
+    // Sometimes the server takes part in an election before the message arrives.
     if (random.chance(message.term > term ? 0.4 : 0.03)) {
       term = random.pick([Math.max(term + 1, message.term), term + 1]);
       const votedFor = random.pick([self, random.pick(peers)]);
       sets = { currentTerm: term, votedFor, role: votedFor === self ? 'candidate' : 'follower', leaderId: null };
     }
     const call = { call: 'onAppendEntries', with: message, atMs: 20 * i, ...(sets && { sets }) };
-    // The node remembers the leader after the call.
+    // A real node records the leader after this call, so the next call starts with these fields set.
     sets = message.term >= term ? { leaderId: message.leaderId, heardAtMs: call.atMs } : undefined;
     term = Math.max(term, message.term);
     return { calls: [call], check: (outcome) => checkReceiver(message, outcome) };

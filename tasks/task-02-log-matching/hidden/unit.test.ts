@@ -8,9 +8,9 @@ type Check = NonNullable<Row['check']>;
 interface Example {
   readonly name: string;
   /** The initial state of S2. */
-  readonly holds: Partial<RaftState>;
+  readonly initialState: Partial<RaftState>;
   /** Messages delivered before `message`. */
-  readonly earlier?: readonly AppendEntries[];
+  readonly earlierMessages?: readonly AppendEntries[];
   readonly message: AppendEntries;
   readonly success: boolean;
   /** The expected term of the reply. Defaults to the message's term. */
@@ -22,8 +22,8 @@ interface Example {
 
 function row({
   name,
-  holds,
-  earlier = [],
+  initialState,
+  earlierMessages = [],
   message,
   success,
   term = message.term,
@@ -34,8 +34,8 @@ function row({
   return {
     name,
     self: 'S2',
-    state: holds,
-    calls: [...earlier, message].map((one) => ({ call: 'onAppendEntries', with: one })),
+    state: initialState,
+    calls: [...earlierMessages, message].map((request) => ({ call: 'onAppendEntries', with: request })),
     returns: { term, success },
     ...(leaves && { leaves }),
     ...(check && { check }),
@@ -52,16 +52,16 @@ function preservesLog(log: Log, conflict: Index | undefined): Check {
   return (outcomes) => {
     const after: MaybeLog = outcomes.at(-1)?.state.log ?? [];
     const minLength = conflict === undefined ? log.length : conflict - 1;
-    const same = after.every((entry, i) => entry?.term === log[i]?.term);
-    if (same && after.length >= minLength) return undefined;
+    const isPrefix = after.every((entry, i) => entry?.term === log[i]?.term);
+    if (isPrefix && after.length >= minLength) return undefined;
     return `the log ${formatTerms(log)} became ${formatTerms(after)}, although the message was rejected`;
   };
 }
 
 /** Setup for rows in which S1 is re-elected with a different log, so anything S2 has cached about S1's log is stale. */
 const reelectedLeader = {
-  holds: { currentTerm: 1 },
-  earlier: [appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
+  initialState: { currentTerm: 1 },
+  earlierMessages: [appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
 } as const;
 
 test('rejects stale leaders and follows the current leader', () =>
@@ -70,7 +70,7 @@ test('rejects stale leaders and follows the current leader', () =>
     rows: [
       row({
         name: 'a follower in term 5 hears from the leader of term 4',
-        holds: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
+        initialState: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1, leaderCommit: 2 }),
         success: false,
         term: 5,
@@ -79,7 +79,7 @@ test('rejects stale leaders and follows the current leader', () =>
       }),
       row({
         name: 'a follower in term 5 gets an AppendEntries from term 4 that would overwrite entry 2',
-        holds: { currentTerm: 5, log: logOf(1, 5), commitIndex: 2 },
+        initialState: { currentTerm: 5, log: logOf(1, 5), commitIndex: 2 },
         message: appendFromLog(logOf(1, 4), { term: 4, prevLogIndex: 1, count: 1, leaderCommit: 1 }),
         success: false,
         term: 5,
@@ -88,7 +88,7 @@ test('rejects stale leaders and follows the current leader', () =>
       }),
       row({
         name: 'a candidate in term 10 hears from the leader of term 9',
-        holds: { currentTerm: 10, role: 'candidate', votedFor: 'S2', log: logOf(1) },
+        initialState: { currentTerm: 10, role: 'candidate', votedFor: 'S2', log: logOf(1) },
         message: appendFromLog(logOf(1), { term: 9, prevLogIndex: 1 }),
         success: false,
         term: 10,
@@ -99,7 +99,7 @@ test('rejects stale leaders and follows the current leader', () =>
         'candidate-same-term',
         row({
           name: 'a candidate hears from the leader of its own term',
-          holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
+          initialState: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
           message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
           success: true,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
@@ -110,7 +110,7 @@ test('rejects stale leaders and follows the current leader', () =>
         'candidate-same-term',
         row({
           name: 'a candidate with a short log hears from the leader of its own term',
-          holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
+          initialState: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
           success: false,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
@@ -119,7 +119,7 @@ test('rejects stale leaders and follows the current leader', () =>
       ),
       row({
         name: 'a follower in term 9 hears from the leader of term 10',
-        holds: { currentTerm: 9, votedFor: 'S4', log: logOf(1, 2) },
+        initialState: { currentTerm: 9, votedFor: 'S4', log: logOf(1, 2) },
         message: appendFromLog(logOf(1, 2), { term: 10, prevLogIndex: 2 }),
         success: true,
         leaves: { currentTerm: 10, votedFor: null, role: 'follower' },
@@ -127,7 +127,7 @@ test('rejects stale leaders and follows the current leader', () =>
       }),
       row({
         name: 'a follower in term 3 with a short log hears from the leader of term 8',
-        holds: { currentTerm: 3, votedFor: 'S4', log: logOf(1) },
+        initialState: { currentTerm: 3, votedFor: 'S4', log: logOf(1) },
         message: appendFromLog(logOf(1, 2, 2), { term: 8, prevLogIndex: 3 }),
         success: false,
         leaves: { currentTerm: 8, votedFor: null, role: 'follower', log: logOf(1) },
@@ -136,7 +136,7 @@ test('rejects stale leaders and follows the current leader', () =>
       }),
       row({
         name: 'a candidate in term 3 with a conflicting entry 2 hears from the leader of term 4',
-        holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
+        initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
         message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
         success: false,
         leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
@@ -144,7 +144,14 @@ test('rejects stale leaders and follows the current leader', () =>
       }),
       row({
         name: 'the leader of term 3 hears from the leader of term 4',
-        holds: { currentTerm: 3, role: 'leader', votedFor: 'S2', log: logOf(1, 3), nextIndex: {}, matchIndex: {} },
+        initialState: {
+          currentTerm: 3,
+          role: 'leader',
+          votedFor: 'S2',
+          log: logOf(1, 3),
+          nextIndex: {},
+          matchIndex: {},
+        },
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { role: 'follower', currentTerm: 4, votedFor: null, log: logOf(1, 2) },
@@ -156,25 +163,25 @@ test('rejects stale leaders and follows the current leader', () =>
 interface Figure7Follower {
   readonly letter: 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
   /** The last index at which the follower's log matches the leader's. */
-  readonly agreesTo: Index;
+  readonly lastMatchingIndex: Index;
 }
 
 const figure7Followers: readonly Figure7Follower[] = [
-  { letter: 'a', agreesTo: 9 },
-  { letter: 'b', agreesTo: 4 },
-  { letter: 'c', agreesTo: 10 },
-  { letter: 'd', agreesTo: 10 },
-  { letter: 'e', agreesTo: 5 },
-  { letter: 'f', agreesTo: 3 },
+  { letter: 'a', lastMatchingIndex: 9 },
+  { letter: 'b', lastMatchingIndex: 4 },
+  { letter: 'c', lastMatchingIndex: 10 },
+  { letter: 'd', lastMatchingIndex: 10 },
+  { letter: 'e', lastMatchingIndex: 5 },
+  { letter: 'f', lastMatchingIndex: 3 },
 ];
 
 /** The leader of Fig. 7 after its first client command in term 8. */
 const figure7Leader: Log = [...figure7.leader, ...logOf(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8).slice(10)];
 
-/** One follower of Fig. 7 and one message of the leader of term 8. */
-function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, count: number): Row {
+/** Builds a row in which a follower of Fig. 7 receives one message from the leader of term 8. */
+function figure7Row({ letter, lastMatchingIndex }: Figure7Follower, prevLogIndex: Index, count: number): Row {
   const log = figure7[letter];
-  const success = prevLogIndex <= agreesTo;
+  const success = prevLogIndex <= lastMatchingIndex;
   const followerTerm = log[prevLogIndex - 1]?.term;
   const leaderTerm = figure7Leader[prevLogIndex - 1]?.term;
   const explanation =
@@ -188,7 +195,7 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
   return {
     ...row({
       name: `log (${letter}) of Raft Fig. 7, prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
-      holds: { currentTerm: 7, log: [...log] },
+      initialState: { currentTerm: 7, log: [...log] },
       message: appendFromLog(figure7Leader, { term: 8, prevLogIndex, count }),
       success,
       ...(success
@@ -214,7 +221,7 @@ test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
         'first-entry',
         row({
           name: 'the very first entry reaches an empty log',
-          holds: { currentTerm: 1 },
+          initialState: { currentTerm: 1 },
           message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
           success: true,
           leaves: { log: logOf(1) },
@@ -226,7 +233,7 @@ test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
       ),
       row({
         name: 'the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
-        holds: { currentTerm: 4, log: logOf(1, 3, 3) },
+        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: false,
         check: preservesLog(logOf(1, 3, 3), 2),
@@ -253,7 +260,7 @@ test('runs the consistency check on heartbeats too', () =>
     rows: [
       row({
         name: 'a heartbeat reaches an empty log',
-        holds: { currentTerm: 1 },
+        initialState: { currentTerm: 1 },
         message: appendFromLog([], { term: 1, prevLogIndex: 0 }),
         success: true,
         leaves: { log: [], commitIndex: 0 },
@@ -262,7 +269,7 @@ test('runs the consistency check on heartbeats too', () =>
       ...figure7Followers.flatMap((follower) => everyIndex.map((index) => figure7Row(follower, index, 0))),
       row({
         name: 'a heartbeat; the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
-        holds: { currentTerm: 4, log: logOf(1, 3, 3) },
+        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
         success: false,
         check: preservesLog(logOf(1, 3, 3), 2),
@@ -277,7 +284,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
     rows: [
       row({
         name: 'the log has entries 1 to 3; a late message carries only entry 1',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+        initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
         message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1) },
@@ -286,7 +293,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
       }),
       row({
         name: 'the log has entries 1 to 4; a late message carries only entry 2',
-        holds: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
         message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
@@ -295,7 +302,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
       }),
       row({
         name: 'the log has entries 1 to 4; a late heartbeat has prevLogIndex 1',
-        holds: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
         message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
@@ -303,7 +310,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
       }),
       row({
         name: 'the same message arrives twice',
-        holds: { currentTerm: 2, log: logOf(1, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 2, 2) },
@@ -311,7 +318,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
       }),
       row({
         name: 'the log already has half of the message’s entries',
-        holds: { currentTerm: 2, log: logOf(1, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
         message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2, 2) },
@@ -319,7 +326,7 @@ test('keeps newer entries when an older, shorter message arrives late', () =>
       }),
       row({
         name: 'a new leader resends an entry from the middle of the log',
-        holds: { currentTerm: 3, log: logOf(1, 1, 1, 2, 2) },
+        initialState: { currentTerm: 3, log: logOf(1, 1, 1, 2, 2) },
         message: appendFromLog(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 2, 2) },
@@ -334,7 +341,7 @@ const retriedLog = logOf(1, 2, 2).map((entry, i): LogEntry => (i === 0 ? entry :
 const sameCommandRows = [
   row({
     name: 'a conflicting entry has the same command as the leader’s entry',
-    holds: { currentTerm: 2, log: logOf(1, 2, 2) },
+    initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
     message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 1, count: 1 }),
     success: true,
     leaves: { log: retriedLog.slice(0, 2) },
@@ -343,7 +350,7 @@ const sameCommandRows = [
   }),
   row({
     name: 'two conflicting entries have the same commands as the leader’s entries',
-    holds: { currentTerm: 3, log: logOf(1, 2, 2) },
+    initialState: { currentTerm: 3, log: logOf(1, 2, 2) },
     message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 0, count: 3 }),
     success: true,
     leaves: { log: retriedLog },
@@ -358,7 +365,7 @@ test('deletes a conflicting entry and all entries after it', () =>
     rows: [
       row({
         name: 'log (f) of Raft Fig. 7; the message carries only entries 4 and 5',
-        holds: { currentTerm: 7, log: [...figure7.f] },
+        initialState: { currentTerm: 7, log: [...figure7.f] },
         message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4) },
@@ -366,7 +373,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'log (e) of Raft Fig. 7; the message carries only entries 6 and 7',
-        holds: { currentTerm: 7, log: [...figure7.e] },
+        initialState: { currentTerm: 7, log: [...figure7.e] },
         message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 5, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4, 5, 5) },
@@ -374,7 +381,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'log (d) of Raft Fig. 7; the message carries entry 11 of term 8',
-        holds: { currentTerm: 7, log: [...figure7.d] },
+        initialState: { currentTerm: 7, log: [...figure7.d] },
         message: appendFromLog(figure7Leader, { term: 8, prevLogIndex: 10, count: 1 }),
         success: true,
         leaves: { log: [...figure7Leader] },
@@ -383,7 +390,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'the conflict is not at the first entry of the message',
-        holds: { currentTerm: 2, log: logOf(1, 1, 2, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(1, 1, 2, 2, 2) },
         message: appendFromLog(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
         success: true,
         leaves: { log: logOf(1, 1, 3, 3) },
@@ -391,7 +398,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'the conflict is at entry 1',
-        holds: { currentTerm: 2, log: logOf(2, 2, 2) },
+        initialState: { currentTerm: 2, log: logOf(2, 2, 2) },
         message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(3) },
@@ -399,7 +406,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'only the last entry conflicts',
-        holds: { currentTerm: 3, log: logOf(1, 2, 3) },
+        initialState: { currentTerm: 3, log: logOf(1, 2, 3) },
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 4) },
@@ -408,7 +415,7 @@ test('deletes a conflicting entry and all entries after it', () =>
       }),
       row({
         name: 'the leader’s entry has a lower term than the entry that it replaces',
-        holds: { currentTerm: 4, log: logOf(1, 3, 3) },
+        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2) },
@@ -421,7 +428,7 @@ test('deletes a conflicting entry and all entries after it', () =>
 
 interface CommitExample {
   readonly name: string;
-  readonly holds: Partial<RaftState>;
+  readonly initialState: Partial<RaftState>;
   readonly message: AppendEntries;
   readonly success?: boolean;
   readonly commitIndex: Index;
@@ -439,7 +446,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-beyond-verified',
         commitRow({
           name: 'the log has three entries, and a heartbeat verifies only entry 1',
-          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 1,
           because:
@@ -450,7 +457,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-beyond-verified',
         commitRow({
           name: 'the log has three entries, and a message verifies only entries 1 and 2',
-          holds: { currentTerm: 2, log: logOf(1, 2, 2) },
+          initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
           message: appendFromLog(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
           commitIndex: 2,
           because:
@@ -461,7 +468,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-beyond-verified',
         commitRow({
           name: 'a heartbeat with prevLogIndex 0',
-          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
           message: appendFromLog(logOf(2, 2, 2), { term: 2, prevLogIndex: 0, leaderCommit: 3 }),
           commitIndex: 0,
           because: 'A heartbeat with prevLogIndex 0 verifies no entry, so commitIndex must stay 0.',
@@ -471,7 +478,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-within-verified',
         commitRow({
           name: 'the leader has committed less than the message verifies',
-          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
           message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
           commitIndex: 2,
           because: 'Entry 3 matches the leader’s log, but leaderCommit is only 2.',
@@ -481,7 +488,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-beyond-verified',
         commitRow({
           name: 'the leader has committed more than the message verifies',
-          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
           message: appendFromLog(logOf(1, 1, 1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 5 }),
           commitIndex: 3,
           because: 'The message verifies the log only up to entry 3, so commitIndex must stop there.',
@@ -489,7 +496,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
       ),
       commitRow({
         name: 'new entries arrive, and leaderCommit already covers them',
-        holds: { currentTerm: 2, log: logOf(1), commitIndex: 1 },
+        initialState: { currentTerm: 2, log: logOf(1), commitIndex: 1 },
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 3 }),
         commitIndex: 3,
         because:
@@ -499,7 +506,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-within-verified',
         commitRow({
           name: 'new entries arrive, and leaderCommit does not cover them yet',
-          holds: { currentTerm: 2, log: logOf(1) },
+          initialState: { currentTerm: 2, log: logOf(1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
           commitIndex: 1,
           because: 'Only entry 1 is committed so far.',
@@ -509,7 +516,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         'commit-beyond-verified',
         commitRow({
           name: 'commitIndex is 2; a heartbeat has prevLogIndex 1 and leaderCommit 3',
-          holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
           message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 2,
           because: 'The message verifies only entry 1, and commitIndex never decreases.',
@@ -517,7 +524,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
       ),
       commitRow({
         name: 'a new leader sends a leaderCommit below the follower’s commitIndex',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
+        initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
         message: appendFromLog(logOf(1, 1, 1), { term: 2, prevLogIndex: 3, leaderCommit: 0 }),
         commitIndex: 2,
         because: 'A new leader may know of fewer commits than its followers do. commitIndex never decreases.',
@@ -536,7 +543,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
       ),
       commitRow({
         name: 'the message is rejected',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 1 },
+        initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 1 },
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 3, leaderCommit: 3 }),
         success: false,
         commitIndex: 1,
@@ -547,7 +554,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
 
 interface WriteExample {
   readonly name: string;
-  readonly holds: Partial<RaftState>;
+  readonly initialState: Partial<RaftState>;
   readonly message: AppendEntries;
   readonly success?: boolean;
   readonly because: string;
@@ -562,13 +569,13 @@ test('persists its state before it replies', () =>
     rows: [
       writeRow({
         name: 'a new entry',
-        holds: { currentTerm: 2, log: logOf(1) },
+        initialState: { currentTerm: 2, log: logOf(1) },
         message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
         because: 'The leader will count this server’s copy of entry 2, so the entry must survive a crash.',
       }),
       writeRow({
         name: 'an entry that replaces another',
-        holds: { currentTerm: 3, log: logOf(1, 2, 2) },
+        initialState: { currentTerm: 3, log: logOf(1, 2, 2) },
         message: appendFromLog(logOf(1, 3), { term: 3, prevLogIndex: 1, count: 1 }),
         because: 'The leader will count the new entry 2 as replicated, so a crash must not bring the old entry back.',
       }),
@@ -576,7 +583,7 @@ test('persists its state before it replies', () =>
         'term-change-only',
         writeRow({
           name: 'a heartbeat with a higher term',
-          holds: { currentTerm: 2, log: logOf(1) },
+          initialState: { currentTerm: 2, log: logOf(1) },
           message: appendFromLog(logOf(1), { term: 3, prevLogIndex: 1 }),
           because:
             'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
@@ -586,7 +593,7 @@ test('persists its state before it replies', () =>
         'term-change-only',
         writeRow({
           name: 'a rejection in a higher term',
-          holds: { currentTerm: 2, log: logOf(1) },
+          initialState: { currentTerm: 2, log: logOf(1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
           success: false,
           because: 'The follower rejects the entries but adopts the higher term, so it must persist currentTerm.',

@@ -1,6 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const committing = 'commits only what the message has verified';
+const commitIndexTest = 'commits only what the message has verified';
 
 const isTooHigh = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'commitIndex' && Number(value) > Number(should);
@@ -24,13 +24,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'commitIndex is above the last entry that the message verifies',
-      seen: ({ rows }) => rows({ test: committing, tag: 'commit-beyond-verified' }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: commitIndexTest, tag: 'commit-beyond-verified' }).some(isTooHigh),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'commitIndex is also higher than leaderCommit',
-      seen: ({ rows }) => rows({ test: committing, tag: 'commit-within-verified' }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: commitIndexTest, tag: 'commit-within-verified' }).some(isTooHigh),
     },
     {
       kind: 'test',

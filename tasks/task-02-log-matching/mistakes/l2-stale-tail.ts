@@ -8,8 +8,8 @@ type Entry = { readonly term: number; readonly command?: { readonly key?: string
  */
 function keepsStaleEntry({ kind, field, value, should }: WrongRow): boolean {
   if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
-  const [got, expected] = [value as Entry[], should as Entry[]];
-  return got.some((entry, i) => entry.term !== expected[i]?.term && entry.command?.key === `k${i + 1}`);
+  const [actual, expected] = [value as Entry[], should as Entry[]];
+  return actual.some((entry, i) => entry.term !== expected[i]?.term && entry.command?.key === `k${i + 1}`);
 }
 
 const isLogTooShort = ({ kind, field, value, should }: WrongRow): boolean =>

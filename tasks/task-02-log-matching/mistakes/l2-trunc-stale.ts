@@ -5,10 +5,10 @@ type Entry = { readonly term: number };
 /** Whether the log in a failed test case (`value`) is the expected one (`should`) with some entries missing. */
 function lacksEntries({ kind, field, value, should }: WrongRow): boolean {
   if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
-  const [got, expected] = [value as Entry[], should as Entry[]];
+  const [actual, expected] = [value as Entry[], should as Entry[]];
   let matched = 0;
-  for (const { term } of expected) if (got[matched]?.term === term) matched++;
-  return got.length < expected.length && matched === got.length;
+  for (const { term } of expected) if (actual[matched]?.term === term) matched++;
+  return actual.length < expected.length && matched === actual.length;
 }
 
 /** Finds the code that truncates the log: with `truncateFrom`, in place, or by assigning a slice. */

@@ -26,7 +26,7 @@ function untilElected(node: string, term: number): ScriptStep {
   };
 }
 
-/** Fig. 8 (a) to (c): S1 comes back in term 4, and entry 2 of term 2 reaches a third server. */
+/** Replays Fig. 8(a) to (c): S1 restarts and wins term 4, and entry 2 of term 2 reaches a third server. */
 const upToFigure8c: readonly ScriptStep[] = [
   { do: 'note', text: 'Fig. 8(a): S1 leads term 2 and replicates entry 2 to S2 alone' },
   { do: 'connect', groups: [['S1', 'S2', 'S3']] },
@@ -74,8 +74,8 @@ const upToFigure8c: readonly ScriptStep[] = [
   { do: 'wait', ms: 120 },
 ];
 
-/** S5 comes back and tries to win term 5: its last entry is of term 3. */
-const s5TriesTerm5: readonly ScriptStep[] = [
+/** S1 crashes. S5, whose last entry has term 3, restarts and campaigns in term 5. */
+const s5CampaignsInTerm5: readonly ScriptStep[] = [
   { do: 'crash', node: 'S1' },
   { do: 'restart', node: 'S5' },
   { do: 'connect', groups: [['S2', 'S3', 'S4', 'S5']] },
@@ -98,7 +98,7 @@ test('does not commit an older entry that a later leader replaces', () =>
       script: [
         ...upToFigure8c,
         { do: 'note', text: 'Fig. 8(d): S5 is back, wins term 5, and overwrites entry 2' },
-        ...s5TriesTerm5,
+        ...s5CampaignsInTerm5,
         untilElected('S5', 5),
         { do: 'wait', ms: 300 },
       ],
@@ -123,7 +123,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
           otherwise: 'S2 and S3 hold entry 3 of term 4, but the leader S1 does not commit it',
           rule: raftRules.commitment,
         },
-        ...s5TriesTerm5,
+        ...s5CampaignsInTerm5,
         { do: 'wait', ms: 100 },
       ],
     },

@@ -18,35 +18,35 @@ import {
 } from '#harness/suite';
 import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
 
-/** A correct solution may visit every index once per server, so indices stay far below 2^31. */
+/** A correct solution may visit every index once per server, so this index stays far below 2^31. */
 const LARGE_INDEX = 70_000;
 const SERVERS_MAX = 35;
 
 function drawView(random: Random, lastIndex: Index, durableMin: Index = 0): QuorumView {
   const { servers, self, peers } = drawCluster(random, 1, random.pick([12, 12, SERVERS_MAX]));
-  const low = random.pick([0, 0, Math.max(0, lastIndex - 4)]);
+  const minIndex = random.pick([0, 0, Math.max(0, lastIndex - 4)]);
   return {
     self,
     voters: random.chance(0.3) ? shuffled(servers, random) : random.pick([servers, [self, ...peers]]),
-    matchIndex: Object.fromEntries(peers.map((peer) => [peer, drawIndex(random, low, lastIndex)])),
-    lastDurableSelf: drawIndex(random, Math.max(low, durableMin), lastIndex),
+    matchIndex: Object.fromEntries(peers.map((peer) => [peer, drawIndex(random, minIndex, lastIndex)])),
+    lastDurableSelf: drawIndex(random, Math.max(minIndex, durableMin), lastIndex),
   };
 }
 
-/** Returns the highest index that a majority hold, with an explanation. */
+/** Returns the highest index that is stored on a majority, and an explanation. */
 function majorityOf({ matchIndex, lastDurableSelf }: QuorumView): { readonly index: Index; readonly because: string } {
-  const held = [lastDurableSelf, ...Object.values(matchIndex)];
-  const copies = (index: Index): number => held.filter((last) => last >= index).length;
-  const needed = Math.floor(held.length / 2) + 1;
-  const index = Math.max(...held.filter((last) => copies(last) >= needed));
-  const enough = index === 0 ? '' : ` Entry ${index} is on ${copies(index)} of the disks.`;
+  const lastIndices = [lastDurableSelf, ...Object.values(matchIndex)];
+  const copies = (index: Index): number => lastIndices.filter((last) => last >= index).length;
+  const needed = Math.floor(lastIndices.length / 2) + 1;
+  const index = Math.max(...lastIndices.filter((last) => copies(last) >= needed));
+  const majorityNote = index === 0 ? '' : ` Entry ${index} is on ${copies(index)} of the disks.`;
   return {
     index,
-    because: `A majority of ${held.length} is ${needed}.${enough} Entry ${index + 1} is on ${copies(index + 1)} of the disks.`,
+    because: `A majority of ${lastIndices.length} is ${needed}.${majorityNote} Entry ${index + 1} is on ${copies(index + 1)} of the disks.`,
   };
 }
 
-/** Tags a row whose answer would be higher if the leader had written its whole log. */
+/** Returns the tag `leader-disk-lags` if the majority index would be higher with the leader's whole log on disk. */
 function tagsOf(view: QuorumView, lastIndex: number): readonly string[] {
   return majorityOf({ ...view, lastDurableSelf: lastIndex }).index > majorityOf(view).index ? ['leader-disk-lags'] : [];
 }
@@ -66,13 +66,13 @@ function quorumRow(random: Random): Row {
 
 function commitRow(random: Random): Row {
   let currentTerm = drawCounter(random);
-  const drawTerm = (): Term[] => {
+  const drawEntryTerms = (): Term[] => {
     currentTerm = drawLaterTerm(random, currentTerm);
     return Array<Term>(drawEntryCount(random, 1500)).fill(currentTerm);
   };
-  const inherited = drawList(random, 3, drawTerm).flat();
-  const terms = [0, ...inherited, ...drawTerm()];
-  // The inherited entries were written together with the leader's vote, at the latest.
+  const inherited = drawList(random, 3, drawEntryTerms).flat();
+  const terms = [0, ...inherited, ...drawEntryTerms()];
+  // The entries from earlier terms are on the leader's disk: it persisted them with its vote, or before.
   const quorumView = drawView(random, terms.length - 1, inherited.length);
   const { index, because } = majorityOf(quorumView);
   const commitIndex = drawIndex(random, 0, Math.max(inherited.length, random.pick([0, index])));

@@ -31,12 +31,12 @@ interface Situation {
   readonly log: readonly Term[];
   readonly currentTerm: Term;
   readonly commitIndex: Index;
-  readonly held: QuorumView;
+  readonly quorum: QuorumView;
 }
 
 function commitRow(name: string, situation: Situation, returns: Index, because: string): Row {
   const { log, currentTerm, commitIndex } = situation;
-  const view: CommitView = { ...situation.held, currentTerm, commitIndex, termAt: lookup([0, ...log]) };
+  const view: CommitView = { ...situation.quorum, currentTerm, commitIndex, termAt: lookup([0, ...log]) };
   return { name, calls: [{ call: 'nextCommitIndex', with: view }], returns, because };
 }
 
@@ -60,7 +60,7 @@ const smallSituations = smallLogs.flatMap((log) =>
 
 function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[number]): Row {
   const name = `log terms ${log.join(', ')}; commitIndex ${commitIndex}; three of five servers hold entry ${index}`;
-  const situation = { log, currentTerm: 4, commitIndex, held: quorumView(3, index, index, 0, 0) };
+  const situation = { log, currentTerm: 4, commitIndex, quorum: quorumView(3, index, index, 0, 0) };
   if (term === 4)
     return commitRow(
       name,
@@ -113,7 +113,7 @@ test('requires more than half of the servers in any cluster size', async () => {
       majorityRow([4, 4, 4, 4, 4, 4, 4, 4, 4, 4], 4, 'All ten hold entry 4.'),
       commitRow(
         'all ten servers hold an entry of the current term',
-        { log: [1, 2], currentTerm: 2, commitIndex: 1, held: quorumView(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
+        { log: [1, 2], currentTerm: 2, commitIndex: 1, quorum: quorumView(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
         2,
         'All ten servers hold the entry, so it is on a majority.',
       ),
@@ -133,7 +133,7 @@ test('compares indices as numbers, not as strings', () =>
         'current-term-only',
         commitRow(
           'ten entries of term 1; the servers hold entries up to 10, 10, 9, 2 and 1',
-          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, held: quorumView(10, 10, 9, 2, 1) },
+          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, quorum: quorumView(10, 10, 9, 2, 1) },
           9,
           'Three servers hold entry 9, and it is of the current term.',
         ),
@@ -178,7 +178,7 @@ test('counts the leader once, and only the entries on its disk', () =>
         'leader-disk-lags',
         commitRow(
           'entry 3 is in the leader’s log, but not yet on its disk',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: quorumView(2, 3, 0) },
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 0) },
           2,
           'Only one of three servers, S2, has entry 3 on disk. The leader’s own copy counts only after its disk write has finished.',
         ),
@@ -187,14 +187,14 @@ test('counts the leader once, and only the entries on its disk', () =>
         'current-term-only',
         commitRow(
           'the followers form a majority without the leader',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: quorumView(2, 3, 3) },
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 3) },
           3,
           'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
         ),
       ),
       commitRow(
         'the first entry of this term is on two followers, and not yet on the leader’s disk',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(2, 3, 3) },
+        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
         3,
         'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
       ),
@@ -202,7 +202,7 @@ test('counts the leader once, and only the entries on its disk', () =>
         'current-term-only',
         commitRow(
           'a single-server cluster',
-          { log: [1, 1], currentTerm: 1, commitIndex: 0, held: quorumView(2) },
+          { log: [1, 1], currentTerm: 1, commitIndex: 0, quorum: quorumView(2) },
           2,
           'A single server commits every entry of the current term that is on its disk.',
         ),
@@ -218,20 +218,20 @@ test('does not commit an entry from an earlier term by counting its copies', () 
         'figure-8c',
         commitRow(
           'the leader is in term 4, and entry 2 of term 2 is on three of five servers (Raft Fig. 8c)',
-          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(3, 2, 2, 0, 0) },
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(3, 2, 2, 0, 0) },
           1,
           'Entry 2 must not be committed: a leader whose last entry has term 3 could still overwrite it (Raft Fig. 8d).',
         ),
       ),
       commitRow(
         'all five servers hold an entry of an earlier term',
-        { log: [1, 2], currentTerm: 4, commitIndex: 1, held: quorumView(2, 2, 2, 2, 2) },
+        { log: [1, 2], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 2, 2, 2, 2) },
         1,
         'An entry from an earlier term is never committed by counting replicas, even if every server holds it.',
       ),
       commitRow(
         'a new leader has no entry from its own term yet',
-        { log: [1, 1, 1], currentTerm: 2, commitIndex: 0, held: quorumView(3, 3, 3) },
+        { log: [1, 1, 1], currentTerm: 2, commitIndex: 0, quorum: quorumView(3, 3, 3) },
         0,
         'The log has no entry from the current term 2, so nothing new can be committed.',
       ),
@@ -247,7 +247,7 @@ test('commits earlier entries together with an entry from the current term', () 
         'figure-8e',
         commitRow(
           'entry 3 of the current term 4 is on three of five servers (Raft Fig. 8e)',
-          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(3, 3, 3, 0, 0) },
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(3, 3, 3, 0, 0) },
           3,
           'Entry 3 is from the current term and on a majority. Committing it also commits entry 2.',
         ),
@@ -256,7 +256,7 @@ test('commits earlier entries together with an entry from the current term', () 
         'two-earlier-terms',
         commitRow(
           'entries 1 to 4 are from earlier terms, and entry 5 from the current term is on a majority',
-          { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, held: quorumView(6, 6, 5, 0, 0) },
+          { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, quorum: quorumView(6, 6, 5, 0, 0) },
           5,
           'Entry 5 is the highest entry on a majority, and it is from the current term. Committing it also commits entries 1 to 4.',
         ),
@@ -265,14 +265,14 @@ test('commits earlier entries together with an entry from the current term', () 
         ['highest-replicated', 'current-term-only'],
         commitRow(
           'several uncommitted entries are on a majority',
-          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: quorumView(4, 4, 4, 2, 2) },
+          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, quorum: quorumView(4, 4, 4, 2, 2) },
           4,
           'Entry 4 is on three of five servers, so commitIndex jumps straight to 4.',
         ),
       ),
       commitRow(
         'all servers have restarted; the log has 300 entries from an earlier term and one from the current term',
-        { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, held: quorumView(301, 301, 301) },
+        { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, quorum: quorumView(301, 301, 301) },
         301,
         'Committing an entry from the current term commits all earlier entries at once, even if there are hundreds of them.',
       ),
@@ -286,7 +286,7 @@ test('never lowers commitIndex', () =>
     rows: [
       commitRow(
         'a new leader has commitIndex 2, but every matchIndex is still 0',
-        { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, held: quorumView(3, 0, 0, 0, 0) },
+        { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(3, 0, 0, 0, 0) },
         2,
         'commitIndex never decreases, even if the followers’ matchIndex values are below commitIndex.',
       ),
@@ -294,7 +294,7 @@ test('never lowers commitIndex', () =>
         'majority-below-commit',
         commitRow(
           'the highest index known to be on a majority is below commitIndex',
-          { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: quorumView(3, 1, 1, 0, 0) },
+          { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, quorum: quorumView(3, 1, 1, 0, 0) },
           3,
           'commitIndex never decreases.',
         ),

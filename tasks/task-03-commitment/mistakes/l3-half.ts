@@ -5,13 +5,13 @@ const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as
 
 /** Whether every wrong result of `quorumMatch` is the highest index stored on half of an even-sized cluster. */
 function treatsHalfAsMajority({ rows }: Evidence): boolean {
-  const wrong = rows({ tag: 'quorum-match' });
-  return wrong.length > 0 && wrong.every((row) => row.value === indexStoredOnHalf(lastIndicesOf(row)));
+  const failures = rows({ tag: 'quorum-match' });
+  return failures.length > 0 && failures.every((row) => row.value === indexStoredOnHalf(lastIndicesOf(row)));
 }
 
-function indexStoredOnHalf(held: readonly number[]): number | undefined {
-  if (held.length % 2 === 1) return undefined;
-  return [...held].sort((a, b) => b - a)[held.length / 2 - 1];
+function indexStoredOnHalf(lastIndices: readonly number[]): number | undefined {
+  if (lastIndices.length % 2 === 1) return undefined;
+  return [...lastIndices].sort((a, b) => b - a)[lastIndices.length / 2 - 1];
 }
 
 const isClusterSize = (expression: Expression): boolean => expression.means('voters.length', 'voters.size');

@@ -8,10 +8,10 @@ const leaderIndexOf = ({ inputs: { held } }: WrongRow): number => Number((held a
 
 /** Whether every wrong result of `quorumMatch` is the leader's last durable index where a higher one was expected. */
 function isCappedAtLeaderDisk({ rows }: Evidence): boolean {
-  const wrong = rows({ tag: 'quorum-match' });
+  const failures = rows({ tag: 'quorum-match' });
   return (
-    wrong.length > 0 &&
-    wrong.every((row) => row.value === leaderIndexOf(row) && leaderIndexOf(row) < Number(row.should))
+    failures.length > 0 &&
+    failures.every((row) => row.value === leaderIndexOf(row) && leaderIndexOf(row) < Number(row.should))
   );
 }
 

@@ -11,13 +11,13 @@ function quorumIndexIgnoringLeaderDisk([, ...peers]: readonly number[]): number 
   return [Infinity, ...peers].sort((a, b) => b - a)[Math.floor((peers.length + 1) / 2)];
 }
 
-/** Whether the wrong results are those of counting entries that the leader has not written to disk yet. */
+/** Whether the wrong results match a count that includes entries that the leader has not written to disk yet. */
 function countsUnpersistedEntries({ rows }: Evidence): boolean {
-  const held = rows().filter(testsQuorumMatch);
+  const quorumFailures = rows().filter(testsQuorumMatch);
   const commitsTooEarly = rows().some((row) => leaderDiskLags(row) && Number(row.value) > Number(row.should));
   return (
-    (commitsTooEarly || held.length > 0) &&
-    held.every((row) => row.value === quorumIndexIgnoringLeaderDisk(lastIndicesOf(row)))
+    (commitsTooEarly || quorumFailures.length > 0) &&
+    quorumFailures.every((row) => row.value === quorumIndexIgnoringLeaderDisk(lastIndicesOf(row)))
   );
 }
 

@@ -2,12 +2,12 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** Returns the last index on each server's disk in a failed test case, leader first. */
 const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
-const descending = (held: readonly number[]): number[] => [...held].sort((a, b) => b - a);
-const majorityOf = (held: readonly number[]): number => Math.floor(held.length / 2) + 1;
+const descending = (indices: readonly number[]): number[] => [...indices].sort((a, b) => b - a);
+const majorityOf = (indices: readonly number[]): number => Math.floor(indices.length / 2) + 1;
 
 /** Returns the highest index stored on one server fewer than a majority, as if the leader were counted twice. */
-function quorumIndexOneCopyShort(held: readonly number[]): number {
-  return descending(held)[majorityOf(held) - 2] ?? 0;
+function quorumIndexOneCopyShort(indices: readonly number[]): number {
+  return descending(indices)[majorityOf(indices) - 2] ?? 0;
 }
 
 function quorumIndexWithoutLeader([, ...peers]: readonly number[]): number {
@@ -19,14 +19,14 @@ function quorumIndexWithoutLeader([, ...peers]: readonly number[]): number {
  * does. Single-server clusters are ignored, because a miscount can give any result there.
  */
 function matchesFaultyFormula(
-  rule: (held: readonly number[]) => number,
+  formula: (indices: readonly number[]) => number,
   mustFail: readonly (readonly number[])[],
   { rows }: Evidence,
 ): boolean {
-  const wrong = rows({ tag: 'quorum-match' }).filter((row) => lastIndicesOf(row).length > 1);
+  const failures = rows({ tag: 'quorum-match' }).filter((row) => lastIndicesOf(row).length > 1);
   return (
-    mustFail.every((held) => wrong.some((row) => lastIndicesOf(row).join() === held.join())) &&
-    wrong.every((row) => row.value === rule(lastIndicesOf(row)))
+    mustFail.every((indices) => failures.some((row) => lastIndicesOf(row).join() === indices.join())) &&
+    failures.every((row) => row.value === formula(lastIndicesOf(row)))
   );
 }
 
@@ -80,8 +80,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'quorumMatch does not read lastDurableSelf',
       find: (code) => {
-        const rule = code.in('quorumMatch');
-        return rule.reads('lastDurableSelf') ? undefined : rule;
+        const quorumMatch = code.in('quorumMatch');
+        return quorumMatch.reads('lastDurableSelf') ? undefined : quorumMatch;
       },
       examples: {
         wrong: [

@@ -7,14 +7,14 @@ const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as
  * Whether every wrong result is a median of the indices sorted as strings, and at least one is not a numeric median.
  */
 function matchesStringSort({ rows }: Evidence): boolean {
-  const wrong = rows({ tag: 'quorum-match' });
-  const isMedian = (order: (held: number[]) => number[], row: WrongRow): boolean =>
+  const failures = rows({ tag: 'quorum-match' });
+  const isMedian = (order: (indices: number[]) => number[], row: WrongRow): boolean =>
     medians(order(lastIndicesOf(row))).includes(row.value as number);
-  return wrong.every((row) => isMedian(sortAsStrings, row)) && wrong.some((row) => !isMedian(sortAsNumbers, row));
+  return failures.every((row) => isMedian(sortAsStrings, row)) && failures.some((row) => !isMedian(sortAsNumbers, row));
 }
 
-const sortAsStrings = (held: number[]): number[] => held.sort();
-const sortAsNumbers = (held: number[]): number[] => held.sort((a, b) => a - b);
+const sortAsStrings = (indices: number[]): number[] => indices.sort();
+const sortAsNumbers = (indices: number[]): number[] => indices.sort((a, b) => a - b);
 
 /** Returns the lower and upper median, which differ in an even-sized cluster. The code may count from either end. */
 function medians(sorted: readonly number[]): (number | undefined)[] {

@@ -15,7 +15,7 @@ import {
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 import { cas, get, set } from './commands.ts';
-import { backlogOf, committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
+import { backlogSimulation, committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -35,7 +35,7 @@ const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 const checkers = ['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;
 
-/** S1 and S2 hold an entry 2 that never reaches a majority; S3 commits another. */
+/** S1 and S2 have an entry 2 that never reaches a majority. S3 then commits a different entry 2. */
 const replacedAtFollower: Scenario = {
   ...allHoldEntry1(fiveServers),
   name: 'entry 2 of term 2 is on two servers of five when term 3 begins',
@@ -134,10 +134,13 @@ test('rebuilds the same state from the log after a crash', async () => {
     checkers,
     seeds: 5,
   });
-  await simulate(backlogOf(300));
+  await simulate(backlogSimulation(300));
 });
 
-/** Commands commit in quick succession while `makeSlow` delays each server's state machine or disk. */
+/**
+ * Builds a scenario in which commands commit in quick succession while `makeSlow` delays each server's state machine or
+ * disk.
+ */
 const slowScenario = (name: string, makeSlow: (node: string) => ScriptStep): Scenario => ({
   ...allHoldEntry1(threeServers),
   name,
@@ -234,7 +237,7 @@ test('sends no client replies when servers in a cluster apply entries', () =>
 function edgeCaseCommand(count: number): object {
   const key = ['10', '9', '__proto__', 'constructor', ''][count % 5] as string;
   const value: Plain = count % 3 === 0 ? { n: count, in: { key } } : count % 2 === 0 ? [count] : count;
-  const kinds: readonly Command[] = [
+  const commands: readonly Command[] = [
     set(key, value),
     cas(key, value, { n: count }),
     set(key, count),
@@ -243,7 +246,7 @@ function edgeCaseCommand(count: number): object {
     { op: 'delete', key },
     unknownCommand,
   ];
-  return { command: kinds[(count * 3) % kinds.length] };
+  return { command: commands[(count * 3) % commands.length] };
 }
 
 test('keeps all stores identical through crashes and partitions', async () => {

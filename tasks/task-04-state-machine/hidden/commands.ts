@@ -10,26 +10,31 @@ export const noop: Command = { op: 'noop' };
 export const unknownCommand = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
 
 /** Matches a result with `ok: false` and any error message. */
-export const refused = Symbol('refused');
+export const anyFailure = Symbol('refused');
 export const found = (value: Plain): ApplyResult => ({ ok: true, value });
-export const done = found(null);
-export type ExpectedResult = ApplyResult | typeof refused;
+export const okNull = found(null);
+export type ExpectedResult = ApplyResult | typeof anyFailure;
 
-export function matchesExpected(got: unknown, wanted: ExpectedResult): boolean {
-  const { ok, value, error } = (got ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
-  if (wanted === refused) return ok === false && typeof error === 'string';
-  return ok === true && wanted.ok && canonicalText(value) === canonicalText(wanted.value);
+export function matchesExpected(actual: unknown, expectedResult: ExpectedResult): boolean {
+  const { ok, value, error } = (actual ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
+  if (expectedResult === anyFailure) return ok === false && typeof error === 'string';
+  return ok === true && expectedResult.ok && canonicalText(value) === canonicalText(expectedResult.value);
 }
 
-const formatExpected = (wanted: ExpectedResult): string =>
-  wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted);
+const formatExpected = (expectedResult: ExpectedResult): string =>
+  expectedResult === anyFailure ? '{"error":…,"ok":false}' : canonicalText(expectedResult);
 
 function formatCommand({ op, ...rest }: Command): string {
   return [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
 }
 
-export function describeMismatch(index: Index, command: Command, got: unknown, wanted: ExpectedResult): string {
-  return `result of entry ${index}, ${formatCommand(command)}: ${canonicalText(got)}; expected ${formatExpected(wanted)}`;
+export function describeMismatch(
+  index: Index,
+  command: Command,
+  actual: unknown,
+  expectedResult: ExpectedResult,
+): string {
+  return `result of entry ${index}, ${formatCommand(command)}: ${canonicalText(actual)}; expected ${formatExpected(expectedResult)}`;
 }
 
 export type Step = readonly [command: Command, wanted: ExpectedResult];

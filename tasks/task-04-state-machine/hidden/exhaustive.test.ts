@@ -8,7 +8,7 @@ const commands: readonly Command[] = [
 ];
 const log: LogEntry[] = commands.map((command) => ({ term: 1, command }));
 
-/** A heartbeat from the leader of term 1. */
+/** Builds a heartbeat from the leader of term 1. */
 const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
   type: 'AppendEntries',
   term: 1,

@@ -24,11 +24,11 @@ import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-m
 import { apply, describeMismatch, get, matchesExpected, set, type Step } from './commands.ts';
 import { ModelStore } from './model-store.ts';
 
-function checkResult(index: Index, [command, wanted]: Step, result: unknown): string | undefined {
-  return matchesExpected(result, wanted) ? undefined : describeMismatch(index, command, result, wanted);
+function checkResult(index: Index, [command, expectedResult]: Step, result: unknown): string | undefined {
+  return matchesExpected(result, expectedResult) ? undefined : describeMismatch(index, command, result, expectedResult);
 }
 
-/** Applies a command, and then changes its result as a caller may. */
+/** Builds a step that applies a command and then mutates the result, as a caller may do. */
 function commandStep(index: Index, step: Step): RowStep {
   return {
     calls: [{ ...apply(index, step[0]), spoiled: true }],
@@ -36,43 +36,51 @@ function commandStep(index: Index, step: Step): RowStep {
   };
 }
 
-function outOfOrderStep(random: Random, due: Index, command: Command): RowStep {
-  const index = random.pick([due + 1, due - 1, random.between(0, due - 1), due + drawCounter(random, 1)]);
+function outOfOrderStep(random: Random, nextIndex: Index, command: Command): RowStep {
+  const index = random.pick([
+    nextIndex + 1,
+    nextIndex - 1,
+    random.between(0, nextIndex - 1),
+    nextIndex + drawCounter(random, 1),
+  ]);
   return {
     calls: [{ ...apply(index, command), refused: true }],
     check: ({ result }) =>
       result === 'refused'
         ? undefined
-        : `it accepted entry ${index}; expected an Error, because the next entry is ${due}`,
+        : `it accepted entry ${index}; expected an Error, because the next entry is ${nextIndex}`,
   };
 }
 
-/** `contentsAt` has the expected contents at each call of `digest`, by the call's position. */
+/**
+ * Builds a step that requires equal digests exactly when the contents are equal. `contentsAt` maps the position of each
+ * `digest` call to the expected contents at that call.
+ */
 function digestStep(contentsAt: ReadonlyMap<number, string>): RowStep {
   return {
     calls: [{ call: 'digest', on: 'machine', hasLargeInput: true }],
     check: ({ result, history }) => {
       if (typeof result !== 'string') return `it returned ${canonicalText(result)}; expected a string`;
       const contents = contentsAt.get(history.length - 1);
-      const wrong = [...contentsAt].find(
+      const mismatch = [...contentsAt].find(
         ([at, other]) => at < history.length && (other === contents) !== (history[at]?.result === result),
       );
-      if (!wrong) return undefined;
-      return wrong[1] === contents
-        ? `the contents are the same as at call ${wrong[0] + 1}, but the digest is different`
-        : `the contents have changed since call ${wrong[0] + 1}, but the digest is the same`;
+      if (!mismatch) return undefined;
+      return mismatch[1] === contents
+        ? `the contents are the same as at call ${mismatch[0] + 1}, but the digest is different`
+        : `the contents have changed since call ${mismatch[0] + 1}, but the digest is the same`;
     },
   };
 }
 
-/** Starts by filling the machine with `keyCount` keys. */
+/** Builds a row of random commands and digests. The row first fills the state machine with `keyCount` keys. */
 function machineRow(random: Random, keyCount: number): Row {
   const model = new ModelStore(random);
   const steps: RowStep[] = [];
   const contentsAt = new Map<number, string>();
-  let due = 1;
+  let nextIndex = 1;
   const addCommands = (commands: readonly Command[]): void => {
-    steps.push(...commands.map((command) => commandStep(due++, model.execute(command))));
+    steps.push(...commands.map((command) => commandStep(nextIndex++, model.execute(command))));
   };
   const addDigest = (): void => {
     contentsAt.set(steps.length, canonicalText(model.contents));
@@ -81,7 +89,7 @@ function machineRow(random: Random, keyCount: number): Row {
   addCommands(Array.from({ length: keyCount }, (_, i) => set(`k${i}`, i)));
   drawList(random, 24, () => {
     if (random.chance(0.7)) addDigest();
-    if (random.chance(0.1)) steps.push(outOfOrderStep(random, due, model.drawCommand()));
+    if (random.chance(0.1)) steps.push(outOfOrderStep(random, nextIndex, model.drawCommand()));
     else addCommands(keyCount < 20 && random.chance(0.1) ? model.drawRebuild() : [model.drawCommand()]);
   });
   addDigest();
@@ -94,7 +102,7 @@ function machineRow(random: Random, keyCount: number): Row {
   };
 }
 
-/** Commits the entries of `batch`, which end at `sets.commitIndex`. */
+/** Builds a step that commits the entries of `batch`. The last of them has the index `sets.commitIndex`. */
 function commitStep(
   batch: readonly Step[],
   sets: Pick<RaftState, 'log' | 'commitIndex' | 'currentTerm' | 'role'>,
@@ -126,7 +134,10 @@ function commitStep(
   };
 }
 
-/** Each round replaces the uncommitted entries, as a new leader may, and commits some of the new ones. */
+/**
+ * Builds a row with several rounds. Each round replaces the uncommitted entries, as a new leader may, and commits some
+ * of the new entries.
+ */
 function logRow(random: Random): Row {
   const { servers, self } = drawCluster(random, 2);
   const model = new ModelStore(random);
@@ -138,9 +149,11 @@ function logRow(random: Random): Row {
     committed.push(...batch.map(([command]) => ({ term, command })));
     const log = [...committed, ...drawList(random, 2, () => ({ term, command: model.drawCommand() }))];
     const sets = { log, currentTerm: term + random.between(0, 1), role: random.pick(['follower', 'leader'] as const) };
-    const later = batch.splice(batch.length - drawIndex(random, 0, batch.length));
-    const first = commitStep(batch, { ...sets, commitIndex: committed.length - later.length });
-    return later.length === 0 ? [first] : [first, commitStep(later, { ...sets, commitIndex: committed.length })];
+    const secondBatch = batch.splice(batch.length - drawIndex(random, 0, batch.length));
+    const first = commitStep(batch, { ...sets, commitIndex: committed.length - secondBatch.length });
+    return secondBatch.length === 0
+      ? [first]
+      : [first, commitStep(secondBatch, { ...sets, commitIndex: committed.length })];
   };
   const rounds = [drawRound(), ...drawList(random, 3, drawRound)].flat();
   const keys = random.chance(0.8) ? [...model.contents.keys()] : [];
@@ -155,8 +168,11 @@ function logRow(random: Random): Row {
   };
 }
 
-/** One call must apply the whole backlog, because no further call follows. */
-export function backlogOf(length: number): Simulated {
+/**
+ * Builds a simulation that commits `length` entries at once. One call of applyCommitted must apply them all, because no
+ * further call follows.
+ */
+export function backlogSimulation(length: number): Simulated {
   const { until } = stepsWithin(60_000);
   const log = Array.from({ length }, (_, i) => ({ term: 1, command: set('k', i) }));
   const message = {
@@ -221,7 +237,7 @@ export const manyKeys: FuzzTarget = property({
 export const committedLogs: FuzzTarget = property({ rule: raftRules.applying, row: logRow, weight: 20 });
 const backlogs: FuzzTarget = {
   weight: 1,
-  check: (random) => simulate(backlogOf(random.pick([1, 20, 70, 130, 300, 1100]))),
+  check: (random) => simulate(backlogSimulation(random.pick([1, 20, 70, 130, 300, 1100]))),
 };
 
 export const targets: readonly FuzzTarget[] = [

@@ -1,6 +1,6 @@
 import { canonicalText, shuffled, withFieldsReversed, type Random } from '#harness/suite';
 import type { Command, Plain } from '#tasks/task-04-state-machine';
-import { cas, done, found, get, noop, refused, remove, set, type Step } from './commands.ts';
+import { cas, okNull, found, get, noop, anyFailure, remove, set, type Step } from './commands.ts';
 import { drawKeys, drawLookAlike, drawValue } from './values.ts';
 
 const unknownOperations: readonly string[] = [
@@ -15,7 +15,7 @@ const unknownOperations: readonly string[] = [
   '__proto__',
 ];
 
-/** The expected contents of a state machine, and a generator of commands that refer to them. */
+/** Tracks the expected contents of a state machine, and draws commands that use those keys and values. */
 export class ModelStore {
   readonly contents = new Map<string, Plain>();
   readonly #random: Random;
@@ -32,11 +32,11 @@ export class ModelStore {
     const { contents } = this;
     if (command.op === 'get') return [command, found(contents.get(command.key) ?? null)];
     if (command.op === 'cas' && canonicalText(contents.get(command.key)) !== canonicalText(command.expected))
-      return [command, refused];
+      return [command, anyFailure];
     if (command.op === 'put' || command.op === 'cas') contents.set(command.key, command.value);
     else if (command.op === 'delete') contents.delete(command.key);
-    else if (unknownOperations.includes(command.op)) return [command, refused];
-    return [command, done];
+    else if (unknownOperations.includes(command.op)) return [command, anyFailure];
+    return [command, okNull];
   }
 
   drawCommand(): Command {

@@ -14,12 +14,12 @@ import {
   apply,
   cas,
   describeMismatch,
-  done,
+  okNull,
   found,
   get,
   matchesExpected,
   noop,
-  refused,
+  anyFailure,
   remove,
   set,
   unknownCommand,
@@ -41,25 +41,25 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
   state: {},
   calls: steps.map(([command], i) => apply(i + 1, command)),
   check: (outcomes) => {
-    const at = steps.findIndex(([, wanted], i) => !matchesExpected(outcomes[i]?.result, wanted));
-    const [command, wanted] = steps[at] ?? [];
-    return command && wanted && describeMismatch(at + 1, command, outcomes[at]?.result, wanted);
+    const at = steps.findIndex(([, expectedResult], i) => !matchesExpected(outcomes[i]?.result, expectedResult));
+    const [command, expectedResult] = steps[at] ?? [];
+    return command && expectedResult && describeMismatch(at + 1, command, outcomes[at]?.result, expectedResult);
   },
   because,
 });
 
-/** Checks that the key and value can be stored, read back and deleted. */
+/** Builds a row that stores the value under the key, reads it back and deletes it. */
 const roundTripRow = (key: string, value: Plain): Row =>
   tagged(
     'unusual-key-or-value',
     commandsRow({
       name: `${canonicalText(value)} under the key ${canonicalText(key)}`,
       steps: [
-        [get(key), done],
-        [set(key, value), done],
+        [get(key), okNull],
+        [set(key, value), okNull],
         [get(key), found(value)],
-        [remove(key), done],
-        [get(key), done],
+        [remove(key), okNull],
+        [get(key), okNull],
       ],
       because: `The key ${canonicalText(key)} must be missing before the put, hold its value after the put, and be missing after the delete.`,
     }),
@@ -72,14 +72,14 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
       commandsRow({
         name: 'put, get, put again, delete',
         steps: [
-          [get('k'), done],
-          [set('k', 1), done],
+          [get('k'), okNull],
+          [set('k', 1), okNull],
           [get('k'), found(1)],
-          [set('k', 2), done],
+          [set('k', 2), okNull],
           [get('k'), found(2)],
-          [remove('k'), done],
-          [get('k'), done],
-          [remove('k'), done],
+          [remove('k'), okNull],
+          [get('k'), okNull],
+          [remove('k'), okNull],
         ],
         because:
           'A get returns the value of the latest put, or null if the key is missing. A put or delete returns null.',
@@ -87,11 +87,11 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
       commandsRow({
         name: 'deleting one key while another key exists',
         steps: [
-          [set('a', 1), done],
-          [set('b', 2), done],
-          [remove('a'), done],
+          [set('a', 1), okNull],
+          [set('b', 2), okNull],
+          [remove('a'), okNull],
           [get('b'), found(2)],
-          [remove('a'), done],
+          [remove('a'), okNull],
           [get('b'), found(2)],
         ],
         because: 'Deleting key a must not affect key b, even if a is already missing.',
@@ -99,8 +99,8 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
       commandsRow({
         name: 'a cas whose expected value matches',
         steps: [
-          [set('k', 'old'), done],
-          [cas('k', 'old', 'new'), done],
+          [set('k', 'old'), okNull],
+          [cas('k', 'old', 'new'), okNull],
           [get('k'), found('new')],
         ],
         because: 'The stored value equals the expected value, so the cas replaces it.',
@@ -108,8 +108,8 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
       commandsRow({
         name: 'a no-op',
         steps: [
-          [set('k', 1), done],
-          [noop, done],
+          [set('k', 1), okNull],
+          [noop, okNull],
           [get('k'), found(1)],
         ],
         because: 'A command that changes nothing is still applied like any other entry.',
@@ -123,13 +123,16 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
     ],
   }));
 
-/** Stores a value (unless undefined), runs a cas, and reads the key to see whether the cas took effect. */
+/**
+ * Builds a row that stores a value (unless it is undefined), runs a cas, and reads the key to see whether the cas took
+ * effect.
+ */
 const casRow = (stored: Plain | undefined, expected: Plain, succeeds: boolean, because: string): Row =>
   commandsRow({
     name: `cas expects ${canonicalText(expected)}, and ${stored === undefined ? 'the key is missing' : `the stored value is ${canonicalText(stored)}`}`,
     steps: [
-      [stored === undefined ? noop : set('k', stored), done],
-      [cas('k', expected, 'new'), succeeds ? done : refused],
+      [stored === undefined ? noop : set('k', stored), okNull],
+      [cas('k', expected, 'new'), succeeds ? okNull : anyFailure],
       [get('k'), succeeds ? found('new') : found(stored ?? null)],
     ],
     because,
@@ -205,24 +208,31 @@ interface LogExample extends Example {
   /** commitIndex before each call of applyCommitted. Defaults to one call with all steps committed. */
   readonly commits?: readonly Index[];
   /** Uncommitted commands that follow the steps in the log. */
-  readonly more?: readonly Command[];
-  readonly holds?: Partial<RaftState>;
+  readonly uncommitted?: readonly Command[];
+  readonly initialState?: Partial<RaftState>;
 }
 
-/** Requires applyCommitted to report exactly the example's steps, in order. */
-const logRow = ({ name, steps, commits = [steps.length], more = [], holds, because }: LogExample): Row => {
-  const commands = [...steps.map(([command]) => command), ...more];
+/** Builds a row in which applyCommitted must report exactly the example's steps, in order. */
+const logRow = ({
+  name,
+  steps,
+  commits = [steps.length],
+  uncommitted = [],
+  initialState,
+  because,
+}: LogExample): Row => {
+  const commands = [...steps.map(([command]) => command), ...uncommitted];
   return {
     name,
-    state: { currentTerm: 1, log: logWith(commands), ...holds },
+    state: { currentTerm: 1, log: logWith(commands), ...initialState },
     calls: commits.map((commitIndex) => ({ call: 'applyCommitted', sets: { commitIndex } })),
     leaves: { lastApplied: steps.length, commitIndex: commits.at(-1) ?? 0, log: logWith(commands) },
-    check: reports(steps),
+    check: reportsApplied(steps),
     because,
   };
 };
 
-const reports =
+const reportsApplied =
   (steps: readonly Step[]): Check =>
   (outcomes) => {
     const applied = appliedIn(outcomes);
@@ -234,14 +244,14 @@ const reports =
         message: `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${expectedIndices.join(' ') || 'nothing'}`,
         details: { actual: indices, expected: expectedIndices },
       };
-    for (const [i, [command, wanted]] of steps.entries()) {
+    for (const [i, [command, expectedResult]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
       if (canonicalText(entry) !== canonicalText({ term: 1, command }))
         return {
           kind: 'wrong-entry-reported',
           message: `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
         };
-      if (!matchesExpected(result, wanted)) return describeMismatch(i + 1, command, result, wanted);
+      if (!matchesExpected(result, expectedResult)) return describeMismatch(i + 1, command, result, expectedResult);
     }
     return undefined;
   };
@@ -251,9 +261,9 @@ const betweenPuts = (name: string, middle: Command, because: string): Row =>
   logRow({
     name,
     steps: [
-      [set('k', 1), done],
-      [middle, refused],
-      [set('l', 2), done],
+      [set('k', 1), okNull],
+      [middle, anyFailure],
+      [set('l', 2), okNull],
       [get('k'), found(1)],
     ],
     because,
@@ -285,16 +295,16 @@ test('returns an error result for a failed command and continues', () =>
       ),
       commandsRow({
         name: 'an unknown operation named toString',
-        steps: [[{ ...unknownCommand, op: 'toString' } as unknown as Command, refused]],
+        steps: [[{ ...unknownCommand, op: 'toString' } as unknown as Command, anyFailure]],
         because:
           'Every JavaScript object inherits a property with this name, but it is not an operation of the state machine.',
       }),
       logRow({
         name: 'the last committed command fails, and more entries are committed later',
         steps: [
-          [set('k', 1), done],
-          [cas('k', 2, 3), refused],
-          [unknownCommand, refused],
+          [set('k', 1), okNull],
+          [cas('k', 2, 3), anyFailure],
+          [unknownCommand, anyFailure],
           [get('k'), found(1)],
         ],
         commits: [2, 3, 4],
@@ -303,10 +313,10 @@ test('returns an error result for a failed command and continues', () =>
       commandsRow({
         name: 'failing commands, passed directly to applyCommand',
         steps: [
-          [set('k', 1), done],
-          [cas('k', 2, 3), refused],
-          [unknownCommand, refused],
-          [cas('x', 1, 2), refused],
+          [set('k', 1), okNull],
+          [cas('k', 2, 3), anyFailure],
+          [unknownCommand, anyFailure],
+          [cas('x', 1, 2), anyFailure],
           [get('k'), found(1)],
         ],
         because: 'applyCommand returns a failure result for a failed command, and then accepts the next entry.',
@@ -317,7 +327,10 @@ test('returns an error result for a failed command and continues', () =>
 const isSameDigest = (before: CallOutcome | undefined, after: CallOutcome | undefined): boolean =>
   canonicalText(before?.result) === canonicalText(after?.result);
 
-/** Applies two entries and then one with the wrong index, which must leave the machine unchanged. */
+/**
+ * Builds a row that applies two entries and then an entry with the wrong index. That entry must leave the state machine
+ * unchanged.
+ */
 const outOfOrderRow = (name: string, index: Index, command: Command, because: string): Row => ({
   name,
   state: {},
@@ -372,9 +385,9 @@ test('throws when an entry is applied out of order', () =>
   }));
 
 const threePuts: readonly Step[] = [
-  [set('a', 1), done],
-  [set('b', 2), done],
-  [set('a', 3), done],
+  [set('a', 1), okNull],
+  [set('b', 2), okNull],
+  [set('a', 3), okNull],
 ];
 
 test('applies only committed entries, in log order', () =>
@@ -394,7 +407,7 @@ test('applies only committed entries, in log order', () =>
         logRow({
           name: 'three entries, one committed',
           steps: threePuts.slice(0, 1),
-          more: [set('b', 2), set('a', 3)],
+          uncommitted: [set('b', 2), set('a', 3)],
           because: 'Entries 2 and 3 are not committed, so don’t apply them: another leader may still replace them.',
         }),
       ),
@@ -403,15 +416,15 @@ test('applies only committed entries, in log order', () =>
         logRow({
           name: 'three entries, none committed',
           steps: [],
-          more: [set('a', 1), set('b', 2), set('a', 3)],
+          uncommitted: [set('a', 1), set('b', 2), set('a', 3)],
           because: 'commitIndex is 0, so nothing may be applied.',
         }),
       ),
       logRow({
         name: 'the leader’s log has uncommitted entries',
         steps: threePuts.slice(0, 2),
-        more: [set('a', 3), noop],
-        holds: { role: 'leader', nextIndex: { S2: 5 }, matchIndex: { S2: 2 } },
+        uncommitted: [set('a', 3), noop],
+        initialState: { role: 'leader', nextIndex: { S2: 5 }, matchIndex: { S2: 2 } },
         because: 'A leader also applies entries only after they are committed.',
       }),
       tagged(
@@ -429,17 +442,17 @@ test('applies only committed entries, in log order', () =>
           name: 'commitIndex has not moved between two calls',
           steps: threePuts.slice(0, 2),
           commits: [2, 2],
-          more: [set('a', 3)],
+          uncommitted: [set('a', 3)],
           because: 'Each entry is applied only once.',
         }),
       ),
       logRow({
         name: 'later commands depend on the results of earlier commands',
         steps: [
-          [set('k', 1), done],
-          [cas('k', 1, 2), done],
-          [cas('k', 1, 3), refused],
-          [noop, done],
+          [set('k', 1), okNull],
+          [cas('k', 1, 2), okNull],
+          [cas('k', 1, 3), anyFailure],
+          [noop, okNull],
           [get('k'), found(2)],
         ],
         commits: [2, 5],
@@ -482,11 +495,16 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
   };
 }
 
-/** Applies three puts in all six orders, deleting their keys first each time, and expects equal digests. */
+/**
+ * Returns steps that apply three puts in all six orders and expect equal digests. Each order starts by deleting the
+ * three keys.
+ */
 function inAnyOrder(puts: readonly Command[]): readonly DigestStep[] {
-  const orders = puts.flatMap((one) =>
-    puts.flatMap((two) =>
-      puts.filter((three) => one !== two && two !== three && three !== one).map((three) => [one, two, three]),
+  const orders = puts.flatMap((first) =>
+    puts.flatMap((second) =>
+      puts
+        .filter((third) => first !== second && second !== third && third !== first)
+        .map((third) => [first, second, third]),
     ),
   );
   const removals = puts.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
@@ -495,7 +513,7 @@ function inAnyOrder(puts: readonly Command[]): readonly DigestStep[] {
 
 const fieldsIn = (order: readonly number[]): Plain => Object.fromEntries(order.map((n) => [`f${n}`, n]));
 
-/** Pairs of distinct values that a naive serialization confuses. */
+/** Pairs of distinct values that a naive serialisation confuses. */
 const confusablePairs: readonly (readonly [Plain, Plain])[] = [
   [1, '1'],
   [0, false],
@@ -514,8 +532,8 @@ const confusablePairs: readonly (readonly [Plain, Plain])[] = [
 ];
 
 /**
- * Takes the solution's digest after `puts`. The returned function extracts the substring from `from` to `to` inclusive,
- * or returns undefined if there is none, as with a hash.
+ * Computes the solution's digest after `puts`, and returns a function that extracts the substring from `from` to `to`
+ * inclusive. That function returns undefined if the digest has no such substring, for example because it is a hash.
  */
 async function makeDigestSlicer(puts: readonly Command[]): Promise<(from: string, to: string) => string | undefined> {
   const calls: Call[] = [...puts.map((command, i) => apply(i + 1, command)), { call: 'digest', on: 'machine' }];
@@ -526,20 +544,22 @@ async function makeDigestSlicer(puts: readonly Command[]): Promise<(from: string
   };
 }
 
-/** Tries to cause a digest collision with a key or value that contains the solution's own separators. */
+/**
+ * Builds rows that try to cause a digest collision, with a key or value that contains the solution's own separators.
+ */
 async function collisionRows(
   label: string,
   putsOf: (fields: Readonly<Record<string, string>>) => readonly Command[],
 ): Promise<readonly Row[]> {
-  const two = putsOf({ apple: 'red', pear: 'green' });
-  const between = await makeDigestSlicer(two);
-  const removals = two.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
-  const [name, text] = [between('apple', 'pear'), between('red', 'green')];
+  const twoPuts = putsOf({ apple: 'red', pear: 'green' });
+  const sliceDigest = await makeDigestSlicer(twoPuts);
+  const removals = twoPuts.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
+  const [name, text] = [sliceDigest('apple', 'pear'), sliceDigest('red', 'green')];
   return [...(name === undefined ? [] : [{ [name]: 'green' }]), ...(text === undefined ? [] : [{ apple: text }])].map(
-    (one) =>
+    (fields) =>
       digestRow(
-        `two ${label}, compared with a single one: ${canonicalText(one)}`,
-        [...two, '=', ...removals, ...putsOf(one), '≠'],
+        `two ${label}, compared with a single one: ${canonicalText(fields)}`,
+        [...twoPuts, '=', ...removals, ...putsOf(fields), '≠'],
         'Keys and strings may contain the separators that your digest uses. Encode each key and string with JSON.stringify.',
       ),
   );
@@ -659,11 +679,14 @@ test('computes the digest from the contents, ignoring key order', async () =>
     ],
   }));
 
-// Aliasing between the machine, the log and callers.
+// Aliasing between the state machine, the log and callers.
 
 const nested = { list: [1, { deep: 'x' }], name: 'n' };
 
-/** Applies the commands and mutates the result of a get. The machine and the log must be unaffected. */
+/**
+ * Builds a row that applies the commands and mutates the result of a get. The state machine and the log must stay
+ * unchanged.
+ */
 const mutatedResultRow = (name: string, commands: readonly Command[], value: Plain): Row => ({
   name,
   state: { currentTerm: 1, log: logWith(commands) },
@@ -706,8 +729,8 @@ test('shares no mutable objects between the store, the log and callers', () =>
       logRow({
         name: 'a put replaces one object with another',
         steps: [
-          [set('k', { a: 1, b: 2 }), done],
-          [set('k', { a: 3 }), done],
+          [set('k', { a: 1, b: 2 }), okNull],
+          [set('k', { a: 3 }), okNull],
           [get('k'), found({ a: 3 })],
         ],
         because:
@@ -716,8 +739,8 @@ test('shares no mutable objects between the store, the log and callers', () =>
       logRow({
         name: 'a cas replaces one object with another',
         steps: [
-          [set('k', { a: 1, b: 2 }), done],
-          [cas('k', { b: 2, a: 1 }, { a: 3 }), done],
+          [set('k', { a: 1, b: 2 }), okNull],
+          [cas('k', { b: 2, a: 1 }, { a: 3 }), okNull],
           [get('k'), found({ a: 3 })],
         ],
         because:
@@ -726,10 +749,10 @@ test('shares no mutable objects between the store, the log and callers', () =>
       logRow({
         name: 'two keys hold equal arrays',
         steps: [
-          [set('k', [1]), done],
-          [set('l', [1]), done],
-          [cas('k', [1], [1, 2]), done],
-          [remove('k'), done],
+          [set('k', [1]), okNull],
+          [set('l', [1]), okNull],
+          [cas('k', [1], [1, 2]), okNull],
+          [remove('k'), okNull],
           [get('l'), found([1])],
         ],
         because: 'Changing one key must not affect another key or any log entry.',
@@ -737,22 +760,25 @@ test('shares no mutable objects between the store, the log and callers', () =>
     ],
   }));
 
-/** Detects per-entry replies: more than one reply, or a reply before the last entry is applied. */
+/**
+ * Fails if the call sent more than one reply, or replied before it applied the last entry. Either shows that the code
+ * replies for individual entries.
+ */
 const sendsNoReplies: Check = (outcomes) => {
   const effects = outcomes.at(-1)?.effects ?? [];
-  const answers = effects.filter(({ kind }) => kind === 'answer');
-  const early =
+  const replies = effects.filter(({ kind }) => kind === 'answer');
+  const isEarly =
     effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
-  if (answers.length === 0 || (answers.length === 1 && !early)) return undefined;
+  if (replies.length === 0 || (replies.length === 1 && !isEarly)) return undefined;
   return {
     kind: 'replied-while-applying',
-    message: `it sent replies while applying entries: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}; expected none`,
+    message: `it sent replies while applying entries: ${replies.map((effect) => canonicalText('reply' in effect ? effect.reply : undefined)).join(', ')}; expected none`,
   };
 };
 
-const noReplyRow = (name: string, holds: Partial<RaftState>, because: string): Row => ({
+const noReplyRow = (name: string, initialState: Partial<RaftState>, because: string): Row => ({
   name,
-  state: { currentTerm: 1, log: logWith(threePuts.map(([command]) => command)), commitIndex: 3, ...holds },
+  state: { currentTerm: 1, log: logWith(threePuts.map(([command]) => command)), commitIndex: 3, ...initialState },
   calls: [{ call: 'applyCommitted' }],
   check: sendsNoReplies,
   because,

@@ -39,7 +39,7 @@ export function drawValue(random: Random, depth = 3): Plain {
 
 const fieldsOf = (value: object): [string, Plain][] => Object.entries(value) as [string, Plain][];
 
-/** Draws a value that differs from this one in at most one detail. */
+/** Draws a value that differs from `value` in at most one detail. */
 export function drawLookAlike(random: Random, value: Plain): Plain {
   if (typeof value !== 'object' || value === null) return random.pick(scalarLookAlikes(value));
   const fields = fieldsOf(value);

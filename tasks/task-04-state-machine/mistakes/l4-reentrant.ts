@@ -1,7 +1,7 @@
 import type { Code, Evidence, Mistake, Place } from '#mistake';
 
 /** Whether the code is correct as long as calls don't overlap. `rows` returns the failed unit test cases. */
-const areSingleCallsRight = ({ rows, applies, broke, found }: Evidence): boolean =>
+const isCorrectWithoutOverlap = ({ rows, applies, broke, found }: Evidence): boolean =>
   rows().length === 0 && applies.every(({ isCommitted }) => isCommitted) && !broke('REPLIES') && !found('G-NONDET');
 
 /**
@@ -9,7 +9,7 @@ const areSingleCallsRight = ({ rows, applies, broke, found }: Evidence): boolean
  * applied, which causes an unhandled rejection.
  */
 const hasOverlappingCalls = (evidence: Evidence): boolean =>
-  areSingleCallsRight(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
+  isCorrectWithoutOverlap(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
 
 /**
  * Finds an `await` in `applyCommitted` if neither `runExclusive` nor a flag in `state.own` prevents concurrent calls.
@@ -46,7 +46,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a server applied an entry twice without a restart, although the unit tests pass',
-      seen: (evidence) => areSingleCallsRight(evidence) && evidence.applies.some(({ isAgain }) => isAgain),
+      seen: (evidence) => isCorrectWithoutOverlap(evidence) && evidence.applies.some(({ isAgain }) => isAgain),
     },
     {
       kind: 'trace',

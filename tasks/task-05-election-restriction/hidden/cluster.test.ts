@@ -53,19 +53,19 @@ const electS1AndCommit = (servers: readonly NodeId[], index: number): readonly S
 
 test('elects a leader when all logs are equal', async () => {
   const checkers = ['ONE-VOTE', 'ES', 'LC', 'SMS'] as const;
-  const empty = {
+  const emptyLogs = {
     name: 'three new servers with empty logs',
     servers: 3,
     manualTimers: ['election'],
     script: electS1AndCommit(threeServers, 1),
   };
-  await simulate({ scenario: empty, checkers, seeds: 5 });
-  const equal = {
+  await simulate({ scenario: emptyLogs, checkers, seeds: 5 });
+  const equalLogs = {
     ...clusterInTerm(fiveServers, 1, 3),
     name: 'five servers with equal logs',
     script: electS1AndCommit(fiveServers, 4),
   };
-  await simulate({ scenario: equal, checkers, seeds: 5 });
+  await simulate({ scenario: equalLogs, checkers, seeds: 5 });
   const nineServers = [...fiveServers, 'S6', 'S7', 'S8', 'S9'];
   const bareMajority = {
     ...clusterInTerm(nineServers, 9),
@@ -81,7 +81,7 @@ test('elects a leader when all logs are equal', async () => {
   await simulate({ scenario: automaticTimers, checkers, seeds: 5 });
 });
 
-const doubledVotes: Scenario = {
+const duplicatedVotes: Scenario = {
   ...clusterInTerm(fiveServers, 1),
   name: 'every message is duplicated',
   network: { duplication: 1, lateMsMax: 10 },
@@ -95,13 +95,13 @@ const doubledVotes: Scenario = {
   ],
 };
 
-const halfAndHalf: Scenario = {
+const evenSplit: Scenario = {
   ...clusterInTerm(fiveServers.slice(0, 4), 1),
   name: 'a partition splits four servers into two halves',
   script: [connect(['S1', 'S2'], ['S3', 'S4']), timeout('S1'), timeout('S3'), wait(60)],
 };
 
-const votesOfAnEarlierTerm: Scenario = {
+const staleVotes: Scenario = {
   ...clusterInTerm(fiveServers, 1),
   name: 'votes from an earlier term arrive late',
   script: [
@@ -127,7 +127,7 @@ const votesOfAnEarlierTerm: Scenario = {
   ],
 };
 
-const loserIsAsked: Scenario = {
+const requestToLoser: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate loses, and then gets a RequestVote in the same term',
   script: [
@@ -144,7 +144,7 @@ const loserIsAsked: Scenario = {
   ],
 };
 
-const winnerIsAsked: Scenario = {
+const requestToLeader: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'the leader gets a RequestVote for its own term',
   script: [
@@ -159,14 +159,19 @@ const winnerIsAsked: Scenario = {
   ],
 };
 
-/** Waits for the term, because with PreVote it only advances after a peer replies. */
+/**
+ * Fires S1's election timer and waits until S1 is in `term`. With PreVote, the term rises only after a peer replies.
+ */
 const s1CampaignsIn = (term: Term): readonly ScriptStep[] => [
   timeout('S1'),
   until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not start an election in term ${term}`),
 ];
 
-/** The table tests cover this too, but without a pending RPC from an earlier term. */
-const answersOfOtherTerms: Scenario = {
+/**
+ * A candidate gets replies from other terms. The unit tests cover this too, but without a pending RPC from an earlier
+ * term.
+ */
+const repliesFromOtherTerms: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate gets a vote from an earlier term, and then a rejection with a higher term',
   script: [
@@ -207,9 +212,9 @@ const answersOfOtherTerms: Scenario = {
   ],
 };
 
-const answerThenLeader = (answer: string, before: readonly ScriptStep[]): Scenario => ({
+const replyThenNewLeader = (replyDescription: string, before: readonly ScriptStep[]): Scenario => ({
   ...clusterInTerm(threeServers, 1),
-  name: `a candidate with a slow disk gets ${answer}, and then hears from the leader of a higher term`,
+  name: `a candidate with a slow disk gets ${replyDescription}, and then hears from the leader of a higher term`,
   script: [
     connect(['S1', 'S2']),
     wait(300),
@@ -222,19 +227,22 @@ const answerThenLeader = (answer: string, before: readonly ScriptStep[]): Scenar
 });
 
 test('never elects two leaders in the same term', async () => {
-  for (const scenario of [doubledVotes, halfAndHalf, votesOfAnEarlierTerm, loserIsAsked, winnerIsAsked]) {
+  for (const scenario of [duplicatedVotes, evenSplit, staleVotes, requestToLoser, requestToLeader]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
   for (const scenario of [
-    answersOfOtherTerms,
-    answerThenLeader('a vote', []),
-    answerThenLeader('a rejection with term 3', [requestVoteFromS2('S3', 3)]),
+    repliesFromOtherTerms,
+    replyThenNewLeader('a vote', []),
+    replyThenNewLeader('a rejection with term 3', [requestVoteFromS2('S3', 3)]),
   ]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
   }
 });
 
-/** S2 crashes after emitting `afterEffects` more effects. A second candidate then requests its vote. */
+/**
+ * Builds a scenario in which S2 gets a vote request and crashes after `afterEffects` more effects. A second candidate
+ * then requests its vote.
+ */
 function crashWhileVoting(afterEffects: number): Scenario {
   return {
     ...clusterInTerm(threeServers, 1),
@@ -258,7 +266,7 @@ function crashWhileVoting(afterEffects: number): Scenario {
   };
 }
 
-const askedWhileWriting: Scenario = {
+const requestsWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'two candidates request S2’s vote while its disk is slow',
   script: [
@@ -270,7 +278,7 @@ const askedWhileWriting: Scenario = {
   ],
 };
 
-const ownVoteUnwritten: Scenario = {
+const ownVoteNotPersisted: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate crashes before its own vote is on its disk',
   script: [
@@ -305,7 +313,7 @@ const winnerCrashes: Scenario = {
   ],
 };
 
-const overtakenWhileWriting: Scenario = {
+const higherTermWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a higher term begins while a candidate writes its own vote to disk',
   // S2 and S3 have already voted in term 2. If S1 could win that term, S3 might never campaign in term 3.
@@ -336,8 +344,11 @@ function requestVoteFromS2(candidateId: NodeId, term: Term): ScriptStep {
   return { do: 'inject', from: candidateId, to: 'S2', message };
 }
 
-/** Catches code that awaits the write of term 2 and then grants that vote, although it is now in term 3. */
-const askedInTwoTerms: Scenario = {
+/**
+ * S2 gets vote requests for terms 2 and 3. Catches code that awaits the write of term 2 and then grants that vote,
+ * although currentTerm is now 3.
+ */
+const requestsInTwoTerms: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'S2 gets a RequestVote for term 3 while its disk write for term 2 is pending',
   script: [
@@ -357,9 +368,10 @@ const askedInTwoTerms: Scenario = {
 };
 
 /**
- * Catches code that awaits between comparing the logs and adopting the term, and acknowledges a new entry meanwhile.
+ * Catches code that awaits between comparing the logs and adopting the candidate's term, and acknowledges a new entry
+ * during that await.
  */
-const entryWhileAsked: Scenario = {
+const entryDuringVote: Scenario = {
   ...clusterInTerm(threeServers, 1),
   network: { delayMsMax: 2 },
   name: 'S2 has a slow disk; it gets a RequestVote, and a new entry right after that',
@@ -380,21 +392,21 @@ const entryWhileAsked: Scenario = {
 
 test('keeps its vote through crashes and slow disk writes', async () => {
   const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
-  await simulate({ scenario: askedWhileWriting, checkers, seeds: 5 });
-  for (const scenario of [ownVoteUnwritten, winnerCrashes]) await simulate({ scenario, checkers, seeds: 3 });
+  await simulate({ scenario: requestsWhileWriting, checkers, seeds: 5 });
+  for (const scenario of [ownVoteNotPersisted, winnerCrashes]) await simulate({ scenario, checkers, seeds: 3 });
   for (const afterEffects of [0, 1, 2, 3, 4])
     await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
   // ONE-VOTE is omitted so that a failure is reported with the script's own message.
-  await simulate({ scenario: overtakenWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
-  await simulate({ scenario: askedInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
-  await simulate({ scenario: entryWhileAsked, checkers: ['LC'], seeds: 3 });
+  await simulate({ scenario: higherTermWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
+  await simulate({ scenario: requestsInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
+  await simulate({ scenario: entryDuringVote, checkers: ['LC'], seeds: 3 });
 });
 
 /**
- * One election attempt by S3, shorter than any election timeout. S2 receives commands throughout, so its log grows if
- * it ever leads.
+ * One election attempt by S3, which takes less time than any election timeout. S2 receives commands throughout, so its
+ * log grows if it ever becomes the leader.
  */
-const s3AsksAgain: readonly ScriptStep[] = [
+const s3CampaignsAgain: readonly ScriptStep[] = [
   timeout('S3'),
   ...[1, 2, 3, 4].flatMap((): ScriptStep[] => [wait(30), { do: 'ask', node: 'S2', message: put('x') }]),
 ];
@@ -411,7 +423,7 @@ test('does not reset the election timer when it rejects a vote request', async (
       },
       script: [
         { do: 'crash', node: 'S1' },
-        ...Array.from({ length: 40 }, () => s3AsksAgain).flat(),
+        ...Array.from({ length: 40 }, () => s3CampaignsAgain).flat(),
         {
           do: 'expect',
           all: [{ node: 'S2', field: 'log.length', atLeast: 3 }],
@@ -423,21 +435,21 @@ test('does not reset the election timer when it rejects a vote request', async (
     checkers: ['ES', 'LC'],
     seeds: 3,
   });
-  await checkTimers(([_grant, ...refusals]) => refusals);
+  await checkTimers(([_grant, ...rejections]) => rejections);
 });
 
 /**
- * S2 votes for S3 before its first election timeout (150 to 300 ms). It must then wait at least 150 ms before
- * campaigning.
+ * Builds a scenario in which S2 votes for S3 before S2's first election timeout (150 to 300 ms). S2 must then wait at
+ * least 150 ms before it campaigns.
  */
-const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenario => ({
+const votesAndWaits = (name: string, termOfS2: Term, requestFromS3: ScriptStep): Scenario => ({
   name,
   servers: 3,
   start: Object.fromEntries(threeServers.map((id) => [id, { currentTerm: id === 'S2' ? termOfS2 : 1, log: logOf(1) }])),
   script: [
     { do: 'crash', node: 'S1' },
     wait(100),
-    s3Asks,
+    requestFromS3,
     until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 did not vote for S3'),
     connect(['S2'], ['S3']),
     wait(145),
@@ -451,7 +463,10 @@ const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenar
   ],
 });
 
-/** Injected by the script, because with PreVote S3 would never request a vote in a term that S2 has already reached. */
+/**
+ * The script injects this request, because with PreVote S3 would never request a vote in a term that S2 has already
+ * reached.
+ */
 const requestInTerm2: RequestVote = {
   type: 'RequestVote',
   term: 2,

@@ -20,7 +20,7 @@ import type {
   RequestVoteReply,
   Term,
 } from '#tasks/task-05-election-restriction';
-import { campaign, deliverPreVoteReply, deliverRequest, endOf, expectedVote, voteRequest } from './votes.ts';
+import { campaign, deliverPreVoteReply, deliverRequest, logEndOf, expectedVote, voteRequest } from './votes.ts';
 
 type ModelState = Pick<RaftState, 'currentTerm' | 'votedFor' | 'role' | 'leaderId' | 'log' | 'commitIndex'>;
 
@@ -43,16 +43,16 @@ export function drawLogEnd(random: Random, other: LogEnd, termMax: Term = Infini
   const near = (value: number): number =>
     random.chance(0.25) ? drawCounter(random) : value + random.pick([0, 0, 1, -1]);
   const [lastLogTerm, lastLogIndex] = [Math.min(termMax, near(other.lastLogTerm)), near(other.lastLogIndex)];
-  return lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : endOf([]);
+  return lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : logEndOf([]);
 }
 
-/** Requires that every peer gets the request, after a write. */
+/** Requires the candidate to send `request` to every peer, and only after it has written to disk. */
 function checkRequests({ effects }: StepOutcome, peers: readonly NodeId[], request: RequestVote): string | undefined {
   const sends = effects
     .filter((effect) => effect.kind === 'send')
     .filter(({ message }) => !(message as RequestVote).preVote);
-  const missed = peers.find((peer) => !sends.some(({ to }) => to === peer));
-  if (missed) return `it sent no RequestVote to ${missed}; a candidate asks every peer`;
+  const skippedPeer = peers.find((peer) => !sends.some(({ to }) => to === peer));
+  if (skippedPeer) return `it sent no RequestVote to ${skippedPeer}; a candidate asks every peer`;
   if (sends[0] && effects.indexOf(sends[0]) < effects.findIndex(({ kind }) => kind === 'persist'))
     return 'it asked for votes before its own vote was on disk';
   const reason = 'a RequestVote carries the candidate’s id, its term, and the index and term of its last entry';
@@ -76,22 +76,22 @@ export class ElectionScript {
     this.#state = { role: 'follower', leaderId: null, ...state };
   }
 
-  /** A candidate asks for this server's vote. */
+  /** Delivers a candidate's vote request to this server. */
   receiveRequest(): void {
     const state = this.#state;
     const request = this.#drawRequest();
     if (this.#isAmbiguous(request)) return;
     if (this.#setup.hasPreVote && this.#random.chance(0.2))
       return this.#add([deliverRequest({ ...request, preVote: true })], 'a PreVote changes nothing at the voter');
-    const isLater = this.#adopt(request.term);
-    const objection = this.#objectionTo(request);
-    if (objection === undefined) state.votedFor = request.candidateId;
-    const reply = { term: state.currentTerm, voteGranted: objection === undefined };
-    const reason = `${isLater ? 'the request has a higher term, and ' : ''}${objection ?? 'the candidate’s log is up-to-date and this server has not voted for another candidate'}`;
+    const isHigherTerm = this.#adopt(request.term);
+    const rejectionReason = this.#rejectionReason(request);
+    if (rejectionReason === undefined) state.votedFor = request.candidateId;
+    const reply = { term: state.currentTerm, voteGranted: rejectionReason === undefined };
+    const reason = `${isHigherTerm ? 'the request has a higher term, and ' : ''}${rejectionReason ?? 'the candidate’s log is up-to-date and this server has not voted for another candidate'}`;
     this.#add([deliverRequest(request)], reason, ({ result }) => findWrongField(result, reply, reason, 'the reply’s '));
   }
 
-  /** The election timer fires, and some peers reply. */
+  /** Fires the election timer, and delivers replies from some of the peers. */
   startElection(): void {
     const [state, { self, peers, hasPreVote }] = [this.#state, this.#setup];
     if (state.role === 'leader') return;
@@ -112,20 +112,20 @@ export class ElectionScript {
     }
   }
 
-  /** Replies arrive, which may be repeated or belong to earlier elections. */
+  /** Delivers up to three replies, which may be duplicates or belong to earlier elections. */
   receiveReplies(): void {
     const random = this.#random;
     if (this.#elections.length === 0) return;
     drawList(random, 3, () => this.#receiveReply(random.pick(this.#elections), random.pick(this.#setup.peers)));
   }
 
-  /** A leader of a later term changes the log, and then falls silent. */
+  /** A leader with a higher term changes this server's log, and then sends no more messages. */
   followLeader(): void {
     const [random, state] = [this.#random, this.#state];
     this.#adopt(drawLaterTerm(random, state.currentTerm));
     const entries = drawEntries(random, state.currentTerm, 12);
     const kept = drawIndex(random, state.commitIndex, state.log.length);
-    // The log often changes without changing its length.
+    // Often keeps the log from growing, so that the entries can change while the length stays the same.
     const lengthMax = kept < state.log.length && random.chance(0.5) ? state.log.length : Infinity;
     if (entries.length > 0) state.log = [...state.log.slice(0, kept), ...entries].slice(0, lengthMax);
     state.leaderId = random.pick(this.#setup.peers);
@@ -143,25 +143,29 @@ export class ElectionScript {
     const key = `${candidateId} ${term}`;
     const request = this.#requests.get(key) ?? {
       ...voteRequest(candidateId, term, []),
-      ...drawLogEnd(random, endOf(log), term - 1),
+      ...drawLogEnd(random, logEndOf(log), term - 1),
     };
     this.#requests.set(key, request);
     return request;
   }
 
-  /** A sticky leader may ignore a later term, a term with a known leader needs no vote, and a vote may be repeated. */
+  /**
+   * Whether correct solutions may handle this request differently. With leader stickiness, a leader may ignore a higher
+   * term. A server that knows the leader of the term need not vote. A server may grant a repeated request from the
+   * candidate that it voted for, even if its own log is more up-to-date.
+   */
   #isAmbiguous(request: RequestVote): boolean {
     const { role, currentTerm, leaderId, votedFor } = this.#state;
     if (request.term !== currentTerm) return request.term > currentTerm && role === 'leader';
-    return this.#objectionTo(request) === undefined ? leaderId !== null : votedFor === request.candidateId;
+    return this.#rejectionReason(request) === undefined ? leaderId !== null : votedFor === request.candidateId;
   }
 
-  #objectionTo(request: RequestVote): string | undefined {
+  #rejectionReason(request: RequestVote): string | undefined {
     const { currentTerm, votedFor, log } = this.#state;
     if (request.term < currentTerm) return `term ${request.term} is stale`;
     if (votedFor !== null && votedFor !== request.candidateId)
       return `this server already voted for ${votedFor} in term ${currentTerm}`;
-    const [isUpToDate] = expectedVote(request, endOf(log));
+    const [isUpToDate] = expectedVote(request, logEndOf(log));
     return isUpToDate ? undefined : 'the candidate’s log is less up-to-date than this server’s';
   }
 
@@ -169,13 +173,13 @@ export class ElectionScript {
     const [random, state] = [this.#random, this.#state];
     const servers = this.#setup.peers.length + 1;
     const count = (granted: boolean): number =>
-      [...replies.values()].filter((one) => one.voteGranted === granted).length;
+      [...replies.values()].filter((reply) => reply.voteGranted === granted).length;
     const term = random.chance(0.4 / servers) ? drawLaterTerm(random, request.term) : request.term;
-    // A candidate may give up once it can't win, so refusals stay a minority.
-    const mayRefuse = 2 * (count(false) + 1) < servers;
+    // A correct candidate may give up once it can't win, so only a minority of the servers reject it.
+    const mayReject = 2 * (count(false) + 1) < servers;
     const reply = replies.get(from) ?? {
       term,
-      voteGranted: term === request.term && !(mayRefuse && random.chance(0.4)),
+      voteGranted: term === request.term && !(mayReject && random.chance(0.4)),
     };
     replies.set(from, reply);
     const calls = [{ call: 'onVoteReply', with: { from, request, reply } }];

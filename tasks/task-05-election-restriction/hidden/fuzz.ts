@@ -28,8 +28,11 @@ async function usesPreVote(): Promise<boolean> {
   return (await results({ rule, state: {}, calls: [campaign] })).some(asksForPreVotes);
 }
 
-/** Timers fire at once in a table, so a correct candidate with a deadline of its own can win only in a cluster. */
-async function winsInTable(hasPreVote: boolean): Promise<boolean> {
+/**
+ * Returns whether the solution can win an election in a unit test. Timers fire immediately there, so a correct
+ * candidate that sets its own deadline can win only in a simulated cluster.
+ */
+async function winsInUnitTest(hasPreVote: boolean): Promise<boolean> {
   const request = voteRequest('S1', 1, []);
   const peers = ['S2', 'S3'];
   const reply = { term: 1, voteGranted: true };
@@ -69,7 +72,7 @@ export const electionCalls: FuzzTarget = {
   weight: 20,
   check: async (random) => {
     const hasPreVote = await usesPreVote();
-    const row = electionRow(random, hasPreVote, await winsInTable(hasPreVote));
+    const row = electionRow(random, hasPreVote, await winsInUnitTest(hasPreVote));
     if (row.calls.length > 0) await table({ rule, rows: [row], once: true });
   },
 };

@@ -4,14 +4,14 @@ import { voteRequest } from './votes.ts';
 
 const log = logOf(1, 2);
 /** The requests arrive just before the first election timer can fire. */
-const ASKED_AT_MS = 140;
-/** The longest election timeout, with time for a few writes. */
+const REQUEST_AT_MS = 140;
+/** The longest election timeout, plus time for a few writes. */
 const TIMEOUT_MS = 310;
 
 const voters: readonly NodeId[] = ['S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
 
-/** S1 asks eight isolated servers, so that one run samples eight timeouts. */
-function askVoters(name: string, state: Partial<RaftState>, message: RequestVote, ending: ScriptStep): Scenario {
+/** Builds a scenario in which eight isolated servers get S1's vote request, so that one run samples eight timeouts. */
+function requestVotes(name: string, state: Partial<RaftState>, message: RequestVote, ending: ScriptStep): Scenario {
   return {
     name,
     servers: voters.length + 1,
@@ -20,39 +20,42 @@ function askVoters(name: string, state: Partial<RaftState>, message: RequestVote
     start: Object.fromEntries(voters.map((id) => [id, { currentTerm: 4, log, ...state }])),
     script: [
       connect(),
-      wait(ASKED_AT_MS),
+      wait(REQUEST_AT_MS),
       ...voters.map((to): ScriptStep => ({ do: 'inject', from: 'S1', to, message })),
       ending,
     ],
   };
 }
 
-function allStandWithin(withinMs: number, otherwise: string): ScriptStep {
+function allCampaignWithin(withinMs: number, otherwise: string): ScriptStep {
   const areCandidates = voters.map((node) => ({ node, field: 'votedFor', is: node }));
   return stepsWithin(withinMs).until(areCandidates, otherwise, raftRules.electionTimer);
 }
 
-function refusal(reason: string, state: Partial<RaftState>, message: RequestVote): Scenario {
+function rejection(reason: string, state: Partial<RaftState>, message: RequestVote): Scenario {
   const otherwise = 'for 300 ms a server granted no vote and heard from no leader, but it did not start an election';
-  return askVoters(
+  return requestVotes(
     `eight servers reject a RequestVote, because ${reason}`,
     state,
     message,
-    allStandWithin(TIMEOUT_MS - ASKED_AT_MS, otherwise),
+    allCampaignWithin(TIMEOUT_MS - REQUEST_AT_MS, otherwise),
   );
 }
 
 const grant = (ending: ScriptStep): Scenario =>
-  askVoters('eight servers vote for S1, and then get no more messages', {}, voteRequest('S1', 5, log), ending);
+  requestVotes('eight servers vote for S1, and then get no more messages', {}, voteRequest('S1', 5, log), ending);
 
-/** With PreVote, an isolated server's state doesn't show that it has timed out. */
+/**
+ * Returns the scenarios that test the election timer. Most can't run with PreVote, because the state of an isolated
+ * server then doesn't show that it has timed out.
+ */
 export function timerScenarios(hasPreVote: boolean): readonly Scenario[] {
   if (hasPreVote) return [grant(wait(TIMEOUT_MS))];
   return [
-    grant(allStandWithin(TIMEOUT_MS, 'a server voted more than 300 ms ago, but has not started an election')),
-    refusal('the request has a stale term', {}, voteRequest('S1', 3, log)),
-    refusal('the candidate’s log is behind', {}, voteRequest('S1', 4, logOf(1))),
-    refusal('the candidate’s log is behind, although its term is higher', {}, voteRequest('S1', 5, logOf(1))),
-    refusal('they have voted for another server', { votedFor: 'S9' }, voteRequest('S1', 4, log)),
+    grant(allCampaignWithin(TIMEOUT_MS, 'a server voted more than 300 ms ago, but has not started an election')),
+    rejection('the request has a stale term', {}, voteRequest('S1', 3, log)),
+    rejection('the candidate’s log is behind', {}, voteRequest('S1', 4, logOf(1))),
+    rejection('the candidate’s log is behind, although its term is higher', {}, voteRequest('S1', 5, logOf(1))),
+    rejection('they have voted for another server', { votedFor: 'S9' }, voteRequest('S1', 4, log)),
   ];
 }

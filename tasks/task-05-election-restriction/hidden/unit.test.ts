@@ -26,10 +26,10 @@ import {
   compareRow,
   deliverPreVoteReply,
   deliverRequest,
-  endOf,
+  logEndOf,
   expectedVote,
   formatLogEnd,
-  leadOf,
+  logDifference,
   requirePreVotes,
   voteRequest,
   type Log,
@@ -38,35 +38,34 @@ import { logComparisons } from './fuzz.ts';
 
 type Call = Row['calls'][number];
 
-/** Delivers the reply of `from` to the vote request that S1 sent in `requestTerm`. */
+/** Delivers the reply from `from` to the vote request that S1 sent in `requestTerm`. */
 function deliverReply(from: NodeId, requestTerm: Term, reply: RequestVoteReply, log: Log = []): Call {
   return { call: 'onVoteReply', with: { from, request: voteRequest('S1', requestTerm, log), reply } };
 }
 
-// Rows start each candidacy through the solution's `startElection`, which may initialize `state.own`.
+// Rows start each candidacy by calling the solution's `startElection`, because that function may initialise
+// `state.own`.
 
 /** Returns the term in which the row's server campaigned, if any. */
-function candidacyOf({ state, calls }: Row): Term | undefined {
+function candidacyTermOf({ state, calls }: Row): Term | undefined {
   if (state?.role === 'candidate' || state?.role === 'leader') return state.currentTerm;
-  const answer = calls.find(({ call }) => call === 'onVoteReply')?.with as
-    | { readonly request: RequestVote }
-    | undefined;
-  return answer?.request.term;
+  const args = calls.find(({ call }) => call === 'onVoteReply')?.with as { readonly request: RequestVote } | undefined;
+  return args?.request.term;
 }
 
-/** Grants the row's server a bare majority of pre-votes for `term`. */
+/** Returns calls that grant the row's server just enough pre-votes for a majority in `term`. */
 function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
   const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
   return voters.map((from) => deliverPreVoteReply(from, voteRequest(self, term, state?.log ?? [])));
 }
 
-function afterCandidacy(baseRow: Row, hasPreVote: boolean): Row {
-  const term = candidacyOf(baseRow);
+function withCandidacy(baseRow: Row, hasPreVote: boolean): Row {
+  const term = candidacyTermOf(baseRow);
   if (term === undefined) return baseRow;
   const sets = { role: 'follower', ...baseRow.state };
   const campaignIn = (next: Term): readonly Call[] => [campaign, ...(hasPreVote ? preVotes(baseRow, next) : [])];
-  const later = baseRow.calls.flatMap((call) => (call === campaign ? campaignIn(term + 1) : [call]));
-  const calls = [...campaignIn(term), ...later.map((call, i) => (i === 0 ? { ...call, sets } : call))];
+  const remainingCalls = baseRow.calls.flatMap((call) => (call === campaign ? campaignIn(term + 1) : [call]));
+  const calls = [...campaignIn(term), ...remainingCalls.map((call, i) => (i === 0 ? { ...call, sets } : call))];
   return {
     ...baseRow,
     state: { currentTerm: term - 1, log: baseRow.state?.log ?? [] },
@@ -87,7 +86,7 @@ async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: CandidacyT
   await table({
     rule,
     rows: [
-      ...rows.map((baseRow) => afterCandidacy(baseRow, hasPreVote)),
+      ...rows.map((baseRow) => withCandidacy(baseRow, hasPreVote)),
       ...(hasPreVote ? preVoteRows.map(requirePreVotes) : []),
     ],
   });
@@ -95,7 +94,7 @@ async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: CandidacyT
 
 // Log comparison.
 
-const ends: readonly LogEnd[] = [
+const logEnds: readonly LogEnd[] = [
   { lastLogTerm: 0, lastLogIndex: 0 },
   { lastLogTerm: 1, lastLogIndex: 1 },
   { lastLogTerm: 1, lastLogIndex: 3 },
@@ -111,7 +110,7 @@ const ends: readonly LogEnd[] = [
 test('compares logs by last term first, then by length', async () => {
   await table({
     rule: raftRules.upToDate,
-    rows: ends.flatMap((candidate) => ends.map((voter) => compareRow(candidate, voter))),
+    rows: logEnds.flatMap((candidate) => logEnds.map((voter) => compareRow(candidate, voter))),
   });
   await sample(logComparisons, 80);
 });
@@ -121,7 +120,7 @@ test('compares logs by last term first, then by length', async () => {
 interface VoteExample {
   readonly name: string;
   /** The initial state of S2, which has had no contact with a leader. */
-  readonly holds: Partial<RaftState>;
+  readonly initialState: Partial<RaftState>;
   readonly message: RequestVote;
   readonly voteGranted: boolean;
   readonly leaves?: Partial<RaftState>;
@@ -129,11 +128,11 @@ interface VoteExample {
   readonly because: string;
 }
 
-function row({ name, holds, message, voteGranted, leaves, check, because }: VoteExample): Row {
+function row({ name, initialState, message, voteGranted, leaves, check, because }: VoteExample): Row {
   return {
     name,
     self: 'S2',
-    state: holds,
+    state: initialState,
     calls: [deliverRequest(message)],
     returns: { voteGranted },
     ...(leaves && { leaves }),
@@ -147,17 +146,17 @@ const figure7Names = ['leader', 'a', 'b', 'c', 'd', 'e', 'f'] as const;
 
 function figure7Row(candidate: (typeof figure7Names)[number], voter: (typeof figure7Names)[number]): Row {
   const log = figure7[voter];
-  const ends = [endOf(figure7[candidate]), endOf(log)] as const;
-  const [voteGranted, because] = expectedVote(...ends);
+  const logEnds = [logEndOf(figure7[candidate]), logEndOf(log)] as const;
+  const [voteGranted, because] = expectedVote(...logEnds);
   return {
     ...row({
-      name: `candidate (${candidate}) and voter (${voter}) of Raft Fig. 7: the candidate’s log ends at ${formatLogEnd(ends[0])}; the voter’s at ${formatLogEnd(ends[1])}`,
-      holds: { currentTerm: figure7Terms[voter], log: [...log] },
+      name: `candidate (${candidate}) and voter (${voter}) of Raft Fig. 7: the candidate’s log ends at ${formatLogEnd(logEnds[0])}; the voter’s at ${formatLogEnd(logEnds[1])}`,
+      initialState: { currentTerm: figure7Terms[voter], log: [...log] },
       message: voteRequest('S1', 8, figure7[candidate]),
       voteGranted,
       because,
     }),
-    inputs: leadOf(...ends),
+    inputs: logDifference(...logEnds),
   };
 }
 
@@ -165,7 +164,7 @@ const figure8Rows: readonly Row[] = [
   ...['S2', 'S3'].map((voter) =>
     row({
       name: `S5 with log [1 3] requests a vote from ${voter} with log [1 2] (Raft Fig. 8d)`,
-      holds: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) },
+      initialState: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) },
       message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: true,
       because:
@@ -175,7 +174,7 @@ const figure8Rows: readonly Row[] = [
   ...['S2', 'S3'].map((voter) =>
     row({
       name: `S5 with log [1 3] requests a vote from ${voter} with log [1 2 4] (Raft Fig. 8e)`,
-      holds: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
+      initialState: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
       message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: false,
       because:
@@ -184,7 +183,7 @@ const figure8Rows: readonly Row[] = [
   ),
   row({
     name: 'S5 with log [1 3] requests a vote from S4 with log [1] (Raft Fig. 8e)',
-    holds: { currentTerm: 3, votedFor: 'S5', log: logOf(1) },
+    initialState: { currentTerm: 3, votedFor: 'S5', log: logOf(1) },
     message: voteRequest('S5', 5, logOf(1, 3)),
     voteGranted: true,
     because:
@@ -192,12 +191,12 @@ const figure8Rows: readonly Row[] = [
   }),
 ];
 
-const withinATermRows: readonly Row[] = [
+const sameTermRows: readonly Row[] = [
   tagged(
     'term-already-led',
     row({
       name: 'the voter has log [1 2 4]; a candidate with log [1 3] requests a vote in term 4',
-      holds: { currentTerm: 4, log: logOf(1, 2, 4) },
+      initialState: { currentTerm: 4, log: logOf(1, 2, 4) },
       message: voteRequest('S5', 4, logOf(1, 3)),
       voteGranted: false,
       because:
@@ -208,7 +207,7 @@ const withinATermRows: readonly Row[] = [
     ['longer-stale-log', 'term-already-led'],
     row({
       name: 'the voter has log [1 2 4]; a candidate with log [1 3 3 3] requests a vote in term 4',
-      holds: { currentTerm: 4, log: logOf(1, 2, 4) },
+      initialState: { currentTerm: 4, log: logOf(1, 2, 4) },
       message: voteRequest('S5', 4, logOf(1, 3, 3, 3)),
       voteGranted: false,
       because:
@@ -217,7 +216,7 @@ const withinATermRows: readonly Row[] = [
   ),
   row({
     name: 'both logs are empty',
-    holds: {},
+    initialState: {},
     message: voteRequest('S1', 1, []),
     voteGranted: true,
     because: 'Two empty logs both end at index 0, term 0, so the candidate’s log is at least as up-to-date.',
@@ -230,7 +229,7 @@ test('votes only for a candidate whose log is at least as up-to-date', () =>
     rows: [
       ...figure7Names.flatMap((candidate) => figure7Names.map((voter) => figure7Row(candidate, voter))),
       ...figure8Rows,
-      ...withinATermRows,
+      ...sameTermRows,
     ],
   }));
 
@@ -238,64 +237,69 @@ test('votes only for a candidate whose log is at least as up-to-date', () =>
 
 const commonLog = logOf(1, 2);
 
-/** S1 has voted for itself in term 5. After receiving `answers`, it must still reject S3's request in that term. */
-function alreadyVotedRow(name: string, state: Partial<RaftState>, answers: readonly Call[]): Row {
+/**
+ * Builds a row in which S1 has voted for itself in term 5. After it receives `replies`, it must still reject S3's
+ * request in that term.
+ */
+function alreadyVotedRow(name: string, state: Partial<RaftState>, replies: readonly Call[]): Row {
   return {
     name,
     state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...state },
-    calls: [...answers, deliverRequest(voteRequest('S3', 5, commonLog))],
+    calls: [...replies, deliverRequest(voteRequest('S3', 5, commonLog))],
     returns: { voteGranted: false },
     leaves: { currentTerm: 5, votedFor: 'S1' },
     because: 'S1 voted for itself in term 5. Only a higher term clears that vote; a reply in term 5 does not.',
   };
 }
 
-const candidate5: Partial<RaftState> = { role: 'candidate', votesGranted: ['S1'] };
-const refusal5: RequestVoteReply = { term: 5, voteGranted: false };
-const vote5: RequestVoteReply = { term: 5, voteGranted: true };
+const candidateInTerm5: Partial<RaftState> = { role: 'candidate', votesGranted: ['S1'] };
+const rejectionInTerm5: RequestVoteReply = { term: 5, voteGranted: false };
+const voteInTerm5: RequestVoteReply = { term: 5, voteGranted: true };
 
-const afterAnswers: readonly Row[] = [
-  alreadyVotedRow('a candidate in term 5 gets a rejection, and then a RequestVote', candidate5, [
-    deliverReply('S2', 5, refusal5, commonLog),
+const alreadyVotedRows: readonly Row[] = [
+  alreadyVotedRow('a candidate in term 5 gets a rejection, and then a RequestVote', candidateInTerm5, [
+    deliverReply('S2', 5, rejectionInTerm5, commonLog),
   ]),
   alreadyVotedRow(
     'a candidate in term 5 is rejected by a majority, and then gets a RequestVote',
-    candidate5,
-    ['S2', 'S3', 'S4'].map((from) => deliverReply(from, 5, refusal5, commonLog)),
+    candidateInTerm5,
+    ['S2', 'S3', 'S4'].map((from) => deliverReply(from, 5, rejectionInTerm5, commonLog)),
   ),
-  alreadyVotedRow('a candidate in term 5 gets a stale vote from term 4, and then a RequestVote', candidate5, [
+  alreadyVotedRow('a candidate in term 5 gets a stale vote from term 4, and then a RequestVote', candidateInTerm5, [
     deliverReply('S2', 4, { term: 4, voteGranted: true }, commonLog),
   ]),
-  alreadyVotedRow('a candidate in term 5 gets a vote, and then a RequestVote', candidate5, [
-    deliverReply('S2', 5, vote5, commonLog),
+  alreadyVotedRow('a candidate in term 5 gets a vote, and then a RequestVote', candidateInTerm5, [
+    deliverReply('S2', 5, voteInTerm5, commonLog),
   ]),
   alreadyVotedRow(
     'a candidate in term 5 wins a majority, and then gets a RequestVote',
-    candidate5,
-    ['S2', 'S4'].map((from) => deliverReply(from, 5, vote5, commonLog)),
+    candidateInTerm5,
+    ['S2', 'S4'].map((from) => deliverReply(from, 5, voteInTerm5, commonLog)),
   ),
   alreadyVotedRow(
     'the leader of term 5 gets a late vote, and then a RequestVote',
     { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
-    [deliverReply('S5', 5, vote5, commonLog)],
+    [deliverReply('S5', 5, voteInTerm5, commonLog)],
   ),
   alreadyVotedRow(
     'the leader of term 5 gets a late rejection, and then a RequestVote',
     { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
-    [deliverReply('S5', 5, refusal5, commonLog)],
+    [deliverReply('S5', 5, rejectionInTerm5, commonLog)],
   ),
   alreadyVotedRow('a server that lost in term 5 gets a late vote, and then a RequestVote', { role: 'follower' }, [
-    deliverReply('S2', 5, vote5, commonLog),
+    deliverReply('S2', 5, voteInTerm5, commonLog),
   ]),
   alreadyVotedRow('a server that lost in term 5 gets a late rejection, and then a RequestVote', { role: 'follower' }, [
-    deliverReply('S2', 5, refusal5, commonLog),
+    deliverReply('S2', 5, rejectionInTerm5, commonLog),
   ]),
 ];
 
 const preVotesForTerm5 = (...voters: readonly NodeId[]): readonly Call[] =>
   voters.map((from) => deliverPreVoteReply(from, voteRequest('S1', 5, commonLog)));
 
-/** Past the window after startup in which leader stickiness may reject all vote requests. */
+/**
+ * With leader stickiness, a server may reject all vote requests just after startup. That period is over by this time.
+ */
 const AFTER_STICKINESS_MS = 1000;
 
 const votedDuringPreVote: Row = {
@@ -326,7 +330,7 @@ test('votes for at most one candidate per term', () =>
         'second-candidate',
         row({
           name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5',
-          holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+          initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
           message: voteRequest('S1', 5, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: 'S3' },
@@ -335,7 +339,7 @@ test('votes for at most one candidate per term', () =>
       ),
       row({
         name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a longer log',
-        holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+        initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
         message: voteRequest('S1', 5, logOf(1, 2, 3, 4)),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S3' },
@@ -343,7 +347,7 @@ test('votes for at most one candidate per term', () =>
       }),
       row({
         name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a shorter log',
-        holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+        initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
         message: voteRequest('S1', 5, logOf(1)),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S3' },
@@ -353,7 +357,7 @@ test('votes for at most one candidate per term', () =>
         'vote-initially-available',
         row({
           name: 'this server voted for S1 in term 5, and S1 repeats its request',
-          holds: { currentTerm: 5, votedFor: 'S1', log: commonLog },
+          initialState: { currentTerm: 5, votedFor: 'S1', log: commonLog },
           message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
@@ -364,7 +368,7 @@ test('votes for at most one candidate per term', () =>
         'vote-initially-available',
         row({
           name: 'this server voted for S3 in term 4, and S1 requests a vote in term 5',
-          holds: { currentTerm: 4, votedFor: 'S3', log: commonLog },
+          initialState: { currentTerm: 4, votedFor: 'S3', log: commonLog },
           message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
@@ -375,7 +379,7 @@ test('votes for at most one candidate per term', () =>
         'old-term-request',
         row({
           name: 'this server voted for S3 in term 5, and S1 requests a vote in term 4',
-          holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+          initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: 'S3' },
@@ -386,7 +390,7 @@ test('votes for at most one candidate per term', () =>
         ['vote-initially-available', 'old-term-request'],
         row({
           name: 'this server has not voted in term 5, and S1 requests a vote in term 4',
-          holds: { currentTerm: 5, log: commonLog },
+          initialState: { currentTerm: 5, log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: null },
@@ -395,7 +399,7 @@ test('votes for at most one candidate per term', () =>
       ),
       row({
         name: 'a candidate in term 5 gets a RequestVote from another candidate in term 5',
-        holds: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+        initialState: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
         message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
@@ -403,7 +407,7 @@ test('votes for at most one candidate per term', () =>
       }),
       row({
         name: 'a server that lost the election in term 5 gets a RequestVote for term 5',
-        holds: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: commonLog },
+        initialState: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: commonLog },
         message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
@@ -412,7 +416,13 @@ test('votes for at most one candidate per term', () =>
       }),
       row({
         name: 'the leader of term 5 gets a RequestVote for term 5',
-        holds: { currentTerm: 5, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: commonLog },
+        initialState: {
+          currentTerm: 5,
+          role: 'leader',
+          votedFor: 'S2',
+          votesGranted: ['S2', 'S3', 'S4'],
+          log: commonLog,
+        },
         message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, role: 'leader', votedFor: 'S2' },
@@ -438,18 +448,21 @@ test('votes for at most one candidate per term', () =>
         leaves: { currentTerm: 5, votedFor: 'S3' },
         because: 'This server rejected S1, so it can still vote for S3 in term 5.',
       },
-      ...afterAnswers,
+      ...alreadyVotedRows,
     ],
     preVoteRows: [votedDuringPreVote],
   }));
 
-// Later terms.
+// Higher terms.
 
-/** The voter must adopt the candidate's later term while rejecting its outdated log. */
-function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Log, because: string): Row {
+/**
+ * Builds a row in which the voter must adopt the candidate's higher term, but reject the candidate because its log is
+ * outdated.
+ */
+function adoptsTermRow(name: string, initialState: Partial<RaftState>, term: Term, log: Log, because: string): Row {
   return row({
     name,
-    holds,
+    initialState,
     message: voteRequest('S1', term, log),
     voteGranted: false,
     leaves: { currentTerm: term, role: 'follower', votedFor: null },
@@ -458,8 +471,8 @@ function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Lo
   });
 }
 
-/** A follower of S3 in term 3. Rows call it late enough for leader stickiness to have expired. */
-const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: commonLog };
+/** The state of a follower of S3 in term 3. Rows make their calls after leader stickiness has expired. */
+const followerOfS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: commonLog };
 
 function clearsOldLeader(outcomes: readonly CallOutcome[]): CheckResult {
   const state = outcomes.at(-1)?.state;
@@ -471,7 +484,7 @@ function clearsOldLeader(outcomes: readonly CallOutcome[]): CheckResult {
     : undefined;
 }
 
-function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
+function termNeverDecreases(outcomes: readonly CallOutcome[]): string | undefined {
   const terms = outcomes.map(({ state }) => state.currentTerm);
   const [highest, last = 0] = [Math.max(...terms), terms.at(-1)];
   return last < highest ? `currentTerm went back from ${highest} to ${last}` : undefined;
@@ -486,22 +499,25 @@ function repliesWithTerm(term: Term): NonNullable<Row['check']> {
 }
 
 /**
- * Detects leader stickiness: a follower in recent contact with its leader ignores a vote request's later term (thesis
- * §4.2.3).
+ * Returns whether the solution has leader stickiness: a follower that recently heard from its leader ignores a vote
+ * request with a higher term (thesis §4.2.3).
  */
 async function isSticky(): Promise<boolean> {
   const [outcome] = await results({
     rule: raftRules.terms,
     self: 'S2',
-    state: { ...ledByS3, heardAtMs: AFTER_STICKINESS_MS - 1 },
+    state: { ...followerOfS3, heardAtMs: AFTER_STICKINESS_MS - 1 },
     calls: [{ ...deliverRequest(voteRequest('S1', 5, commonLog)), atMs: AFTER_STICKINESS_MS }],
   });
   return outcome?.state.currentTerm === 3;
 }
 
-/** With leader stickiness (`mayStay`), the leader may also ignore the later term. */
-function leaderAskedRow(mayStay: boolean): Row {
-  const holds: Partial<RaftState> = {
+/**
+ * Builds a row in which a leader gets a vote request with a higher term. With leader stickiness, the leader may ignore
+ * that term instead of stepping down.
+ */
+function requestToLeaderRow(hasStickiness: boolean): Row {
+  const initialState: Partial<RaftState> = {
     currentTerm: 3,
     role: 'leader',
     votedFor: 'S2',
@@ -509,24 +525,24 @@ function leaderAskedRow(mayStay: boolean): Row {
     log: commonLog,
   };
   const name = 'the leader of term 3 gets a RequestVote for term 5 with an outdated log';
-  if (!mayStay)
-    return adoptedRow(
+  if (!hasStickiness)
+    return adoptsTermRow(
       name,
-      holds,
+      initialState,
       5,
       logOf(1),
       'A request with a higher term makes the leader step down, even if it does not grant the vote.',
     );
   return row({
     name,
-    holds,
+    initialState,
     message: voteRequest('S1', 5, logOf(1)),
     voteGranted: false,
     check: (outcomes) => {
       const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
-      const stays = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
-      const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
-      return stays || follows
+      const staysLeader = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
+      const stepsDown = role === 'follower' && currentTerm === 5 && votedFor === null;
+      return staysLeader || stepsDown
         ? repliesWithTerm(currentTerm)(outcomes)
         : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`;
     },
@@ -539,31 +555,31 @@ test('adopts a higher term even when it rejects the candidate', async () =>
   tableWithCandidacies({
     rule: raftRules.terms,
     rows: [
-      adoptedRow(
+      adoptsTermRow(
         'a follower in term 9 gets a RequestVote for term 10 with an outdated log',
         { currentTerm: 9, log: commonLog },
         10,
         logOf(1),
         'The server must adopt term 10, even though it rejects the candidate for its outdated log.',
       ),
-      adoptedRow(
+      adoptsTermRow(
         'a follower that voted in term 3 gets a RequestVote for term 5 with an outdated log',
         { currentTerm: 3, votedFor: 'S3', log: commonLog },
         5,
         logOf(1),
         'Adopting term 5 clears the vote from term 3.',
       ),
-      adoptedRow(
+      adoptsTermRow(
         'a candidate in term 3 gets a RequestVote for term 4 with an outdated log',
         { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
         4,
         logOf(1),
         'A request from term 4 makes the candidate in term 3 step down and clear votedFor.',
       ),
-      leaderAskedRow(await isSticky()),
+      requestToLeaderRow(await isSticky()),
       row({
         name: 'a follower in term 3 gets a RequestVote for term 5 with an equal log',
-        holds: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+        initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
         message: voteRequest('S1', 5, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
@@ -572,7 +588,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       }),
       row({
         name: 'a candidate in term 3 gets a RequestVote for term 4 with an equal log',
-        holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+        initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
         message: voteRequest('S1', 4, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
@@ -581,7 +597,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       }),
       row({
         name: 'a follower in term 10 gets a RequestVote for term 9',
-        holds: { currentTerm: 10, log: commonLog },
+        initialState: { currentTerm: 10, log: commonLog },
         message: voteRequest('S1', 9, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 10 },
@@ -590,7 +606,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       }),
       {
         name: 'a candidate in term 5 gets a rejection with term 7',
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
         calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
         because: 'The reply carries the higher term 7, so the candidate must adopt it, step down and clear votedFor.',
@@ -612,7 +628,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       {
         name: 'S3 led term 3; a candidate with an outdated log requests a vote in term 5',
         self: 'S2',
-        state: ledByS3,
+        state: followerOfS3,
         calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
         check: clearsOldLeader,
         because:
@@ -621,7 +637,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       {
         name: 'the last message from S3, the leader of term 3, was 160 ms ago; a candidate with an equal log requests a vote in term 4',
         self: 'S2',
-        state: { ...ledByS3, heardAtMs: AFTER_STICKINESS_MS - 160 },
+        state: { ...followerOfS3, heardAtMs: AFTER_STICKINESS_MS - 160 },
         calls: [{ ...deliverRequest(voteRequest('S1', 4, commonLog)), atMs: AFTER_STICKINESS_MS }],
         returns: { term: 4, voteGranted: true },
         because:
@@ -629,14 +645,14 @@ test('adopts a higher term even when it rejects the candidate', async () =>
       },
       {
         name: 'S3 led term 3; a reply carries term 7',
-        state: ledByS3,
+        state: followerOfS3,
         calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
         check: clearsOldLeader,
         because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
       },
       {
         name: 'S3 led term 3; this server starts an election',
-        state: ledByS3,
+        state: followerOfS3,
         calls: [{ call: 'startElection', atMs: AFTER_STICKINESS_MS, mayWait: true }],
         check: clearsOldLeader,
         because: 'An election starts a new term that has no leader yet, so leaderId must be cleared.',
@@ -651,7 +667,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
           deliverPreVoteReply('S4', voteRequest('S1', 5, commonLog), { term: 7, voteGranted: false }),
           ...preVotesForTerm5('S2', 'S3'),
         ],
-        check: termNeverFalls,
+        check: termNeverDecreases,
         because: 'currentTerm never decreases. After adopting term 7, ignore pre-votes for term 5.',
       },
     ],
@@ -667,7 +683,7 @@ test('persists its vote before it replies', () =>
         'vote-in-later-term',
         row({
           name: 'a vote in a higher term',
-          holds: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+          initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
           check: persistsBeforeReply,
@@ -678,7 +694,7 @@ test('persists its vote before it replies', () =>
         'vote-in-current-term',
         row({
           name: 'a vote in the current term',
-          holds: { currentTerm: 4, log: commonLog },
+          initialState: { currentTerm: 4, log: commonLog },
           message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
           check: persistsBeforeReply,
@@ -689,7 +705,7 @@ test('persists its vote before it replies', () =>
         'refusal-in-later-term',
         row({
           name: 'a rejection in a higher term',
-          holds: { currentTerm: 3, log: commonLog },
+          initialState: { currentTerm: 3, log: commonLog },
           message: voteRequest('S1', 4, logOf(1)),
           voteGranted: false,
           check: persistsBeforeReply,
@@ -709,13 +725,15 @@ function doesNotLead(outcomes: readonly CallOutcome[]): CheckResult {
     : undefined;
 }
 
-/** A candidate of term 5 receives replies short of a majority and must not become leader. */
-function countRow(name: string, answers: readonly Call[], because: string, servers?: readonly NodeId[]): Row {
+/**
+ * Builds a row in which a candidate in term 5 receives too few votes for a majority, so it must not become the leader.
+ */
+function noMajorityRow(name: string, replies: readonly Call[], because: string, servers?: readonly NodeId[]): Row {
   return {
     name,
     ...(servers && { servers }),
-    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
-    calls: answers,
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+    calls: replies,
     check: doesNotLead,
     because,
   };
@@ -727,34 +745,34 @@ test("counts each server's vote once, and only in the current term", () =>
     rows: [
       tagged(
         ['five-servers', 'one-vote-short'],
-        countRow(
+        noMajorityRow(
           'five servers; only S2 grants its vote',
-          [deliverReply('S2', 5, vote5, commonLog)],
+          [deliverReply('S2', 5, voteInTerm5, commonLog)],
           'The candidate has two of five votes, including its own vote. A majority is three.',
         ),
       ),
       tagged(
         'five-servers',
-        countRow(
+        noMajorityRow(
           'five servers; S2 grants its vote, and its reply arrives three times',
-          [1, 2, 3].map(() => deliverReply('S2', 5, vote5, commonLog)),
+          [1, 2, 3].map(() => deliverReply('S2', 5, voteInTerm5, commonLog)),
           'Duplicate replies count as one vote. The candidate has only two of five votes, including its own vote.',
         ),
       ),
       tagged(
         'five-servers',
-        countRow(
+        noMajorityRow(
           'five servers; S2 grants its vote, and three others reject the request',
           [
-            deliverReply('S2', 5, vote5, commonLog),
-            ...['S3', 'S4', 'S5'].map((from) => deliverReply(from, 5, refusal5, commonLog)),
+            deliverReply('S2', 5, voteInTerm5, commonLog),
+            ...['S3', 'S4', 'S5'].map((from) => deliverReply(from, 5, rejectionInTerm5, commonLog)),
           ],
           'A reply is a vote only if voteGranted is true.',
         ),
       ),
       tagged(
         'five-servers',
-        countRow(
+        noMajorityRow(
           'five servers; two stale votes from term 4 arrive in term 5',
           ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
           'Votes from term 4 don’t count in term 5, where the same servers may vote for another candidate.',
@@ -762,18 +780,21 @@ test("counts each server's vote once, and only in the current term", () =>
       ),
       tagged(
         'five-servers',
-        countRow(
+        noMajorityRow(
           'five servers; S2’s vote is from term 5, and S3’s vote is from term 4',
-          [deliverReply('S2', 5, vote5, commonLog), deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog)],
+          [
+            deliverReply('S2', 5, voteInTerm5, commonLog),
+            deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog),
+          ],
           'The vote from term 4 doesn’t count. In term 5, the candidate has only two of five votes, including its own vote.',
         ),
       ),
       tagged(
         'five-servers',
-        countRow(
+        noMajorityRow(
           'five servers; S2 votes in term 5, the election times out, and S3 votes in term 6',
           [
-            deliverReply('S2', 5, vote5, commonLog),
+            deliverReply('S2', 5, voteInTerm5, commonLog),
             campaign,
             deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
           ],
@@ -782,18 +803,18 @@ test("counts each server's vote once, and only in the current term", () =>
       ),
       tagged(
         ['one-vote-short', 'even-cluster'],
-        countRow(
+        noMajorityRow(
           'four servers; only S2 grants its vote',
-          [deliverReply('S2', 5, vote5, commonLog)],
+          [deliverReply('S2', 5, voteInTerm5, commonLog)],
           'Two of four is only half, not a majority. The other two servers could elect a second leader.',
           ['S1', 'S2', 'S3', 'S4'],
         ),
       ),
       tagged(
         ['one-vote-short', 'even-cluster'],
-        countRow(
+        noMajorityRow(
           'six servers; only S2 and S3 grant their votes',
-          ['S2', 'S3'].map((from) => deliverReply(from, 5, vote5, commonLog)),
+          ['S2', 'S3'].map((from) => deliverReply(from, 5, voteInTerm5, commonLog)),
           'Three of six is only half, not a majority.',
           ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
         ),
@@ -801,16 +822,16 @@ test("counts each server's vote once, and only in the current term", () =>
       {
         name: 'S2 rejects the request, and three others have not replied yet',
         tags: ['one-refusal'],
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
-        calls: [deliverReply('S2', 5, refusal5, commonLog)],
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+        calls: [deliverReply('S2', 5, rejectionInTerm5, commonLog)],
         leaves: { currentTerm: 5, role: 'candidate' },
         because:
           'The candidate needs two more votes, and three servers can still grant them. A rejection in the same term doesn’t end the election.',
       },
       {
         name: 'S2 rejects the request, and its reply arrives three times',
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
-        calls: [1, 2, 3].map(() => deliverReply('S2', 5, refusal5, commonLog)),
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+        calls: [1, 2, 3].map(() => deliverReply('S2', 5, rejectionInTerm5, commonLog)),
         leaves: { currentTerm: 5, role: 'candidate' },
         because: 'Duplicate rejections count as one. Three other servers may still grant their votes.',
       },

@@ -11,11 +11,11 @@ import type {
 
 export type Log = readonly LogEntry[];
 
-export const endOf = (log: Log): LogEnd => ({ lastLogTerm: log.at(-1)?.term ?? 0, lastLogIndex: log.length });
+export const logEndOf = (log: Log): LogEnd => ({ lastLogTerm: log.at(-1)?.term ?? 0, lastLogIndex: log.length });
 
 /** Builds the RequestVote of a candidate with this log. */
 export function voteRequest(candidateId: NodeId, term: Term, log: Log): RequestVote {
-  return { type: 'RequestVote', term, candidateId, ...endOf(log) };
+  return { type: 'RequestVote', term, candidateId, ...logEndOf(log) };
 }
 
 export const deliverRequest = (message: RequestVote): Call => ({ call: 'onRequestVote', with: message });
@@ -35,8 +35,8 @@ export const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): bool
   effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
 
 /**
- * Fails the row unless pre-votes were requested. Otherwise the reference's `startElection`, which has no PreVote, would
- * appear to fix the failure when diagnosis swaps it in.
+ * Makes the row fail unless the code requests pre-votes. Diagnosis swaps in the reference's `startElection`, which has
+ * no PreVote. Without this check, that swap would appear to fix the failure.
  */
 export const requirePreVotes = (baseRow: Row): Row => ({
   ...baseRow,
@@ -48,10 +48,10 @@ export const requirePreVotes = (baseRow: Row): Row => ({
 
 export function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {
   if (candidate.lastLogTerm !== voter.lastLogTerm) {
-    const isLater = candidate.lastLogTerm > voter.lastLogTerm;
+    const hasHigherTerm = candidate.lastLogTerm > voter.lastLogTerm;
     return [
-      isLater,
-      `The last terms differ, so the lengths don’t matter: the candidate’s last term ${candidate.lastLogTerm} is ${isLater ? 'later' : 'earlier'} than the voter’s ${voter.lastLogTerm}.`,
+      hasHigherTerm,
+      `The last terms differ, so the lengths don’t matter: the candidate’s last term ${candidate.lastLogTerm} is ${hasHigherTerm ? 'later' : 'earlier'} than the voter’s ${voter.lastLogTerm}.`,
     ];
   }
   if (candidate.lastLogIndex === voter.lastLogIndex)
@@ -66,17 +66,22 @@ export function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [return
 export const formatLogEnd = ({ lastLogTerm, lastLogIndex }: LogEnd): string =>
   `index ${lastLogIndex}, term ${lastLogTerm}`;
 
-/** How far the candidate's log is ahead of the voter's. `Evidence.wrongVotes` reads these inputs. */
-export function leadOf(candidate: LogEnd, voter: LogEnd): Record<string, number> {
+/**
+ * Returns how far the candidate's log is ahead of the voter's, as `inputs` for a row. `Evidence.wrongVotes` reads them.
+ */
+export function logDifference(candidate: LogEnd, voter: LogEnd): Record<string, number> {
   return { byTerm: candidate.lastLogTerm - voter.lastLogTerm, byLength: candidate.lastLogIndex - voter.lastLogIndex };
 }
 
-/** A row's state is passed as the first argument, so here it holds the end of the candidate's log. */
+/**
+ * Builds a row that calls `isUpToDate`. The harness passes a row's state as the first argument, so here `state` holds
+ * the end of the candidate's log.
+ */
 export function compareRow(candidate: LogEnd, voter: LogEnd): Row {
   const [returns, because] = expectedVote(candidate, voter);
   return {
     name: `the candidate’s log ends at ${formatLogEnd(candidate)}; the voter’s at ${formatLogEnd(voter)}`,
-    inputs: leadOf(candidate, voter),
+    inputs: logDifference(candidate, voter),
     state: candidate as Partial<RaftState>,
     calls: [{ call: 'isUpToDate', with: voter }],
     returns,

@@ -1,21 +1,23 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /**
- * Whether every wrong vote rejects a shorter log with a later last term. `byTerm` and `byLength` are the candidate's
+ * Whether every wrong vote rejects a shorter log with a higher last term. `byTerm` and `byLength` are the candidate's
  * last term and last index minus the voter's.
  */
-function requiresTermAndLength({ wrongVotes: wrong }: Evidence): boolean {
-  return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => !granted && byTerm > 0 && byLength < 0);
+function requiresTermAndLength({ wrongVotes }: Evidence): boolean {
+  return (
+    wrongVotes.length > 0 && wrongVotes.every(({ granted, byTerm, byLength }) => !granted && byTerm > 0 && byLength < 0)
+  );
 }
 
 /**
- * Whether a longer log gets the vote despite an earlier last term, while a log that is behind in both respects doesn't.
+ * Whether a longer log gets the vote despite a lower last term, while a log that is behind in both respects doesn't.
  */
-function acceptsTermOrLength({ wrongVotes: wrong }: Evidence): boolean {
+function acceptsTermOrLength({ wrongVotes }: Evidence): boolean {
   return (
-    wrong.every(({ granted }) => granted) &&
-    wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength > 0) &&
-    !wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0)
+    wrongVotes.every(({ granted }) => granted) &&
+    wrongVotes.some(({ byTerm, byLength }) => byTerm < 0 && byLength > 0) &&
+    !wrongVotes.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0)
   );
 }
 

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const counting = 'counts servers, not answers';
+const voteCountTest = 'counts servers, not answers';
 
 export const mistake: Mistake = {
   id: 'L5-COUNT-REPLIES',
@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a candidate becomes leader by counting duplicate votes, stale votes or rejections',
-      seen: ({ rows }) => rows({ test: counting, tag: 'five-servers', kind: 'leads-without-majority' }).length > 0,
+      seen: ({ rows }) => rows({ test: voteCountTest, tag: 'five-servers', kind: 'leads-without-majority' }).length > 0,
     },
     {
       kind: 'trace',
@@ -37,7 +37,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the majority threshold itself is wrong',
-      seen: ({ rows }) => rows({ test: counting, tag: 'one-vote-short' }).length > 0,
+      seen: ({ rows }) => rows({ test: voteCountTest, tag: 'one-vote-short' }).length > 0,
     },
     {
       kind: 'test',

@@ -1,10 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-function lengthDecides({ wrongVotes: wrong }: Evidence): boolean {
-  const isExplained = wrong.every(({ granted, byTerm, byLength }) =>
+function lengthDecides({ wrongVotes }: Evidence): boolean {
+  const isExplained = wrongVotes.every(({ granted, byTerm, byLength }) =>
     granted ? byTerm < 0 && byLength >= 0 : byTerm > 0 && byLength <= 0,
   );
-  return isExplained && wrong.some(({ granted }) => granted) && wrong.some(({ granted }) => !granted);
+  return isExplained && wrongVotes.some(({ granted }) => granted) && wrongVotes.some(({ granted }) => !granted);
 }
 
 export const mistake: Mistake = {

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const beforeAnswer = 'writes its vote to disk before it answers';
+const persistenceTest = 'writes its vote to disk before it answers';
 
 export const mistake: Mistake = {
   id: 'L5-NEW-TERM-ONLY',
@@ -22,9 +22,9 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the server grants votes for a higher term, but not for its current term even when votedFor is null',
       seen: ({ rows }) =>
-        rows({ test: beforeAnswer, tag: 'vote-in-current-term', field: 'voteGranted' }).some(
+        rows({ test: persistenceTest, tag: 'vote-in-current-term', field: 'voteGranted' }).some(
           ({ value }) => value === false,
-        ) && rows({ test: beforeAnswer, tag: 'vote-in-later-term' }).length === 0,
+        ) && rows({ test: persistenceTest, tag: 'vote-in-later-term' }).length === 0,
     },
   ],
 };

@@ -1,13 +1,13 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const laterTermTest = 'adopts a later term, whatever becomes of the vote';
+const higherTermTest = 'adopts a later term, whatever becomes of the vote';
 
 /** Whether a failed test case left currentTerm (`value`) lower than expected (`should`). */
 const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
 
 const staleTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
-  rows({ test: laterTermTest }).filter(hasStaleTerm);
+  rows({ test: higherTermTest }).filter(hasStaleTerm);
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const waiting = 'puts its own election off when it has given its vote';
+const timerResetTest = 'puts its own election off when it has given its vote';
 
 export const mistake: Mistake = {
   id: 'L5-NO-WAIT',
@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       kind: 'rule',
       weight: 3,
       says: 'a server started an election right after it voted for another server',
-      seen: ({ broke, failed }) => broke('TIMER') && failed(waiting),
+      seen: ({ broke, failed }) => broke('TIMER') && failed(timerResetTest),
     },
     {
       kind: 'test',

@@ -4,8 +4,11 @@ import type { Evidence, Mistake } from '#mistake';
  * Whether every wrong vote rejects a candidate whose last term and last index equal the voter's. `byTerm` and
  * `byLength` are the differences between the two.
  */
-function refusesTies({ wrongVotes: wrong }: Evidence): boolean {
-  return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => !granted && byTerm === 0 && byLength === 0);
+function rejectsTies({ wrongVotes }: Evidence): boolean {
+  return (
+    wrongVotes.length > 0 &&
+    wrongVotes.every(({ granted, byTerm, byLength }) => !granted && byTerm === 0 && byLength === 0)
+  );
 }
 
 export const mistake: Mistake = {
@@ -26,7 +29,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the only wrong results reject a candidate whose last index and term equal the voter’s',
-      seen: refusesTies,
+      seen: rejectsTies,
     },
     {
       kind: 'code',

@@ -1,14 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const logComparison = 'compares the last terms first, and then the lengths';
+const logComparisonTest = 'compares the last terms first, and then the lengths';
 const votingTest = 'votes as the servers of Figures 7 and 8 would';
 
 /**
  * Whether every wrong vote is granted to a shorter log with the same last term. `byTerm` and `byLength` are the
  * candidate's last term and last index minus the voter's.
  */
-function ignoresLength({ wrongVotes: wrong }: Evidence): boolean {
-  return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => granted && byTerm === 0 && byLength < 0);
+function ignoresLength({ wrongVotes }: Evidence): boolean {
+  return (
+    wrongVotes.length > 0 &&
+    wrongVotes.every(({ granted, byTerm, byLength }) => granted && byTerm === 0 && byLength < 0)
+  );
 }
 
 /**
@@ -17,15 +20,15 @@ function ignoresLength({ wrongVotes: wrong }: Evidence): boolean {
  */
 function usesRequestTerm(evidence: Evidence): boolean {
   const sameTermFailures = evidence.rows({ test: votingTest, tag: 'term-already-led' });
-  const [only] = sameTermFailures;
-  const wrong = evidence.wrongVotes;
+  const [onlyFailure] = sameTermFailures;
+  const { wrongVotes } = evidence;
   const grantsAnyLog =
-    wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
+    wrongVotes.every(({ granted }) => granted) && wrongVotes.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
   return (
     grantsAnyLog &&
-    evidence.passed(logComparison) &&
+    evidence.passed(logComparisonTest) &&
     sameTermFailures.length === 1 &&
-    only?.tags.includes('longer-stale-log') === true
+    onlyFailure?.tags.includes('longer-stale-log') === true
   );
 }
 

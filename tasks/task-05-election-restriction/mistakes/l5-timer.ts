@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const undisturbed = [
+const otherElectionTests = [
   'elects a leader where all logs are equal',
   'never elects a second leader in a term',
   'keeps its vote through a crash and through a slow write',
@@ -39,7 +39,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'elections also fail when no server keeps requesting votes',
-      seen: ({ failed }) => undisturbed.some(failed),
+      seen: ({ failed }) => otherElectionTests.some(failed),
     },
     {
       kind: 'code',

@@ -12,11 +12,11 @@ const clearsVote = ({ kind, field, value }: WrongRow): boolean =>
  * different mistake.
  */
 function forgetsVote({ rows }: Evidence): boolean {
-  const wrong = rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' });
-  const ignoresVotedFor = wrong.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
+  const failures = rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' });
+  const ignoresVotedFor = failures.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
   return (
-    wrong.some(clearsVote) ||
-    (!ignoresVotedFor && wrong.some((row) => isWronglyGranted(row) && !row.tags.includes('old-term-request')))
+    failures.some(clearsVote) ||
+    (!ignoresVotedFor && failures.some((row) => isWronglyGranted(row) && !row.tags.includes('old-term-request')))
   );
 }
 

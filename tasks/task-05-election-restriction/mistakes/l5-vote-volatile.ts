@@ -75,7 +75,7 @@ export const mistake: Mistake = {
         const handler = code.in('onRequestVote');
         const earlyReply = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
         const withoutPersist = [handler, code.in('startElection')].find(
-          (one) => one.calls('persist').length === 0 && one.writes('votedFor').length > 0,
+          (body) => body.calls('persist').length === 0 && body.writes('votedFor').length > 0,
         );
         return earlyReply ?? withoutPersist;
       },

@@ -23,7 +23,7 @@ import { noEarlyReply, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
-const safety = ['MATCH-SOUND', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;
+const safetyCheckers = ['MATCH-SOUND', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;
 
 type Until = Extract<ScriptStep, { do: 'until' }>;
 
@@ -40,21 +40,21 @@ function expect(all: Until['all'], otherwise: string, rule: Until['rule']): Scri
 }
 
 /** Isolates each of `servers`. The rest stay connected. */
-const cutOff = (...servers: readonly string[]): ScriptStep =>
+const isolate = (...servers: readonly string[]): ScriptStep =>
   connect(
     allFive.filter((id) => !servers.includes(id)),
     ...servers.map((id) => [id]),
   );
 
 /** Followers reconnect one at a time. The entry must commit when three servers hold it. */
-const oneCopyAfterTheOther: Scenario = {
+const oneFollowerAtATime: Scenario = {
   ...fiveServers,
   name: 'five servers; the followers receive entry 2 one at a time',
   script: [
     ...elect('S1', 2),
     wait(30),
     note('S1 reaches nobody'),
-    cutOff(...allFive),
+    isolate(...allFive),
     ask('S1', 'x'),
     wait(200),
     expect(
@@ -89,7 +89,7 @@ const oneServer: Scenario = {
   ],
 };
 
-/** Four servers need three copies. */
+/** In a cluster of four, a majority needs three copies. */
 const fourServers: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4']),
   name: 'four servers; at first only two of them have entry 2',
@@ -110,8 +110,8 @@ const fourServers: Scenario = {
 };
 
 /**
- * The reply that completes the majority is the last one S1 receives. A fixed link delay ensures that no heartbeat is in
- * flight then. The script also allows for leaders that only send entries with heartbeats.
+ * The reply that completes the majority is the last one that S1 receives. A fixed link delay ensures that no heartbeat
+ * is in flight then. The script also accepts leaders that send entries only with heartbeats.
  */
 const majorityOnLastReply: Scenario = {
   ...fiveServers,
@@ -120,14 +120,14 @@ const majorityOnLastReply: Scenario = {
   script: [
     ...elect('S1', 2),
     wait(60),
-    cutOff('S4', 'S5'),
+    isolate('S4', 'S5'),
     ask('S1', 'x'),
     until(
       ['S2', 'S3'].map((peer) => ({ node: 'S1', field: `matchIndex.${peer}`, is: 2 })),
       'S1 can reach S2 and S3, but its matchIndex for them never reached 2',
     ),
     wait(5),
-    cutOff(...allFive),
+    isolate(...allFive),
     wait(100),
     expect(
       committed('S1', 2),
@@ -181,18 +181,18 @@ const followerBehind: Scenario = {
 test('commits an entry when a majority has stored it, and not before', async () => {
   for (const scenario of [
     oneServer,
-    oneCopyAfterTheOther,
+    oneFollowerAtATime,
     majorityOnLastReply,
     fourServers,
     followerBehind,
     majorityOnPartialReply,
   ])
-    await simulate({ scenario, checkers: safety, seeds: 3 });
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
 });
 
 /**
- * Allows for one heartbeat interval before the entry is sent, and for a reply already in flight. A message takes at
- * most 10 ms and a write 2 ms.
+ * Allows one heartbeat interval before the leader sends the entry, plus time for a reply that is already in flight. A
+ * message takes at most 10 ms, and a write at most 2 ms.
  */
 const COMMIT_DEADLINE_MS = 120;
 
@@ -204,9 +204,12 @@ const commitsInTime = (index: number, otherwise: string): ScriptStep => ({
   rule: raftRules.commitLatency,
 });
 
-/** Runs `impair` on a healthy cluster, then requires three commands to commit within the deadline. */
-function impaired(name: string, impair: readonly ScriptStep[]): Scenario {
-  const late = `S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`;
+/**
+ * Builds a scenario that runs the `impair` steps on a healthy cluster. Three commands must then each commit within the
+ * deadline.
+ */
+function impairedCluster(name: string, impair: readonly ScriptStep[]): Scenario {
+  const deadlineMissed = `S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`;
   return {
     ...fiveServers,
     name,
@@ -218,18 +221,18 @@ function impaired(name: string, impair: readonly ScriptStep[]): Scenario {
       wait(40),
       ...impair,
       ask('S1', 'x'),
-      commitsInTime(3, `entry 3: ${late}`),
+      commitsInTime(3, `entry 3: ${deadlineMissed}`),
       wait(90),
       ask('S1', 'y'),
-      commitsInTime(4, `entry 4: ${late}`),
+      commitsInTime(4, `entry 4: ${deadlineMissed}`),
       wait(800),
       ask('S1', 'z'),
-      commitsInTime(5, `entry 5: ${late}`),
+      commitsInTime(5, `entry 5: ${deadlineMissed}`),
     ],
   };
 }
 
-const pairs = [
+const followerPairs = [
   ['S2', 'S3'],
   ['S4', 'S5'],
   ['S2', 'S5'],
@@ -243,7 +246,7 @@ const steadyStream: Scenario = {
   script: [
     ...elect('S1', 2),
     wait(70),
-    cutOff('S4', 'S5'),
+    isolate('S4', 'S5'),
     ...Array.from({ length: COMMIT_DEADLINE_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
     expect(
       committed('S1', 2),
@@ -254,25 +257,25 @@ const steadyStream: Scenario = {
 };
 
 test('commits in one round trip while two of five servers are unreachable', async () => {
-  for (const pair of pairs) {
-    const scenario = impaired(`${pair.join(' and ')} can’t be reached`, [
+  for (const pair of followerPairs) {
+    const scenario = impairedCluster(`${pair.join(' and ')} can’t be reached`, [
       note(`${pair.join(' and ')} are cut off`),
-      cutOff(...pair),
+      isolate(...pair),
     ]);
-    await simulate({ scenario, checkers: safety, seeds: 3 });
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
   }
-  await simulate({ scenario: steadyStream, checkers: safety, seeds: 1 });
+  await simulate({ scenario: steadyStream, checkers: safetyCheckers, seeds: 1 });
 });
 
 test('commits without waiting for slow or paused followers', async () => {
-  for (const pair of pairs.slice(0, 2)) {
+  for (const pair of followerPairs.slice(0, 2)) {
     const names = pair.join(' and ');
     const paused = pair.map((node): ScriptStep => ({ do: 'pause', node }));
     const slow = pair.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 1000 }));
-    await simulate({ scenario: impaired(`${names} are paused`, paused), checkers: safety, seeds: 2 });
+    await simulate({ scenario: impairedCluster(`${names} are paused`, paused), checkers: safetyCheckers, seeds: 2 });
     await simulate({
-      scenario: impaired(`${names} take one second for each disk write`, slow),
-      checkers: safety,
+      scenario: impairedCluster(`${names} take one second for each disk write`, slow),
+      checkers: safetyCheckers,
       seeds: 2,
     });
   }
@@ -288,7 +291,7 @@ function isolatedFor2s(pair: readonly string[]): Scenario {
     script: [
       ...elect('S1', 2),
       wait(30),
-      cutOff(...pair),
+      isolate(...pair),
       ask('S1', 'x'),
       wait(1000),
       ask('S1', 'y'),
@@ -307,7 +310,7 @@ function isolatedFor2s(pair: readonly string[]): Scenario {
   };
 }
 
-/** Solutions choose their own RPC timeout. This partition outlasts even a long one. */
+/** Each solution chooses its own RPC timeout, so this partition lasts longer than even a long timeout. */
 const longPartition: Scenario = {
   ...threeServers,
   name: 'S3 is unreachable for twelve seconds',
@@ -318,7 +321,7 @@ const longPartition: Scenario = {
     ask('S1', 'x'),
     until(committed('S1', 2), 'S1 can reach a majority, but never commits entry 2'),
     connect(['S1', 'S2', 'S3']),
-    // Allows for exponential backoff throughout the partition.
+    // Waits this long because a correct leader may have backed off exponentially throughout the partition.
     stepsWithin(30_000).until(
       committed('S3', 2),
       'S3 is reachable again, but S1 never brings it up to date',
@@ -329,7 +332,10 @@ const longPartition: Scenario = {
 
 const longLog = { currentTerm: 1, log: logOf(...Array<number>(40).fill(1)) };
 
-/** Backtracking to the end of S2's log takes longer than any election timeout. */
+/**
+ * Backtracking to the end of S2's log takes longer than any election timeout, so S1 must keep sending heartbeats to S3
+ * meanwhile.
+ */
 const longBacktrack: Scenario = {
   servers: 3,
   name: 'S2 is missing forty entries and S3 is up to date, while election timers are running',
@@ -347,25 +353,33 @@ const longBacktrack: Scenario = {
 };
 
 test('keeps sending heartbeats while some followers do not reply', async () => {
-  for (const pair of pairs) await simulate({ scenario: isolatedFor2s(pair), checkers: safety, seeds: 2 });
-  await simulateAll({ scenarios: [longPartition, longBacktrack], checkers: safety, seeds: 1 });
+  for (const pair of followerPairs)
+    await simulate({ scenario: isolatedFor2s(pair), checkers: safetyCheckers, seeds: 2 });
+  await simulateAll({ scenarios: [longPartition, longBacktrack], checkers: safetyCheckers, seeds: 1 });
 });
 
-/** S1 accepts commands in a minority partition and is replaced by S5. Then the partition heals. */
-function deposedInMinority(name: string, reached: readonly string[], afterwards: readonly ScriptStep[] = []): Scenario {
-  const others = allFive.filter((id) => !reached.includes(id));
+/**
+ * Builds a scenario in which S1 accepts commands in a minority partition while S5 becomes the leader. Then the
+ * partition heals.
+ */
+function deposedInMinority(
+  name: string,
+  minority: readonly string[],
+  afterwards: readonly ScriptStep[] = [],
+): Scenario {
+  const others = allFive.filter((id) => !minority.includes(id));
   return {
     ...fiveServers,
     name,
     script: [
       ...elect('S1', 2),
       wait(30),
-      connect(reached),
+      connect(minority),
       ask('S1', 'x'),
       ask('S1', 'y'),
       wait(150),
       note('S5 is elected by the others, and commits other entries'),
-      connect(reached, others),
+      connect(minority, others),
       ...elect('S5', 3),
       ask('S5', 'z'),
       until(committed('S5', 2), 'S5’s new entry is on three of five servers, but S5 never commits it'),
@@ -379,8 +393,11 @@ function deposedInMinority(name: string, reached: readonly string[], afterwards:
   };
 }
 
-/** An acknowledged command must survive the leader's crash. Election timers are enabled. */
-function crashAfterAsking(afterEffects: number): Scenario {
+/**
+ * Builds a scenario in which the leader crashes after it gets a command. If the client got a successful reply, the
+ * command must survive. Election timers are enabled.
+ */
+function crashAfterCommand(afterEffects: number): Scenario {
   return {
     ...threeServers,
     manualTimers: [],
@@ -404,21 +421,21 @@ function crashAfterAsking(afterEffects: number): Scenario {
 test('never reports success for a command that could still be lost', async () => {
   await simulate({
     scenario: deposedInMinority('S1 gets commands while it is isolated', ['S1']),
-    checkers: safety,
+    checkers: safetyCheckers,
     seeds: 3,
   });
   await simulate({
     scenario: deposedInMinority('S1 gets commands while it can reach only S2', ['S1', 'S2']),
-    checkers: safety,
+    checkers: safetyCheckers,
     seeds: 3,
   });
   for (const afterEffects of [0, 1, 2, 3, 4, 6, 8])
-    await simulate({ scenario: crashAfterAsking(afterEffects), checkers: safety, seeds: 1 });
+    await simulate({ scenario: crashAfterCommand(afterEffects), checkers: safetyCheckers, seeds: 1 });
   await sample(noEarlyReply, 3);
 });
 
 /** S2's acknowledgement from term 2 reaches S1 in term 4, after S2 has lost those entries. */
-const answerOfTerm2: Scenario = {
+const staleReplyFromTerm2: Scenario = {
   ...fiveServers,
   name: 'S1 leads terms 2 and 4; a reply from term 2 arrives in term 4',
   script: [
@@ -465,7 +482,7 @@ const sameIndexConfirmedAgain = deposedInMinority(
     until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S2 never got the new leader’s entry'),
     ...elect('S1', 4),
     wait(70),
-    cutOff('S4', 'S5'),
+    isolate('S4', 'S5'),
     { do: 'slow-disk', node: 'S2', byMs: 20 },
     ask('S1', 'w'),
     until(committed('S1', 3), 'S1, S2 and S3 hold entry 3 of term 4, but S1 never commits it', raftRules.commitLatency),
@@ -487,8 +504,8 @@ const deposedWhileWriting: Scenario = {
         ['S1', 'S3'],
       ],
     },
-    // More entries than S2 will append, so that a later entry at the same index cannot trigger the reply to a forgotten
-    // client.
+    // S1 appends more entries than S2 will. So if the code forgets a client, no later entry at the same index can
+    // trigger the missing reply.
     ...['u', 'v', 'w', 'x'].map((key) => ask('S1', key)),
     wait(5),
     note('S2 wins term 3 with the vote of S3'),
@@ -501,8 +518,8 @@ const deposedWhileWriting: Scenario = {
   mustAnswer: true,
 };
 
-/** Catches code that waits to batch commands and carries on after it has become a follower. */
-const deposedAtOnce: Scenario = {
+/** Catches code that waits to batch commands, and still acts as the leader after it has become a follower. */
+const deposedRightAfterCommand: Scenario = {
   ...threeServers,
   name: 'S1 gets a command, and at the same time learns that S2 leads term 3',
   script: [
@@ -534,7 +551,10 @@ const deposedAtOnce: Scenario = {
   mustAnswer: true,
 };
 
-/** As in Fig. 8(d), S5 became leader although S2 to S4 held S1's entry 3. */
+/**
+ * Catches code that commits from its old matchIndex values after it steps down. As in Fig. 8(d), S5 became the leader
+ * although S2 to S4 had S1's entry 3.
+ */
 const writesAsFollower: Row = {
   name: 'S1 led term 4; the new leader S5 replaces its entries, and S1 finishes writing them as a follower',
   self: 'S1',
@@ -563,16 +583,16 @@ const writesAsFollower: Row = {
 };
 
 test('ignores old replies and stops acting as leader after it steps down', async () => {
-  const checkers = [...safety, 'LAO', 'ES'] as const;
+  const checkers = [...safetyCheckers, 'LAO', 'ES'] as const;
   await table({ rule: raftRules.commitment, rows: [writesAsFollower] });
-  await simulate({ scenario: answerOfTerm2, checkers, seeds: 5 });
+  await simulate({ scenario: staleReplyFromTerm2, checkers, seeds: 5 });
   await simulate({ scenario: deposedWhileWriting, checkers, seeds: 3 });
-  await simulate({ scenario: deposedAtOnce, checkers, seeds: 3 });
+  await simulate({ scenario: deposedRightAfterCommand, checkers, seeds: 3 });
   await simulate({ scenario: sameIndexConfirmedAgain, checkers, seeds: 2 });
 });
 
-/** S1 has clients waiting for entries 2 and 3 when S3 replaces both, and S1 is elected again. */
-const sameIndexAgain: Scenario = {
+/** Clients wait at S1 for entries 2 and 3 when S3 replaces both entries. S1 is then re-elected. */
+const indexReused: Scenario = {
   ...threeServers,
   name: 'clients wait for entries that another leader overwrites, and then S1 is re-elected',
   script: [
@@ -589,8 +609,8 @@ const sameIndexAgain: Scenario = {
     connect(['S1', 'S2', 'S3']),
     until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got entry 2 of term 3'),
     ...elect('S1', 4),
-    // If commands queue on a mutex, the log grows while the third one waits. That one is a read, so its result is
-    // distinguishable.
+    // If commands queue on a mutex, the log grows while the third command waits. That command is a read, so its result
+    // differs from the results of the puts.
     ask('S1', 'v'),
     ask('S1', 'w'),
     { do: 'ask', node: 'S1', message: { command: { op: 'get', key: 'v' } } },
@@ -600,8 +620,8 @@ const sameIndexAgain: Scenario = {
   mustAnswer: true,
 };
 
-/** Requests pending at S1's crash need no reply. Requests made after its restart do. */
-const restarted: Scenario = {
+/** Requests that are pending when S1 crashes need no reply. Requests that arrive after the restart must get one. */
+const leaderRestarts: Scenario = {
   ...threeServers,
   manualTimers: [],
   name: 'the leader crashes while clients are waiting, and restarts',
@@ -653,7 +673,7 @@ const firstRequestOfC1: ScriptStep = {
   message: { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } },
 };
 
-const askedTwice: Scenario = {
+const retryWhileWaiting: Scenario = {
   ...threeServers,
   name: 'a client retries while its first request is still waiting',
   script: [...elect('S1', 2), wait(70), firstRequestOfC1, wait(1), firstRequestOfC1, wait(200)],
@@ -662,9 +682,9 @@ const askedTwice: Scenario = {
 };
 
 test('replies to every client across leader changes and retries', async () => {
-  for (const scenario of [sameIndexAgain, restarted, deposedByReply])
-    await simulate({ scenario, checkers: safety, seeds: 4 });
-  await simulate({ scenario: askedTwice, checkers: safety, seeds: 1 });
+  for (const scenario of [indexReused, leaderRestarts, deposedByReply])
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 4 });
+  await simulate({ scenario: retryWhileWaiting, checkers: safetyCheckers, seeds: 1 });
 });
 
 test('makes progress despite partitions, crashes, pauses and slow disks', async () => {
@@ -684,12 +704,12 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
       settleWithinMs: 10_000,
       mustAnswer: true,
     },
-    checkers: safety,
+    checkers: safetyCheckers,
     seeds: 12,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
-    checkers: ['ROLES', ...safety],
+    checkers: ['ROLES', ...safetyCheckers],
     seeds: 5,
   });
   await simulate(

@@ -3,12 +3,18 @@ import type { AppendEntries, RaftState } from '#tasks/task-06-live-commitment';
 
 const checkers = ['MATCH-SOUND', 'COMMIT-MONO', 'LAO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;
 
-/** Code that awaits reaches a distinct state after every event, so the search is cut off at `runsMax`. */
-const common = { servers: 3, network: 'reordering', stale: staleFields, statesMax: 60_000, runsMax: 2500 } as const;
+/** Code that awaits reaches a new state after every event, so `runsMax` limits the search. */
+const sharedOptions = {
+  servers: 3,
+  network: 'reordering',
+  stale: staleFields,
+  statesMax: 60_000,
+  runsMax: 2500,
+} as const;
 
 test('commits and replies correctly, regardless of message order', () =>
   explore({
-    ...common,
+    ...sharedOptions,
     name: 'three servers, S1 leads, two commands; messages may be reordered, duplicated or lost',
     start: Object.fromEntries(['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1) }])),
     setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
@@ -29,7 +35,7 @@ test('commits and replies correctly, regardless of message order', () =>
   }));
 
 /** S3 is already campaigning in term 5 when S1 wins term 4 with S2's vote. */
-const s3TriedTerm5: Readonly<Record<string, Partial<RaftState>>> = {
+const s3CampaignsInTerm5: Readonly<Record<string, Partial<RaftState>>> = {
   S1: { currentTerm: 3, log: logOf(2) },
   S2: { currentTerm: 3, log: logOf(2) },
   S3: { currentTerm: 5, votedFor: 'S3', log: logOf(3) },
@@ -64,10 +70,10 @@ const leadsTerm6 = [
 ] as const;
 
 /** S2 acknowledges entry 1 in term 4. The reply stays in flight while S1 is deposed in term 5 and wins term 6. */
-const lateAnswer: Explored = {
-  ...common,
+const staleReply: Explored = {
+  ...sharedOptions,
   name: 'S1 leads term 4, steps down in term 5 and leads term 6; a reply from term 4 may arrive at any time',
-  start: s3TriedTerm5,
+  start: s3CampaignsInTerm5,
   setup: [
     ...s1LeadsTerm4,
     { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S2', field: 'leaderId', is: 'S1' } },
@@ -84,10 +90,10 @@ const lateAnswer: Explored = {
 };
 
 /** Two clients' entries at indices 2 and 3 are overwritten, and a new command reuses index 2. */
-const sameIndex: Explored = {
-  ...common,
+const indexReused: Explored = {
+  ...sharedOptions,
   name: 'two clients’ entries on S1 are overwritten in term 5; S1 then leads term 6 and gets a new command',
-  start: s3TriedTerm5,
+  start: s3CampaignsInTerm5,
   setup: [
     ...s1LeadsTerm4,
     { do: 'ask', node: 'S1', message: put('x') },
@@ -104,7 +110,7 @@ const sameIndex: Explored = {
     { do: 'ask', nodes: ['S1'], message: put('w'), when: leadsTerm6, times: 1 },
     { do: 'fire', nodes: ['S1'], timer: 'heartbeat', when: leadsTerm6, times: 1 },
   ],
-  // The goal stops short of a commit: RPCs of term 4 neither return nor time out here, and correct code may wait for
+  // The goal doesn't require a commit. RPCs from term 4 neither return nor time out here, and correct code may wait for
   // them.
   goals: [
     {
@@ -118,6 +124,6 @@ const sameIndex: Explored = {
 };
 
 test('does not reuse old replies or waiting clients after it is re-elected', async () => {
-  await explore(lateAnswer);
-  await explore(sameIndex);
+  await explore(staleReply);
+  await explore(indexReused);
 });

@@ -68,12 +68,12 @@ export const space: ConfigurationSpace = {
   },
 };
 
-export const promptCommits: FuzzTarget = {
+export const timelyCommits: FuzzTarget = {
   weight: 1,
   check: (random) => simulate({ scenario: drawStableLeader(random, raftRules.commitLatency), checkers, seeds: 1 }),
 };
 
-/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+/** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 1000;
 
 const perPeer = (peers: readonly NodeId[], index: number): Record<string, number> =>
@@ -84,14 +84,17 @@ const drawResult = (random: Random): ApplyResult =>
     ? { ok: false, error: random.pick(['no such key', 'another value']) }
     : { ok: true, value: random.chance(0.8) ? drawStoredValue(random) : null };
 
-/** Clients wait for the leader's entries. It applies some of them, steps down, and applies the next few as a follower. */
+/**
+ * Builds a row in which clients wait for the leader's entries. The leader applies some entries, steps down, and applies
+ * the next few as a follower.
+ */
 function leadershipRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random, 2);
   const term = drawCounter(random, 2);
-  const earlier = logOf(...Array<number>(random.pick([0, 1, 7, 97])).fill(1));
+  const earlierEntries = logOf(...Array<number>(random.pick([0, 1, 7, 97])).fill(1));
   const operationOf = drawOperations(random);
   const proposed = drawList(random, random.pick([4, 4, 12, 140]), (i): Applied => ({
-    index: earlier.length + i + 1,
+    index: earlierEntries.length + i + 1,
     entry: { term, command: operationOf(i) },
     result: drawResult(random),
   }));
@@ -102,7 +105,7 @@ function leadershipRow(random: Random): Row {
     { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: term + 1 } },
     ...proposed.slice(appliedCount, appliedCount + 2).map(applyCall),
   ];
-  const appended = { log: [...earlier, ...proposed.map(({ entry }) => entry)], waiting };
+  const appended = { log: [...earlierEntries, ...proposed.map(({ entry }) => entry)], waiting };
   const replies = proposed.map(({ index, result }, i): ClientReply => [
     REQUEST_ID_BASE + index,
     i < appliedCount ? result : unknownOutcome,
@@ -121,8 +124,8 @@ function leadershipRow(random: Random): Row {
     state: {
       role: 'leader',
       currentTerm: term,
-      log: earlier,
-      nextIndex: perPeer(peers, earlier.length + 1),
+      log: earlierEntries,
+      nextIndex: perPeer(peers, earlierEntries.length + 1),
       matchIndex: perPeer(peers, 0),
     },
     calls: [
@@ -151,7 +154,10 @@ function withoutCallResults(outcome: CallOutcome): CallOutcome {
   };
 }
 
-/** No time passes in this row, so not even a timeout can justify a reply. */
+/**
+ * Builds a row in which the leader gets commands and must not reply yet. No time passes in this row, so even a timeout
+ * can't justify a reply.
+ */
 function proposalsRow(random: Random): Row {
   const { servers, self, peers } = drawCluster(random, 2, 5);
   const operationOf = drawOperations(random);
@@ -187,7 +193,7 @@ export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRo
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true }), weight: 3 },
-  promptCommits,
+  timelyCommits,
   oneReplyEach,
   noEarlyReply,
 ];

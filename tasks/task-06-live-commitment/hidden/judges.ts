@@ -5,7 +5,7 @@ export type Check = NonNullable<Row['check']>;
 
 export const unknownOutcome = { ok: false, error: 'unknown' } as const;
 
-/** A waiting client, identified by its request number. */
+/** Builds the record of a waiting client. The request number identifies the client. */
 export const waiter = (index: number, term: number, request: number): Waiter => ({ index, term, request });
 
 export type ClientReply = readonly [request: number, reply: unknown];
@@ -37,24 +37,24 @@ function describeExpectedReply(
   return (required.some(([id]) => id === request) ? allowed : [...allowed, 'no reply']).join(' or ');
 }
 
-/**
- * Requires every reply in `required`, in any order, and allows those in `optional`. No request may be answered twice.
- */
+/** Requires every reply in `required`, in any order, and allows those in `optional`. No request may get two replies. */
 export function expectReplies(required: readonly ClientReply[], optional: readonly ClientReply[] = []): Check {
   return (outcomes) => {
     const replies = clientReplies(outcomes);
-    const wrong = replies.find((answer) => ![...required, ...optional].some((one) => matchesReply(answer, one)));
-    if (wrong)
+    const unexpected = replies.find(
+      (reply) => ![...required, ...optional].some((allowed) => matchesReply(reply, allowed)),
+    );
+    if (unexpected)
       return {
         kind: 'wrong-reply',
-        message: `request ${wrong[0]} got the reply ${JSON.stringify(wrong[1])}; expected ${describeExpectedReply(wrong[0], required, optional)}`,
+        message: `request ${unexpected[0]} got the reply ${JSON.stringify(unexpected[1])}; expected ${describeExpectedReply(unexpected[0], required, optional)}`,
         details: {
-          ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
+          ok: (unexpected[1] as { readonly ok?: unknown } | undefined)?.ok,
         },
       };
-    const twice = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
-    if (twice) return `request ${twice[0]} got two replies`;
-    const missing = required.find(([request]) => !replies.some((answer) => answer[0] === request));
+    const duplicate = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
+    if (duplicate) return `request ${duplicate[0]} got two replies`;
+    const missing = required.find(([request]) => !replies.some((reply) => reply[0] === request));
     return missing && `request ${missing[0]} got no reply`;
   };
 }
@@ -65,9 +65,9 @@ export function expectWaiting(requests: readonly number[], answered: readonly nu
     const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
     const lost = requests.find((request) => !waiting.includes(request));
     if (lost !== undefined) return `request ${lost} was removed from state.waiting before its entry was applied`;
-    const left = answered.find((request) => waiting.includes(request));
-    return left === undefined
+    const stillWaiting = answered.find((request) => waiting.includes(request));
+    return stillWaiting === undefined
       ? undefined
-      : `request ${left} is still in state.waiting; it must get a reply and be removed`;
+      : `request ${stillWaiting} is still in state.waiting; it must get a reply and be removed`;
   };
 }

@@ -170,7 +170,10 @@ const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({
   effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1),
 });
 
-/** Calls `replicate` before stepping down, as in a real leadership, because it may initialize `state.own`. */
+/**
+ * Builds a row in which the leader steps down. The row calls `replicate` first, as a real leader does, because that
+ * function may initialise `state.own`.
+ */
 const deposedRow = ({ name, state, afterwards = [], check, because }: StepDownExample): Row => ({
   name,
   state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: indexPerPeer(2), matchIndex: indexPerPeer(0) },

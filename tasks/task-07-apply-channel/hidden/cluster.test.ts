@@ -15,7 +15,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain } from '#tasks/task-07-apply-channel';
-import { anyStepDown, space } from './fuzz.ts';
+import { randomStepDown, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(3000);
 
@@ -62,7 +62,7 @@ const backlog = (length: number): NonNullable<Scenario['start']> => {
   return Object.fromEntries(threeServers.map((id) => [id, { currentTerm: 1, log }]));
 };
 
-/** A message takes at most 10 ms and a write 2 ms. */
+/** A message takes at most 10 ms, and a write at most 2 ms. */
 const ROUND_TRIP_MS = 40;
 
 /** The message that carries entry 8 also commits seven entries, which keeps each state machine busy for two seconds. */
@@ -126,7 +126,7 @@ test('acknowledges new entries without waiting for the state machine', async () 
   await simulate({ scenario: commitWhileBusy, checkers, seeds: 2 });
 });
 
-const stillLeads: readonly ScriptStep[] = [
+const expectS1StillLeads: readonly ScriptStep[] = [
   expect(
     threeServers.map((node) => ({ node, field: 'currentTerm', is: 2 })),
     'another election was held although the leader had not failed',
@@ -144,10 +144,10 @@ const largeCommit: Omit<Scenario, 'name'> = {
     wait(60),
     ask('S1', fromClient('c1', 1, set('x', 1))),
     wait(380),
-    ...stillLeads,
+    ...expectS1StillLeads,
     ask('S1', fromClient('c1', 2, get('x'))),
     wait(500),
-    ...stillLeads,
+    ...expectS1StillLeads,
   ],
   settleWithinMs: 8000,
   mustAnswer: true,
@@ -246,7 +246,7 @@ test('applies each entry once and in order when the state machine is slow', asyn
 });
 
 /** S1 commits a request but crashes before its slow state machine produces the reply. */
-const retriedElsewhere: Scenario = {
+const retriedAtNextLeader: Scenario = {
   ...allHoldEntry1(threeServers),
   name: 'the leader crashes after the commit but before the reply, and the client retries at the next leader',
   script: [
@@ -267,7 +267,7 @@ const retriedElsewhere: Scenario = {
     note('c1 asks again, at S2; x is 0 again by now'),
     ask('S2', fromClient('c1', 1, cas('x', 0, 1))),
     ask('S2', fromClient('c2', 2, get('x'))),
-    // A solution may answer a retry without logging it, so the last applied index is only a lower bound.
+    // A solution may reply to a retry without appending it to the log, so this index is only a lower bound.
     haveApplied(['S2', 'S3'], 5),
     wait(100),
     ...slowMachines(0, ['S1']),
@@ -334,7 +334,7 @@ const retriedBeforeCommit: Scenario = {
 };
 
 test('detects a retry that the client sends to a new leader', async () => {
-  for (const scenario of [retriedElsewhere, firstCopyIsLost, retriedBeforeCommit])
+  for (const scenario of [retriedAtNextLeader, firstCopyIsLost, retriedBeforeCommit])
     await simulate({ scenario, checkers, seeds: 3 });
 });
 
@@ -343,7 +343,10 @@ const startWithRequests: NonNullable<Scenario['start']> = Object.fromEntries(
   threeServers.map((id) => [id, { currentTerm: 1, log: toEntries(1, requests) }]),
 );
 
-/** S2 crashes while applying a batch and replays its log on restart. Then every server does. */
+/**
+ * Builds a scenario in which S2 crashes while it applies a batch, and replays its log after the restart. Then all
+ * servers crash and replay their logs.
+ */
 function crashInABatch(afterEffects: number): Scenario {
   return {
     name: `S2 has ten entries to apply, and crashes after ${afterEffects} effects (such as writes or sends); then all servers crash`,
@@ -419,7 +422,7 @@ const deposedWhileBusy: Scenario = {
 };
 
 /** The waiting clients change while the state machine executes one entry. */
-const leadsAgainMeanwhile: Scenario = {
+const reelectedWhileBusy: Scenario = {
   ...allHoldEntry1(threeServers),
   name: 'a leader steps down and is re-elected while its state machine executes one entry',
   script: [
@@ -440,8 +443,8 @@ const leadsAgainMeanwhile: Scenario = {
   mustAnswer: true,
 };
 
-/** Requests pending at S1's crash need no reply. Requests made after its restart do. */
-const restarted: Scenario = {
+/** Requests that are pending when S1 crashes need no reply. Requests that arrive after the restart must get one. */
+const leaderRestarts: Scenario = {
   ...allHoldEntry1(threeServers),
   manualTimers: [],
   name: 'the leader crashes while clients are waiting, and restarts',
@@ -467,16 +470,16 @@ const restarted: Scenario = {
 };
 
 test('replies to every client across leader changes', async () => {
-  for (const scenario of [deposedWhileBusy, leadsAgainMeanwhile, restarted])
+  for (const scenario of [deposedWhileBusy, reelectedWhileBusy, leaderRestarts])
     await simulate({ scenario, checkers, seeds: 4 });
-  await sample(anyStepDown, 5);
+  await sample(randomStepDown, 5);
 });
 
 /** Generates requests from four clients, each sent up to three times, occasionally with an outdated sequence number. */
 function requestWithRetries(count: number): object {
   const client = count % 4;
-  const turn = Math.floor(count / 4);
-  const seq = Math.floor(turn / 2) - (turn % 7 === 3 ? 1 : 0);
+  const round = Math.floor(count / 4);
+  const seq = Math.floor(round / 2) - (round % 7 === 3 ? 1 : 0);
   const key = `k${(seq + client) % 3}`;
   const commands: readonly Command[] = [
     cas(key, seq, { seq }),

@@ -13,13 +13,13 @@ const anyTimerBut = ['election', 'heartbeat'];
 
 const request: Command = { op: 'cas', key: 'k', expected: 1, value: 2, clientId: 'c1', seq: 1 };
 
-/** Entries 2 and 3 are the same request of c1. */
+/** Entries 2 and 3 hold the same request from c1. */
 const log: LogEntry[] = [{ op: 'put', key: 'k', value: 1 } as const, request, request].map((command) => ({
   term: 1,
   command,
 }));
 
-/** A heartbeat from the leader of term 1. */
+/** Builds a heartbeat from the leader of term 1. */
 const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
   type: 'AppendEntries',
   term: 1,
@@ -66,13 +66,13 @@ const put = (client: string, key: string): object => ({
 });
 
 /** S3 is already campaigning in term 5 when S1 wins term 4 with S2's vote. */
-const s3TriedTerm5: Readonly<Record<string, Partial<RaftState>>> = {
+const s3CampaignsInTerm5: Readonly<Record<string, Partial<RaftState>>> = {
   S1: { currentTerm: 3, log: logOf(2) },
   S2: { currentTerm: 3, log: logOf(2) },
   S3: { currentTerm: 5, votedFor: 'S3', log: logOf(3) },
 };
 
-/** Sent by S3 after winning term 5 with S2's vote. */
+/** S3 sends this message after it wins term 5 with S2's vote. */
 const appendFromTerm5: AppendEntries = {
   type: 'AppendEntries',
   term: 5,
@@ -89,10 +89,10 @@ const leadsTerm6 = [
 ] as const;
 
 /** Two clients' entries at indices 2 and 3 are overwritten, and the second client's retry reuses index 2. */
-const overwritten: Explored = {
+const entriesOverwritten: Explored = {
   name: 'S1 steps down from term 4 while c1 and c2 are waiting; it wins term 6, and c2 retries',
   servers: 3,
-  start: s3TriedTerm5,
+  start: s3CampaignsInTerm5,
   network: 'immediate',
   stale: staleFields,
   anyTimerBut,
@@ -132,8 +132,14 @@ const overwritten: Explored = {
   runsMax: 4000,
 };
 
-/** The candidate's log is outdated: S1 denies the vote but still steps down. */
-const laterTerm: RequestVote = { type: 'RequestVote', term: 3, candidateId: 'S3', lastLogIndex: 0, lastLogTerm: 0 };
+/** The candidate's log is outdated, so S1 rejects the request but still steps down. */
+const requestVoteInTerm3: RequestVote = {
+  type: 'RequestVote',
+  term: 3,
+  candidateId: 'S3',
+  lastLogIndex: 0,
+  lastLogTerm: 0,
+};
 
 /** A cas that expects the value written by entry 1. */
 const casOnEntry1: Command = { op: 'cas', key: 'k1', expected: 'term 1', value: 'compared', clientId: 'c1', seq: 1 };
@@ -155,7 +161,7 @@ const deposedWhileBusy: Explored = {
   ],
   may: [
     { do: 'ask', nodes: ['S1'], message: { command: casOnEntry1 }, when: [{ field: 'role', is: 'leader' }], times: 1 },
-    { do: 'inject', from: 'S3', to: 'S1', message: laterTerm, times: 1 },
+    { do: 'inject', from: 'S3', to: 'S1', message: requestVoteInTerm3, times: 1 },
     { do: 'fire', nodes: ['S1'], timer: 'election', when: [{ field: 'currentTerm', is: 3 }], times: 1 },
     ...machineTimers('S1'),
   ],
@@ -176,6 +182,6 @@ const deposedWhileBusy: Explored = {
 };
 
 test('replies correctly when step-downs and retries happen in any order', async () => {
-  await explore(overwritten);
+  await explore(entriesOverwritten);
   await explore(deposedWhileBusy);
 });

@@ -30,7 +30,7 @@ import {
   dropsNoRequest,
   expectReplies,
   formatCommand,
-  refused,
+  anyFailure,
   removesAnswered,
   unknownOutcome,
   type ExpectedReply,
@@ -47,7 +47,7 @@ export const space: ConfigurationSpace = {
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
 };
 
-export const promptCommits: FuzzTarget = {
+export const timelyCommits: FuzzTarget = {
   weight: 2,
   check: (random) =>
     simulate({
@@ -57,13 +57,16 @@ export const promptCommits: FuzzTarget = {
     }),
 };
 
-/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+/** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 1000;
 const TIMERS_PER_CALL = 40;
 /** Allows a solution to pause several times for each entry. */
 const TIMERS_PER_ENTRY = 6;
 
-/** Lets the channel apply `count` entries without calling it again, which would hide a missed wake-up. */
+/**
+ * Returns dummy calls that fire enough timers for the solution to apply `count` entries. They don't call the apply
+ * channel, because another call would hide a missed wake-up.
+ */
 function timeToApply(count: number, atMs: number): Call[] {
   const length = 1 + Math.floor((count * TIMERS_PER_ENTRY) / TIMERS_PER_CALL);
   return Array<Call>(length).fill({
@@ -94,7 +97,7 @@ function withRead(command: Command): Command[] {
 function expectedResults(log: readonly LogEntry[]): ExpectedResult[] {
   return expectedOutcomes(log.map(({ command }) => command)).map((outcome) => {
     if (outcome === 'any') return anyResult;
-    return outcome.ok ? outcome : refused;
+    return outcome.ok ? outcome : anyFailure;
   });
 }
 
@@ -105,8 +108,10 @@ function describeLog(log: readonly LogEntry[]): string[] {
   return lines.length <= ENTRIES_SHOWN ? lines : lines.toSpliced(ENTRIES_SHOWN / 2, lines.length - ENTRIES_SHOWN, '…');
 }
 
-/** Requires the replies of `required` and allows those of `optional`, ignoring the return values of the row's calls. */
-const answers =
+/**
+ * Requires the replies in `required` and allows those in `optional`. Ignores the return values of the row's own calls.
+ */
+const expectClientReplies =
   (required: readonly ExpectedReply[], optional: readonly ExpectedReply[] = []): Check =>
   (outcomes) =>
     allOf(
@@ -122,18 +127,22 @@ const answers =
 const waitersFor = (log: readonly LogEntry[]): Waiter[] =>
   log.map(({ term }, i) => ({ index: i + 1, term, request: REQUEST_ID_BASE + i + 1 }));
 
-const whyTheseResults =
+const resultsExplanation =
   'Apply each committed entry once and in order. A retry gets the stored result. A request with a lower seq than the client’s latest is not executed.';
 
-/** Commits arrive in any portions, while the machine is busy or hours later. */
+/**
+ * Builds a row in which commitIndex advances in random steps, either while the state machine is busy or hours apart.
+ */
 function commitsRow(random: Random): Row {
   const currentTerm = drawCounter(random, 1);
   const log = drawLog(random, currentTerm);
   const role = random.pick(['follower', 'leader'] as const);
-  const last = log.length - random.between(0, 1);
-  const commits = [...drawList(random, 5, () => random.between(0, last)), last].toSorted((a, b) => a - b);
+  const finalCommitIndex = log.length - random.between(0, 1);
+  const commits = [...drawList(random, 5, () => random.between(0, finalCommitIndex)), finalCommitIndex].toSorted(
+    (a, b) => a - b,
+  );
   const gapMs = random.pick([0, 50, 7_200_000]);
-  const wanted = expectedResults(log.slice(0, last));
+  const expected = expectedResults(log.slice(0, finalCommitIndex));
   const waiting = role === 'leader' ? waitersFor(log) : [];
   return {
     name: `a ${role} applies a log with retries`,
@@ -142,19 +151,24 @@ function commitsRow(random: Random): Row {
     state: { currentTerm, role, log, waiting },
     calls: [
       ...commits.map((commitIndex, i) => commitCall(random, { commitIndex }, i * gapMs)),
-      ...timeToApply(last, commits.length * gapMs),
+      ...timeToApply(finalCommitIndex, commits.length * gapMs),
     ],
     check: allOf(
-      applies(log, wanted),
+      applies(log, expected),
       repeatsResults,
-      answers(waiting.slice(0, last).map(({ request }, i) => [request, wanted[i] as ExpectedResult])),
+      expectClientReplies(
+        waiting.slice(0, finalCommitIndex).map(({ request }, i) => [request, expected[i] as ExpectedResult]),
+      ),
       dropsNoRequest(waiting.map(({ request }) => request)),
     ),
-    because: whyTheseResults,
+    because: resultsExplanation,
   };
 }
 
-/** One commit covers the requests of very many clients, and then retries of the earliest ones. */
+/**
+ * Builds a row in which one commit covers requests from over a hundred clients, followed by retries of the earliest
+ * requests.
+ */
 function backlogRow(random: Random): Row {
   const operationOf = drawOperations(random);
   const length = random.chance(0.1) ? 300 : 110;
@@ -166,7 +180,7 @@ function backlogRow(random: Random): Row {
     state: { currentTerm: 2, log },
     calls: [commitCall(random, { commitIndex: log.length }), ...timeToApply(log.length, 0)],
     check: applies(log, expectedResults(log)),
-    because: whyTheseResults,
+    because: resultsExplanation,
   };
 }
 
@@ -185,7 +199,10 @@ function repeatsResults(outcomes: readonly CallOutcome[]): string | undefined {
   return undefined;
 }
 
-/** A leader steps down at any point of applying, and the next leader replaces its uncommitted entries. */
+/**
+ * Builds a row in which a leader steps down at a random point while it applies entries. The next leader then replaces
+ * the uncommitted entries.
+ */
 function stepDownRow(random: Random): Row {
   const currentTerm = drawCounter(random, 1);
   const proposed = drawLog(random, currentTerm);
@@ -195,7 +212,7 @@ function stepDownRow(random: Random): Row {
     ...proposed.slice(0, commitIndex),
     ...replaced.map(({ command }) => ({ term: currentTerm + 1, command })),
   ];
-  const wanted = expectedResults(log);
+  const expected = expectedResults(log);
   const waiting = waitersFor(proposed);
   return {
     name: 'a leader steps down, and the next leader replaces its uncommitted entries',
@@ -213,10 +230,10 @@ function stepDownRow(random: Random): Row {
       ...timeToApply(log.length, 0),
     ],
     check: allOf(
-      applies(log, wanted),
-      answers(
+      applies(log, expected),
+      expectClientReplies(
         waiting.map(({ request }) => [request, unknownOutcome]),
-        wanted.slice(0, commitIndex).map((result, i) => [REQUEST_ID_BASE + i + 1, result]),
+        expected.slice(0, commitIndex).map((result, i) => [REQUEST_ID_BASE + i + 1, result]),
       ),
     ),
     because:
@@ -224,7 +241,10 @@ function stepDownRow(random: Random): Row {
   };
 }
 
-/** The solution builds the snapshot's sessions, because only it knows their format. */
+/**
+ * Builds a row in which a snapshot is installed. The solution builds the snapshot's sessions, because each solution
+ * chooses its own format for them.
+ */
 async function snapshotRow(random: Random): Promise<Row> {
   const log = drawLog(random, 2);
   const lastApplied = random.between(1, log.length - 1);
@@ -256,19 +276,19 @@ async function snapshotRow(random: Random): Promise<Row> {
   };
 }
 
-export const anyCommits = property({ rule: raftRules.sessions, row: commitsRow, weight: 10 });
-export const anyBacklog = property({ rule: raftRules.sessions, row: backlogRow, weight: 1 });
-export const anyStepDown = property({ rule: raftRules.unknownOutcome, row: stepDownRow, weight: 5 });
-export const anySnapshot: FuzzTarget = {
+export const randomCommits = property({ rule: raftRules.sessions, row: commitsRow, weight: 10 });
+export const randomBacklog = property({ rule: raftRules.sessions, row: backlogRow, weight: 1 });
+export const randomStepDown = property({ rule: raftRules.unknownOutcome, row: stepDownRow, weight: 5 });
+export const randomSnapshot: FuzzTarget = {
   weight: 5,
   check: async (random) => table({ rule: raftRules.applying, rows: [await snapshotRow(random)], once: true }),
 };
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true }), weight: 8 },
-  promptCommits,
-  anyCommits,
-  anyBacklog,
-  anyStepDown,
-  anySnapshot,
+  timelyCommits,
+  randomCommits,
+  randomBacklog,
+  randomStepDown,
+  randomSnapshot,
 ];

@@ -12,18 +12,18 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
-import { anyBacklog, anyCommits, anySnapshot } from './fuzz.ts';
+import { randomBacklog, randomCommits, randomSnapshot } from './fuzz.ts';
 import {
   anyResult,
   appliedIn,
   applies,
-  done,
+  okNull,
   dropsNoRequest,
   expectReplies,
   formatExpected,
   found,
   matchesExpected,
-  refused,
+  anyFailure,
   removesAnswered,
   unknownOutcome,
   type ExpectedResult,
@@ -45,7 +45,7 @@ const fromClient = (clientId: string, seq: number, command: Command): Command =>
 const waiter = (index: Index, term: Term, request: number): Waiter => ({ index, term, request });
 const commitTo = (commitIndex: Index): Call => ({ call: 'onCommitAdvanced', sets: { commitIndex } });
 
-/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+/** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 100;
 
 interface Example {
@@ -63,7 +63,7 @@ interface Example {
 const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
   commands.map((command) => ({ term, command }));
 
-/** Runs the example on a follower, where no client waits. */
+/** Builds a row that runs the example on a follower, where no client waits. */
 const followerRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name} (on a follower)`,
   tags: [...tags, 'at-follower'],
@@ -73,7 +73,7 @@ const followerRow = ({ name, tags = [], log, commits = [log.length], results, be
   because,
 });
 
-/** Runs the example on a leader, with a client waiting for each entry. */
+/** Builds a row that runs the example on a leader, with a client waiting for each entry. */
 const leaderRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name} (on a leader with waiting clients)`,
   tags: [...tags, 'at-leader'],
@@ -87,7 +87,7 @@ const leaderRow = ({ name, tags = [], log, commits = [log.length], results, beca
   calls: commits.map(commitTo),
   check: allOf(
     applies(logOf(log), results),
-    expectReplies(results.map((wanted, i) => [REQUEST_ID_BASE + i + 1, wanted])),
+    expectReplies(results.map((expected, i) => [REQUEST_ID_BASE + i + 1, expected])),
     removesAnswered,
   ),
   because,
@@ -112,8 +112,8 @@ async function buildSnapshotState(log = snapshottedLog): Promise<Partial<RaftSta
 }
 
 /**
- * Snapshots arrive in task 9 and run with this module in task 10. Testing the interaction here reports a bug in the
- * task where it can be fixed.
+ * Builds a row in which a snapshot is installed while an entry is being applied. Task 9 introduces snapshots, and task
+ * 10 combines them with this module. This row reports such a bug here, in the task whose code needs the fix.
  */
 const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
   name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one timer event'} after entry ${index} is committed`,
@@ -145,7 +145,7 @@ test('applies committed entries and replies to their waiting clients', async () 
       ...followerAndLeaderRows({
         name: 'put, put, get',
         log: [set('x', '1'), set('y', '2'), get('x')],
-        results: [done, done, found('1')],
+        results: [okNull, okNull, found('1')],
         because: 'All three entries are committed, so apply them in log order and report each entry’s own result.',
       }),
       ...followerAndLeaderRows({
@@ -153,20 +153,20 @@ test('applies committed entries and replies to their waiting clients', async () 
         tags: ['one-by-one'],
         log: [set('x', 1), cas('x', 1, 2), get('x')],
         commits: [1, 2, 3],
-        results: [done, done, found(2)],
+        results: [okNull, okNull, found(2)],
         because: 'Each commit adds one entry. Earlier entries must not be applied again.',
       }),
       ...followerAndLeaderRows({
         name: 'one entry is committed, and then two at once',
         log: [set('x', 1), get('x'), set('x', 2)],
         commits: [1, 3],
-        results: [done, found(1), done],
+        results: [okNull, found(1), okNull],
         because: 'The same three entries are applied whether commitIndex reaches 3 in one step or several.',
       }),
       leaderRow({
         name: 'a command that fails in the state machine',
         log: [set('x', 1), cas('x', 5, 2), get('x')],
-        results: [done, refused, found(1)],
+        results: [okNull, anyFailure, found(1)],
         because:
           'A failure from the state machine is a normal result: the client gets it, and the next entry is applied.',
       }),
@@ -174,14 +174,14 @@ test('applies committed entries and replies to their waiting clients', async () 
         name: 'the log has an entry beyond commitIndex',
         log: [set('x', 1), set('x', 2), set('x', 3)],
         commits: [1, 2],
-        results: [done, done],
+        results: [okNull, okNull],
         because: 'Entry 3 is not committed and may still be replaced, so it must not be applied.',
       }),
       followerRow({
         name: 'commitIndex has not moved',
         log: [set('x', 1), set('x', 2)],
         commits: [1, 1, 1],
-        results: [done],
+        results: [okNull],
         because:
           'onCommitAdvanced may be called when commitIndex hasn’t changed. Entry 1 must still be applied only once.',
       }),
@@ -202,8 +202,8 @@ test('applies committed entries and replies to their waiting clients', async () 
         },
         calls: [commitTo(2)],
         check: allOf(
-          applies(logOf([get('x'), get('x')]), [done, done]),
-          expectReplies([[101, done]]),
+          applies(logOf([get('x'), get('x')]), [okNull, okNull]),
+          expectReplies([[101, okNull]]),
           dropsNoRequest([103]),
           removesAnswered,
         ),
@@ -212,7 +212,8 @@ test('applies committed entries and replies to their waiting clients', async () 
     ],
   });
   const snapshot = await buildSnapshotState();
-  // A solution that polls passes the entry to the state machine one timer later.
+  // A solution that polls passes the entry to the state machine one timer event later, so the rows try both 0 and 1
+  // timers.
   await table({
     rule: raftRules.applying,
     rows: [1, 3].flatMap((index) => [0, 1].map((timers) => snapshotDuringApplyRow(snapshot, index, timers))),
@@ -223,7 +224,7 @@ const retryExamples = {
   adjacent: {
     name: 'a request and its retry',
     log: [set('x', 1), fromClient('c1', 1, cas('x', 1, 2)), fromClient('c1', 1, cas('x', 1, 2)), get('x')],
-    results: [done, done, done, found(2)],
+    results: [okNull, okNull, okNull, found(2)],
     because: 'Entry 3 is a retry of entry 2: don’t execute entry 3, and return the stored result of entry 2.',
   },
   apart: {
@@ -234,7 +235,7 @@ const retryExamples = {
       fromClient('c1', 1, set('x', 'one')),
       get('x'),
     ],
-    results: [done, done, done, found('two')],
+    results: [okNull, okNull, okNull, found('two')],
     because: 'c1’s retry must not be executed again, or it would overwrite c2’s later change.',
   },
   separately: {
@@ -242,19 +243,19 @@ const retryExamples = {
     tags: ['late-retry'],
     log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 1, set('x', 1)), get('x')],
     commits: [1, 2, 3, 4],
-    results: [done, done, done, found(2)],
+    results: [okNull, okNull, okNull, found(2)],
     because: 'Never execute a request a second time, even if its retry arrives much later.',
   },
   read: {
     name: 'a read and its retry',
     log: [set('x', 1), fromClient('c1', 1, get('x')), set('x', 2), fromClient('c1', 1, get('x')), noop],
-    results: [done, found(1), done, found(1), done],
+    results: [okNull, found(1), okNull, found(1), okNull],
     because: 'A retried read returns its original result, even if the value has changed since.',
   },
   failed: {
     name: 'a failed request and its retry',
     log: [set('x', 1), fromClient('c1', 1, cas('x', 2, 3)), set('x', 2), fromClient('c1', 1, cas('x', 2, 3)), get('x')],
-    results: [done, refused, done, refused, found(2)],
+    results: [okNull, anyFailure, okNull, anyFailure, found(2)],
     because: 'A retry of a failed cas returns the original failure, even if the comparison would now succeed.',
   },
 } as const satisfies Record<string, Example>;
@@ -278,32 +279,32 @@ test('executes a request once even if the log contains duplicates', () =>
           get('x'),
         ],
         commits: [2, 5],
-        results: [done, done, done, done, found(2)],
+        results: [okNull, okNull, okNull, okNull, found(2)],
         because: 'A request is executed only once, even if the client retries it many times.',
       }),
       ...followerAndLeaderRows({
         name: 'a client sends the same command again with a new seq',
         log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 2, set('x', 1)), get('x')],
-        results: [done, done, done, found(1)],
+        results: [okNull, okNull, okNull, found(1)],
         because: 'A new seq is a new request, so it is executed.',
       }),
       ...followerAndLeaderRows({
         name: 'another client with the same seq',
         log: [fromClient('c1', 1, set('x', 1)), fromClient('c2', 1, set('x', 2)), get('x')],
-        results: [done, done, found(2)],
+        results: [okNull, okNull, found(2)],
         because: 'Sequence numbers are per client: seq 1 of c2 and seq 1 of c1 are different requests.',
       }),
       ...followerAndLeaderRows({
         name: 'the same command twice, without clientId and seq',
         log: [set('x', 1), set('x', 2), set('x', 1), get('x')],
-        results: [done, done, done, found(1)],
+        results: [okNull, okNull, okNull, found(1)],
         because: 'A command without clientId and seq belongs to no session; each one is executed.',
       }),
       followerRow({
         name: 'seventy other clients between a request and its retry',
         log: [fromClient('c1', 1, set('x', 1)), ...otherClients, fromClient('c1', 1, set('x', 1)), get('x')],
         commits: [10, 20, 30, 40, 50, 60, 70, 73],
-        results: [done, ...otherClients.map(() => done), done, found(2)],
+        results: [okNull, ...otherClients.map(() => okNull), okNull, found(2)],
         because:
           'Never drop a session: without the session, a retry looks like a new request. Real systems expire sessions and then reject the client (thesis §6.3).',
       }),
@@ -311,7 +312,7 @@ test('executes a request once even if the log contains duplicates', () =>
         name: 'request 0 and its retry',
         tags: ['seq-zero'],
         log: [fromClient('c1', 0, set('x', 1)), set('x', 2), fromClient('c1', 0, set('x', 1)), get('x')],
-        results: [done, done, done, found(2)],
+        results: [okNull, okNull, okNull, found(2)],
         because: '0 is a valid seq, so entry 3 is a retry of entry 1.',
       }),
       ...followerAndLeaderRows({
@@ -324,7 +325,7 @@ test('executes a request once even if the log contains duplicates', () =>
           fromClient('c1', 12, cas('x', 9, 12)),
           get('x'),
         ],
-        results: [done, done, done, done, done, found(12)],
+        results: [okNull, okNull, okNull, okNull, okNull, found(12)],
         because: 'Any higher seq is a new request, even after a gap. The same seq is a retry.',
       }),
       ...followerAndLeaderRows({
@@ -334,7 +335,7 @@ test('executes a request once even if the log contains duplicates', () =>
           fromClient('c1', 10, cas('x', 9, 10)),
           fromClient('c1', 10, cas('x', 9, 10)),
         ],
-        results: [...oneToNine.map(() => done), done, done],
+        results: [...oneToNine.map(() => okNull), okNull, okNull],
         because:
           'Request 10 is the latest, so its result must be kept. Compare seq as a number: as a string, "10" sorts before "2".',
       }),
@@ -353,13 +354,13 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
           fromClient('c1', 1, set('x', 1)),
           get('x'),
         ],
-        results: [done, done, anyResult, found(2)],
+        results: [okNull, okNull, anyResult, found(2)],
         because: 'The client has moved on to request 2, so this late copy of request 1 is not executed.',
       }),
       ...followerAndLeaderRows({
         name: 'request 2 is in the log before request 1',
         log: [fromClient('c1', 2, set('x', 2)), fromClient('c1', 1, set('x', 1)), get('x')],
-        results: [done, anyResult, found(2)],
+        results: [okNull, anyResult, found(2)],
         because:
           'A request with a lower seq than the client’s latest is never executed, even if it is not a duplicate.',
       }),
@@ -371,14 +372,14 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
           fromClient('c1', 2, set('x', 2)),
           get('x'),
         ],
-        results: [done, done, anyResult, found(3)],
+        results: [okNull, okNull, anyResult, found(3)],
         because:
           'The client abandoned request 2 and sent request 3. A seq below the latest is never executed, even if it has no saved result.',
       }),
       ...followerAndLeaderRows({
         name: 'request 2 arrives after request 3, which was a no-op',
         log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 3, noop), fromClient('c1', 2, set('x', 2)), get('x')],
-        results: [done, done, anyResult, found(1)],
+        results: [okNull, okNull, anyResult, found(1)],
         because:
           'The no-op has a clientId and seq 3, so it updates the session. The late request 2 must not be executed.',
       }),
@@ -386,7 +387,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
         name: 'request 0 comes after request 1',
         tags: ['seq-zero'],
         log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 0, set('x', 0)), get('x')],
-        results: [done, anyResult, found(1)],
+        results: [okNull, anyResult, found(1)],
         because: '0 is a valid seq. Entry 2 belongs to a session whose latest seq is 1, so it is not executed.',
       }),
       ...followerAndLeaderRows({
@@ -398,7 +399,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
           fromClient('c1', 2, cas('x', 1, 2)),
           get('x'),
         ],
-        results: [done, done, anyResult, done, found(2)],
+        results: [okNull, okNull, anyResult, okNull, found(2)],
         because:
           'The old duplicate must not change the session, so the retry of request 2 still gets its stored result.',
       }),
@@ -410,13 +411,13 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
           fromClient('c1', 2, set('x', 2)),
           fromClient('c1', 4, get('x')),
         ],
-        results: [done, anyResult, anyResult, found(3)],
+        results: [okNull, anyResult, anyResult, found(3)],
         because: 'An old request must not lower the session’s seq, so neither request 1 nor request 2 is executed.',
       }),
     ],
   });
-  await sample(anyCommits, 6);
-  await sample(anyBacklog, 1);
+  await sample(randomCommits, 6);
+  await sample(randomBacklog, 1);
 });
 
 const hasSessions: Check = (outcomes) => {
@@ -426,8 +427,8 @@ const hasSessions: Check = (outcomes) => {
     : undefined;
 };
 
-const deposed: Call = { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 3, leaderId: null } };
-const elected: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' };
+const stepDown: Call = { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 3, leaderId: null } };
+const leaderOfTerm4: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' };
 
 /** A retry that reaches the leader of term 4 becomes an entry of that term. */
 const retriedInTerm4 = [
@@ -440,7 +441,7 @@ interface Retry {
   /** Ends with a retry and a read of x. The snapshot covers the first three entries. */
   readonly log: LogEntry[];
   /** The value of x if the retry is wrongly executed. */
-  readonly stale: number;
+  readonly valueIfReexecuted: number;
   readonly because: string;
 }
 
@@ -449,7 +450,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
     name: (when) =>
       `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
     log: [...snapshottedLog, ...logOf([fromClient('c1', 1, set('x', 3)), get('x')])],
-    stale: 3,
+    valueIfReexecuted: 3,
     because:
       'A snapshot (task 9) may replace state.sessions while an entry is being applied. Read state.sessions again for each entry.',
   },
@@ -463,13 +464,17 @@ const retriesAfterSnapshot: readonly Retry[] = [
       fromClient('c1', 2, set('x', 2)),
       get('x'),
     ]),
-    stale: 2,
+    valueIfReexecuted: 2,
     because:
       'A snapshot (task 9) may arrive while an entry is being applied. If the snapshot covers that entry, leave the snapshot’s sessions unchanged.',
   },
 ];
 
-const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftState>, timers: number): Row => ({
+const retryRow = (
+  { name, log, valueIfReexecuted, because }: Retry,
+  snapshot: Partial<RaftState>,
+  timers: number,
+): Row => ({
   name: name(timers === 0 ? 'right' : 'one timer event'),
   tags: ['snapshot'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
@@ -478,8 +483,8 @@ const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftSt
     { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } },
   ],
   check: (outcomes) =>
-    matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale))
-      ? `entry ${log.length}, get "x", returned ${stale}, so the retry was executed again`
+    matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(valueIfReexecuted))
+      ? `entry ${log.length}, get "x", returned ${valueIfReexecuted}, so the retry was executed again`
       : undefined,
   because,
 });
@@ -521,7 +526,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           log: logOf(retryExamples.separately.log),
           waiting: [waiter(1, 2, 101)],
         },
-        calls: [commitTo(1), deposed, commitTo(2), commitTo(4)],
+        calls: [commitTo(1), stepDown, commitTo(2), commitTo(4)],
         check: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
         because: 'Sessions survive a change of leader, so the request must not be executed again.',
       },
@@ -531,9 +536,12 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
         state: { currentTerm: 2, role: 'follower', log: retriedInTerm4.slice(0, 2) },
         calls: [
           commitTo(1),
-          { ...commitTo(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } },
+          {
+            ...commitTo(4),
+            sets: { ...leaderOfTerm4, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] },
+          },
         ],
-        check: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, done]])),
+        check: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, okNull]])),
         because: 'This server already executed the request as a follower, so it must reply with the stored result.',
       },
     ],
@@ -544,7 +552,7 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
     rule: raftRules.sessions,
     rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
   });
-  await sample(anySnapshot, 2);
+  await sample(randomSnapshot, 2);
 });
 
 test('never sends a client the result of a different entry', () =>
@@ -560,7 +568,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
-        check: expectReplies([], [[102, refused]]),
+        check: expectReplies([], [[102, anyFailure]]),
         because:
           'A different entry replaced this client’s entry at the same index, so the client must not get the new entry’s result.',
       },
@@ -573,7 +581,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 3, 102)],
         },
         calls: [commitTo(2)],
-        check: expectReplies([], [[102, refused]]),
+        check: expectReplies([], [[102, anyFailure]]),
         because: 'An entry with a different term is a different entry, even if its term is earlier (Fig. 8).',
       },
       {
@@ -585,7 +593,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 2, 102), waiter(2, 4, 104)],
         },
         calls: [commitTo(2)],
-        check: expectReplies([[104, found('a')]], [[102, refused]]),
+        check: expectReplies([[104, found('a')]], [[102, anyFailure]]),
         because: 'Entry 2 of term 4 belongs to the second client, so only that client gets the result.',
       },
       {
@@ -597,7 +605,7 @@ test('never sends a client the result of a different entry', () =>
           waiting: [waiter(2, 4, 104), waiter(2, 2, 102)],
         },
         calls: [commitTo(2)],
-        check: expectReplies([[104, found('a')]], [[102, refused]]),
+        check: expectReplies([[104, found('a')]], [[102, anyFailure]]),
         because: 'Index and term together identify a client’s entry, regardless of the order of state.waiting.',
       },
       {
@@ -611,9 +619,9 @@ test('never sends a client the result of a different entry', () =>
         calls: [commitTo(3)],
         check: allOf(
           expectReplies([
-            [101, done],
+            [101, okNull],
             [102, found('a')],
-            [103, refused],
+            [103, anyFailure],
           ]),
           removesAnswered,
         ),
@@ -639,7 +647,7 @@ interface StepDownExample {
 
 const threeEntries = logOf([set('x', 1), set('x', 2), get('x')]);
 
-const deposedRow = ({ name, state, calls = [deposed], check, because }: StepDownExample): Row => ({
+const deposedRow = ({ name, state, calls = [stepDown], check, because }: StepDownExample): Row => ({
   name,
   state: { currentTerm: 2, role: 'leader', log: threeEntries, ...state },
   calls,
@@ -648,22 +656,22 @@ const deposedRow = ({ name, state, calls = [deposed], check, because }: StepDown
 });
 
 const resultsByRequest = [
-  [101, done],
-  [102, done],
+  [101, okNull],
+  [102, okNull],
   [103, found(2)],
 ] as const;
 
 /**
- * Steps down after `timers` timers have fired. Each client must get either its result or an unknown outcome, never
- * both.
+ * Builds a row in which the leader steps down after `timers` timers have fired. Each client must get either its result
+ * or "unknown", never both.
  */
 const deposedWhileApplying = (timers: number): Row =>
   deposedRow({
     name: `the leader starts to apply three entries, and steps down after ${timers} ${timers === 1 ? 'turn' : 'turns'} of the event loop`,
     state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-    calls: [{ ...commitTo(3), mayWait: true, timers }, deposed],
+    calls: [{ ...commitTo(3), mayWait: true, timers }, stepDown],
     check: allOf(
-      applies(threeEntries, [done, done, found(2)]),
+      applies(threeEntries, [okNull, okNull, found(2)]),
       expectReplies(
         [],
         resultsByRequest.flatMap(([request, result]) => [
@@ -690,7 +698,7 @@ const snapshotAfterStepDown = (snapshot: Partial<RaftState>): Row =>
       state: { log: snapshottedLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
       calls: [
         { ...commitTo(3), mayWait: true, timers: 0 },
-        { ...deposed, mayWait: true, timers: 0 },
+        { ...stepDown, mayWait: true, timers: 0 },
         { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
       ],
       check: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
@@ -736,10 +744,10 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       deposedRow({
         name: 'one client already has its reply, and another is still waiting',
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
-        calls: [commitTo(2), deposed],
+        calls: [commitTo(2), stepDown],
         check: allOf(
           expectReplies([
-            [101, done],
+            [101, okNull],
             [103, unknownOutcome],
           ]),
           removesAnswered,
@@ -755,8 +763,8 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       deposedRow({
         name: 'the entry is committed after its client was told that the outcome is unknown',
         state: { waiting: [waiter(3, 2, 103)] },
-        calls: [deposed, commitTo(3)],
-        check: allOf(applies(threeEntries, [done, done, found(2)]), expectReplies([[103, unknownOutcome]])),
+        calls: [stepDown, commitTo(3)],
+        check: allOf(applies(threeEntries, [okNull, okNull, found(2)]), expectReplies([[103, unknownOutcome]])),
         because:
           'The new leader committed the entry, but this request already has a reply. Each request gets one reply.',
       }),

@@ -51,7 +51,7 @@ export const mistake: Mistake = {
       find: (code) => {
         const [requestHandler] = code.in('onRequest').reads('sessions', 'sessions[]') ? [code.in('onRequest')] : [];
         const applyComparisons = ['onCommitAdvanced', 'onTimer'].flatMap((name) => code.in(name).comparisons);
-        return requestHandler && !applyComparisons.some((one) => one.reads('seq', 'sessions[].seq'))
+        return requestHandler && !applyComparisons.some((comparison) => comparison.reads('seq', 'sessions[].seq'))
           ? requestHandler
           : undefined;
       },
