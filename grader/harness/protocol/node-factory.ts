@@ -11,15 +11,15 @@ export type LoadedModule = Readonly<Record<string, unknown>>;
 export type Parts = Readonly<Record<string, LoadedModule>>;
 
 /** Assembles one kind of node from the parts that tasks implement. */
-export interface NodeFactory {
+export interface NodeFactory<NodeParts = Parts, Module = LoadedModule> {
   /** Maps each of this factory's parts to the folder name of its task, in task order. */
   readonly tasks: Readonly<Record<string, string>>;
   /** Lists all parts of the node in which `part` is tested. Some may belong to other protocols. */
   readonly partsWith: (part: string) => readonly string[];
   /** Assembles a node. `stack` selects the kind of node if the parts can form several. */
-  readonly programOf: (parts: Parts, stack?: string) => NodeProgram<object>;
+  readonly programOf: (parts: NodeParts, stack?: string) => NodeProgram<object>;
   /** Builds the fixture for table-driven tests: a single node that only runs the functions that a test case calls. */
-  readonly benchOf: (module: LoadedModule, parts: Parts) => NodeProgram<object>;
+  readonly benchOf: (module: Module, parts: NodeParts) => NodeProgram<object>;
   /**
    * Groups of functions that share an implementation-defined data format. The search for a faulty function replaces a
    * group with the reference solution's only as a whole.
@@ -37,7 +37,7 @@ export interface NodeFactory {
   readonly shelled?: (
     program: NodeProgram<object>,
     behaviour: Behaviour,
-    parts: Parts,
+    parts: NodeParts,
     stack?: string,
   ) => NodeProgram<object>;
   /** Builds a model for the submission to search, from a plain-data description. Calls `onStep` on each transition. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
+import type { ProtocolTypes, TypedEvent } from '../trace/typed-events.ts';
 
 /** A trace with the name of the test that produced it. */
 export type TestTrace = readonly [test: string, events: readonly TraceEvent[]];
@@ -48,14 +49,14 @@ export interface ObservationSite {
 }
 
 /** Scans one test's trace event by event. Subclasses collect their observations in public array fields. */
-export abstract class TraceReader {
+export abstract class TraceReader<Types extends ProtocolTypes = ProtocolTypes> {
   readonly #test: string;
 
   constructor(test: string) {
     this.#test = test;
   }
 
-  abstract read(event: TraceEvent): void;
+  abstract read(event: TypedEvent<Types>): void;
   /** Called after the last event, to record anything that was still outstanding. */
   end?(): void;
 

@@ -1,13 +1,14 @@
 import type { Message } from '../node/node.ts';
-import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
+import type { EmittedEffect } from '../trace/events.ts';
+import type { ProtocolTypes, StepEvent } from '../trace/typed-events.ts';
 
-export type StepEvent = Extract<TraceEvent, { kind: 'step' }>;
+export type { StepEvent };
 
 /**
  * Formats a protocol's states and messages as text. For another protocol's data, its functions return undefined or an
  * empty list.
  */
-export interface TraceFormatter {
+export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   /** The state fields that `changes` reports. */
   readonly toldFields: readonly string[];
   /** State fields with implementation-defined contents. They are ignored when two solutions are compared. */
@@ -15,19 +16,19 @@ export interface TraceFormatter {
   /** Formats a field whose representation varies between solutions, or is too long to show. */
   readonly value?: (field: string, value: unknown) => string | undefined;
   /** Summarizes a node's persistent state. */
-  readonly disk: (state: StateCopy) => string;
+  readonly disk: (state: Types['disk']) => string;
   /** Set if the protocol's nodes have no disk, so that a restart is described without one. */
   readonly isDiskless?: true;
   /** Describes a step's state changes, one per line. */
-  readonly changes: (event: StepEvent) => string[];
+  readonly changes: (event: StepEvent<Types>) => string[];
   /** Returns the changed field that labels the step in a diagram. The default label is the last line of `changes`. */
-  readonly headlineField?: (event: StepEvent) => string | undefined;
+  readonly headlineField?: (event: StepEvent<Types>) => string | undefined;
   /** Whether a step is important enough for the summary of a run. */
-  readonly isTurningPoint: (event: StepEvent) => boolean;
+  readonly isTurningPoint: (event: StepEvent<Types>) => boolean;
   /** Whether a step only shows normal progress. The summary of a stalled run omits such steps. */
-  readonly isProgress?: (event: StepEvent) => boolean;
+  readonly isProgress?: (event: StepEvent<Types>) => boolean;
   /** Returns the names of the coverage counters that a step increments, such as `elections won`. */
-  readonly reached: (event: StepEvent) => string[];
+  readonly reached: (event: StepEvent<Types>) => string[];
   /** Returns the names of the coverage counters that a sent message increments. */
   readonly sent?: (message: Message) => string[];
   readonly message: (message: Message) => string | undefined;

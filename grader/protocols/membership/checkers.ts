@@ -1,32 +1,27 @@
-import type { NodeEvent, NodeId } from '../../harness/node/node.ts';
+import type { NodeId } from '../../harness/node/node.ts';
 import { Broken, type Checker, type Rule, type Violation } from '../../harness/trace/checker.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../harness/trace/define-checker.ts';
 import { lastIndexOf, termOf } from '../raft/accessors.ts';
-import type { RaftMessage } from '../raft/messages.ts';
 import { configurationAt, formatConfiguration, formatMembers, isSameMembership } from './configuration.ts';
 import { membershipRules } from './rules.ts';
 import type { Configuration, ServerState } from './state.ts';
+import type { MembershipTypes } from './trace-types.ts';
 
-interface Step {
-  readonly node: NodeId;
-  readonly event: NodeEvent;
-  readonly before: ServerState;
-  readonly after: ServerState;
-}
+type Step = StepEvent<MembershipTypes>;
 
 type Problem = Omit<Violation, 'nodes'>;
 
 /** Builds a checker that judges each step on its own. */
 function stepChecker(rule: Rule, check: (step: Step) => Problem | undefined): Checker {
-  return {
+  return defineChecker<MembershipTypes, null>({
     ...rule,
-    hears: ['step'],
-    start: null,
-    step(memory, event) {
-      if (event.kind !== 'step') return memory;
-      const problem = check(event as unknown as Step);
-      return problem ? new Broken({ ...problem, nodes: [event.node] }) : memory;
+    initial: null,
+    onStep(noState, step) {
+      const problem = check(step);
+      return problem ? new Broken({ ...problem, nodes: [step.node] }) : noState;
     },
-  };
+  });
 }
 
 function compareConfigurations(actual: Configuration, expected: Configuration, summary: string): Problem | undefined {
@@ -44,7 +39,7 @@ function checkLatest({ node, after }: Step): Problem | undefined {
 
 function checkSnapshot({ node, event, before, after }: Step): Problem | undefined {
   const index = after.lastDiscardedIndex;
-  const message = event.kind === 'message' ? (event.message as RaftMessage) : undefined;
+  const message = event.kind === 'message' ? event.message : undefined;
   if (index === before.lastDiscardedIndex || message?.type === 'InstallSnapshot') return undefined;
   // A follower can receive, apply and discard an entry in one step.
   const expected =
@@ -111,14 +106,14 @@ function checkQuorum({ node, event, before, after }: Step): Problem | undefined 
       ? checkMajority(after.votesGranted, after, `${node} became leader of term ${after.currentTerm}`)
       : undefined;
   if (before.currentTerm !== after.currentTerm || after.commitIndex <= before.commitIndex) return undefined;
-  const holders = [
+  const storedOn = [
     node,
     ...Object.keys(after.matchIndex).filter((peer) => (after.matchIndex[peer] ?? 0) >= after.commitIndex),
   ];
   const action = `${node} committed entry ${after.commitIndex}`;
-  const problem = checkMajority(holders, before, action);
+  const problem = checkMajority(storedOn, before, action);
   // A request may have changed the configuration earlier in this step.
-  return problem && event.kind === 'client' ? checkMajority(holders, after, action) : problem;
+  return problem && event.kind === 'client' ? checkMajority(storedOn, after, action) : problem;
 }
 
 function checkMajority(supporters: readonly NodeId[], state: ServerState, action: string): Problem | undefined {

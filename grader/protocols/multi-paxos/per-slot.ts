@@ -1,20 +1,28 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import type { NodeId } from '../../harness/node/node.ts';
+import type { NodeId, Milliseconds } from '../../harness/node/node.ts';
 import type { AcceptSlot, PrepareSlots, PromiseSlots } from './messages.ts';
-import type { ReplicaState, Slot, SlotVote } from './state.ts';
+import type { Slot, SlotVote } from './state.ts';
 import type { Accept, Accepted, Prepare, PromiseReply } from '../paxos/messages.ts';
 import { orderOf } from '../paxos/ballots.ts';
 import type { AcceptorState } from '../paxos/state.ts';
 import { Broken, type Checker } from '../../harness/trace/checker.ts';
-import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import {
+  type BeginEvent,
+  type WrittenEvent,
+  type ReplyEffect,
+  emissionEvent,
+} from '../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../harness/trace/define-checker.ts';
+import type { MultiPaxosTypes } from './trace-types.ts';
 
-type Disk = Readonly<Pick<ReplicaState, 'promised' | 'accepted'>>;
+type Disk = MultiPaxosTypes['disk'];
 type Disks = Readonly<Record<NodeId, Disk>>;
 
 interface CheckerState<Inner> {
   readonly disks: Disks;
   /** For each server, the prepares it has sent for its latest ballot. */
-  readonly begun: Readonly<Record<NodeId, readonly PrepareSlots[]>>;
+  readonly prepares: Readonly<Record<NodeId, readonly PrepareSlots[]>>;
   /** The wrapped checker's state for slots 1, 2, ... */
   readonly slots: readonly Inner[];
   /** The state shared by all later slots, which no event has distinguished yet. */
@@ -34,27 +42,48 @@ interface Projection {
  * disk.
  */
 export function perSlot<Inner>(checker: Checker<Inner>): Checker<CheckerState<Inner>> {
-  // Drop the checker's event filter (`hears`): it applies to projected events, and projection needs the whole trace.
-  const { hears: _, ...rule } = checker;
-  return {
-    ...rule,
-    start: { disks: {}, begun: {}, slots: [], rest: checker.start },
-    step(state, event) {
-      let next = trackDisksAndPrepares(state, event);
-      for (const projection of projectEvent(state, next, event)) {
-        const checked = checkProjection(next, projection, (inner, projected) => checker.step(inner, projected));
-        if (checked instanceof Broken) return checked;
-        next = checked;
-      }
-      return next;
-    },
+  const check = (state: CheckerState<Inner>, projections: readonly Projection[]): CheckerState<Inner> | Broken => {
+    let next = state;
+    for (const projection of projections) {
+      const checked = checkProjection(checker, next, projection);
+      if (checked instanceof Broken) return checked;
+      next = checked;
+    }
+    return next;
   };
+  return defineChecker<MultiPaxosTypes, CheckerState<Inner>>({
+    ...checker,
+    allowsStateMerging: checker.ofEffects === true,
+    initial: { disks: {}, prepares: {}, slots: [], rest: checker.start },
+    onBegin: (state, begin) => check({ ...state, disks: begin.disks }, projectBegin(begin)),
+    onWritten(state, write) {
+      const { node, at, disk } = write;
+      return check({ ...state, disks: { ...state.disks, [node]: disk } }, [
+        ...projectWrite(state.disks[node], write),
+        ...(state.prepares[node] ?? []).flatMap((prepare) => projectOwnPromise(prepare, disk, node, at)),
+      ]);
+    },
+    onSend(state, send, node, at) {
+      const { message } = send;
+      const eventWith = (projected: Prepare | Accept): TraceEvent =>
+        emissionEvent({ node, at, effect: { ...send, message: projected } });
+      if (message.type === 'accept') return check(state, [inSlot(message.slot, eventWith(asAccept(message)))]);
+      if (message.type !== 'prepare') return state;
+      return check(withPrepare(state, node, message), [
+        { ...rangeOf(message), eventFor: () => eventWith(asPrepare(message)) },
+        ...projectOwnPromise(message, state.disks[node], node, at),
+      ]);
+    },
+    onReply: (state, reply, node, at) => check(state, projectReply(reply, node, at)),
+    onApply: (state, { index, entry }, node, at) =>
+      check(state, [inSlot(index, emissionEvent({ node, at, effect: { kind: 'decide', value: entry } }))]),
+  });
 }
 
 function checkProjection<Inner>(
+  checker: Checker<Inner>,
   state: CheckerState<Inner>,
   { from, to, eventFor }: Projection,
-  check: (inner: Inner, projected: TraceEvent) => Inner | Broken,
 ): CheckerState<Inner> | Broken {
   const { rest } = state;
   // A slot gets its own checker state once an event treats it differently from all later slots.
@@ -62,11 +91,11 @@ function checkProjection<Inner>(
   const slots = [...state.slots];
   while (slots.length < slotCount) slots.push(rest);
   for (let slot = Math.max(1, from); slot <= Math.min(to, slotCount); slot++) {
-    const inner = check(slots[slot - 1] as Inner, eventFor(slot));
+    const inner = checker.step(slots[slot - 1] as Inner, eventFor(slot));
     if (inner instanceof Broken) return withSlotPrefix(slot, inner);
     slots[slot - 1] = inner;
   }
-  const nextRest = to === Infinity ? check(rest, eventFor(slotCount + 1)) : rest;
+  const nextRest = to === Infinity ? checker.step(rest, eventFor(slotCount + 1)) : rest;
   return nextRest instanceof Broken ? nextRest : { ...state, slots, rest: nextRest };
 }
 
@@ -79,42 +108,14 @@ function withSlotPrefix(slot: Slot, { summary, nodes, got, expected }: Broken): 
   });
 }
 
-/**
- * Updates the recorded disks and prepares. Sent prepares appear as `leave` events, which carry an emitted effect in
- * `departure`.
- */
-function trackDisksAndPrepares<Inner>(state: CheckerState<Inner>, event: TraceEvent): CheckerState<Inner> {
-  if (event.kind === 'begin') return { ...state, disks: event.disks as unknown as Disks };
-  if (event.kind === 'written')
-    return { ...state, disks: { ...state.disks, [event.node]: event.disk as unknown as Disk } };
-  const prepare =
-    event.kind === 'leave' && event.departure.kind === 'send' && event.departure.message.type === 'prepare'
-      ? (event.departure.message as PrepareSlots)
-      : undefined;
-  if (prepare === undefined || event.kind !== 'leave') return state;
-  const before = (state.begun[event.node] ?? []).filter(({ n }) => orderOf(n, prepare.n) === 0);
+function withPrepare<Inner>(state: CheckerState<Inner>, node: NodeId, prepare: PrepareSlots): CheckerState<Inner> {
+  const before = (state.prepares[node] ?? []).filter(({ n }) => orderOf(n, prepare.n) === 0);
   if (before.some((item) => isEqual(item, prepare))) return state;
-  return { ...state, begun: { ...state.begun, [event.node]: [...before, prepare] } };
+  return { ...state, prepares: { ...state.prepares, [node]: [...before, prepare] } };
 }
 
-function projectEvent(
-  before: CheckerState<unknown>,
-  { begun, disks }: CheckerState<unknown>,
-  event: TraceEvent,
-): readonly Projection[] {
-  switch (event.kind) {
-    case 'begin':
-      return projectBegin(event);
-    case 'written':
-      return [
-        ...projectWrite(before.disks[event.node], event),
-        ...(begun[event.node] ?? []).flatMap((prepare) => projectOwnPromise(event, prepare, disks[event.node])),
-      ];
-    case 'leave':
-      return projectEffect(event, disks[event.node]);
-    default:
-      return [];
-  }
+function inSlot(slot: Slot, event: TraceEvent): Projection {
+  return { from: slot, to: slot, eventFor: () => event };
 }
 
 /** Projects one slot of a replica's disk onto a single-decree acceptor's disk. */
@@ -126,8 +127,8 @@ function projectDisk({ promised, accepted }: Disk, slot: Slot): StateCopy {
   >;
 }
 
-function projectBegin(event: Extract<TraceEvent, { kind: 'begin' }>): readonly Projection[] {
-  const disks = event.disks as unknown as Disks;
+function projectBegin(event: BeginEvent<MultiPaxosTypes>): readonly Projection[] {
+  const { disks } = event;
   const last = Math.max(0, ...Object.values(disks).flatMap(({ accepted }) => Object.keys(accepted).map(Number)));
   const eventFor = (slot: Slot): TraceEvent => ({
     ...event,
@@ -140,11 +141,8 @@ function projectBegin(event: Extract<TraceEvent, { kind: 'begin' }>): readonly P
 }
 
 /** A write affects the slots whose votes it changes, or all slots if it changes the promise. */
-function projectWrite(
-  before: Disk | undefined,
-  event: Extract<TraceEvent, { kind: 'written' }>,
-): readonly Projection[] {
-  const disk = event.disk as unknown as Disk;
+function projectWrite(before: Disk | undefined, event: WrittenEvent<MultiPaxosTypes>): readonly Projection[] {
+  const { disk } = event;
   const eventFor = (slot: Slot): TraceEvent => ({ ...event, disk: projectDisk(disk, slot) });
   const changed = Object.keys(disk.accepted)
     .map(Number)
@@ -157,56 +155,15 @@ function projectWrite(
   ];
 }
 
-type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
-
-function projectEffect(event: EmitEvent, disk: Disk | undefined): readonly Projection[] {
-  const { departure } = event;
-  if (departure.kind === 'apply')
-    return [
-      {
-        from: departure.index,
-        to: departure.index,
-        eventFor: () => ({ ...event, departure: { kind: 'decide', value: departure.entry } }),
-      },
-    ];
-  if (departure.kind === 'send' && departure.message.type === 'prepare') {
-    const prepare = departure.message as PrepareSlots;
-    return [
-      { ...rangeOf(prepare), eventFor: () => ({ ...event, departure: { ...departure, message: asPrepare(prepare) } }) },
-      ...projectOwnPromise(event, prepare, disk),
-    ];
-  }
-  if (departure.kind === 'send' && departure.message.type === 'accept') {
-    const { slot } = departure.message as AcceptSlot;
-    return [
-      {
-        from: slot,
-        to: slot,
-        eventFor: () => ({ ...event, departure: { ...departure, message: asAccept(departure.message as AcceptSlot) } }),
-      },
-    ];
-  }
-  return departure.kind === 'reply' ? projectReply(event, departure) : [];
-}
-
-function projectReply(event: EmitEvent, departure: Extract<EmittedEffect, { kind: 'reply' }>): readonly Projection[] {
-  const { request, reply } = departure;
+function projectReply(effect: ReplyEffect<MultiPaxosTypes>, node: NodeId, at: Milliseconds): readonly Projection[] {
+  const { request, reply } = effect;
   const type = isRecord(reply) ? reply['type'] : undefined;
-  if (request.type === 'accept' && type === 'accepted') {
-    const { n, slot, v } = request as AcceptSlot;
-    const projected: EmittedEffect = {
-      ...departure,
-      request: asAccept(request as AcceptSlot),
-      reply: { type: 'accepted', n, v } satisfies Accepted,
-    };
-    return [{ from: slot, to: slot, eventFor: () => ({ ...event, departure: projected }) }];
-  }
+  const eventWith = (slotRequest: Prepare | Accept, slotReply: PromiseReply | Accepted): TraceEvent =>
+    emissionEvent({ node, at, effect: { ...effect, request: slotRequest, reply: slotReply } });
+  if (request.type === 'accept' && type === 'accepted')
+    return [inSlot(request.slot, eventWith(asAccept(request), { type, n: request.n, v: request.v }))];
   if (request.type !== 'prepare' || type !== 'promise') return [];
-  const prepare = request as PrepareSlots;
-  return projectPromise(prepare, votesIn((reply as Partial<PromiseSlots>).accepted), (slotRequest, slotReply) => ({
-    ...event,
-    departure: { ...departure, request: slotRequest, reply: slotReply },
-  }));
+  return projectPromise(request, votesIn((reply as Partial<PromiseSlots>).accepted), eventWith);
 }
 
 /** Returns the votes in a promise, ignoring malformed ones. */
@@ -218,21 +175,18 @@ function votesIn(accepted: unknown): PromiseSlots['accepted'] {
 
 /** Synthesizes a candidate's promise to itself once its disk records that ballot as promised. */
 function projectOwnPromise(
-  event: EmitEvent | Extract<TraceEvent, { kind: 'written' }>,
   prepare: PrepareSlots,
   disk: Disk | undefined,
+  node: NodeId,
+  at: Milliseconds,
 ): readonly Projection[] {
   if (!disk?.promised || orderOf(disk.promised, prepare.n) !== 0) return [];
-  const { node, at } = event;
   const votes = Object.entries(disk.accepted).flatMap(([slot, vote]) =>
     orderOf(vote.n, prepare.n) < 0 ? [{ slot: Number(slot), ...vote }] : [],
   );
-  return projectPromise(prepare, votes, (request, reply) => ({
-    kind: 'leave',
-    at,
-    node,
-    departure: { kind: 'reply', to: node, request, reply, id: 0 },
-  }));
+  return projectPromise(prepare, votes, (request, reply) =>
+    emissionEvent({ node, at, effect: { kind: 'reply', to: node, request, reply, id: 0 } }),
+  );
 }
 
 /** Splits a promise into one per covered slot, each reporting that slot's vote. */

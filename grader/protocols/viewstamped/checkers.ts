@@ -1,10 +1,11 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { Broken, type Checker } from '../../harness/trace/checker.ts';
+import { Broken } from '../../harness/trace/checker.ts';
+import { defineChecker } from '../../harness/trace/define-checker.ts';
 import type { Command } from '../raft/state.ts';
 import { describeStatus, formatLog } from './presentation.ts';
 import { vrRules } from './rules.ts';
-import type { Replica } from './state.ts';
+import type { VrTypes } from './trace-types.ts';
 
 /** An operation, and the replica and view in which it was first seen to be committed. */
 interface Committed {
@@ -15,14 +16,12 @@ interface Committed {
 
 const WATCHED_FIELDS = new Set(['view', 'status', 'log', 'commitNumber']);
 
-const operationKept: Checker<readonly Committed[]> = {
+const operationKept = defineChecker<VrTypes, readonly Committed[]>({
   ...vrRules.survival,
-  hears: ['step'],
-  start: [],
-  step(committed, event) {
-    if (event.kind !== 'step' || !event.changed.some((field) => WATCHED_FIELDS.has(field))) return committed;
-    const { node } = event;
-    const { view, status, log, commitNumber } = event.after as unknown as Replica;
+  initial: [],
+  onStep(committed, { node, after, changed }) {
+    if (!changed.some((field) => WATCHED_FIELDS.has(field))) return committed;
+    const { view, status, log, commitNumber } = after;
     const at = committed.findIndex(
       (known, i) => (i < commitNumber || (status === 'normal' && view > known.view)) && !isEqual(log[i], known.command),
     );
@@ -37,26 +36,23 @@ const operationKept: Checker<readonly Committed[]> = {
     const added = log.slice(committed.length, commitNumber).map((command) => ({ command, by: node, view }));
     return added.length === 0 ? committed : [...committed, ...added];
   },
-};
+});
 
-const recoverFirst: Checker = {
+const recoverFirst = defineChecker<VrTypes, null>({
   ...vrRules.abstention,
-  hears: ['step'],
-  start: null,
-  step(memory, step) {
-    if (step.kind !== 'step' || step.before['status'] !== 'recovering' || !step.changed.includes('status'))
-      return memory;
-    const { node, event, after } = step;
-    const learnedOfRestart = step.changed.includes('crashVector') && after['status'] === 'normal';
+  initial: null,
+  onStep(memory, { node, event, before, after, changed }) {
+    if (before.status !== 'recovering' || !changed.includes('status')) return memory;
+    const learnedOfRestart = changed.includes('crashVector') && after.status === 'normal';
     // Forgetting a restarted replica's response can also complete a recovery.
     if (learnedOfRestart || (event.kind === 'message' && event.message.type === 'RecoveryResponse')) return memory;
     return new Broken({
       summary: `${node} lost its state in a crash, and rejoins before completing recovery`,
-      got: describeStatus(after as unknown as Replica),
+      got: describeStatus(after),
       expected: 'status recovering, until it has f + 1 responses',
       nodes: [node],
     });
   },
-};
+});
 
-export const vrCheckers = { 'RECOVER-FIRST': recoverFirst, 'OPERATION-KEPT': operationKept as Checker } as const;
+export const vrCheckers = { 'RECOVER-FIRST': recoverFirst, 'OPERATION-KEPT': operationKept } as const;

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import type { TraceEvent } from '../../trace/events.ts';
+import type { BeginEvent } from '../../trace/typed-events.ts';
 
 /** The wrapping checker's state. `inner` is the state of the wrapped checker. */
 interface Memory<Inner> {
@@ -12,7 +13,7 @@ interface Memory<Inner> {
 export function ofCorrect<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> {
   return {
     ...checker,
-    // `hears` lists the event kinds that a checker receives. Add `begin`, which identifies the faulty nodes.
+    // The wrapper needs the `begin` event, which identifies the faulty nodes.
     ...(checker.hears && { hears: ['begin', ...checker.hears] }),
     start: { faulty: [], inner: checker.start },
     step(memory, event) {
@@ -25,7 +26,7 @@ export function ofCorrect<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>
   };
 }
 
-function omitFaultyNodes(begin: Extract<TraceEvent, { kind: 'begin' }>, faulty: readonly NodeId[]): TraceEvent {
+function omitFaultyNodes(begin: BeginEvent, faulty: readonly NodeId[]): TraceEvent {
   const omitFaulty = <T>(byNode: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
     Object.fromEntries(Object.entries(byNode).filter(([id]) => !faulty.includes(id)));
   return { ...begin, states: omitFaulty(begin.states), disks: omitFaulty(begin.disks) };

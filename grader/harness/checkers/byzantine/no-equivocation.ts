@@ -1,6 +1,8 @@
 import type { Message, NodeId } from '../../node/node.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import { ofCorrect } from './correct.ts';
+import type { ProtocolTypes } from '../../trace/typed-events.ts';
+import { defineChecker } from '../../trace/define-checker.ts';
 
 /** A node's vote for the value `says` in a slot where it may vote only once. */
 export interface SlotStatement {
@@ -20,18 +22,13 @@ export function noEquivocation(
   voteOf: (message: Message, node: NodeId) => SlotStatement | undefined,
   source: string,
 ): Checker {
-  const checker: Checker<Memory> = {
+  const checker = defineChecker<ProtocolTypes, Memory>({
     id: 'NO-EQUIV',
     name: 'A correct node never sends conflicting messages',
     source,
-    // This checker reads emitted effects, never node states.
-    ofEffects: true,
-    start: {},
-    step(memory, event) {
-      // A `leave` event records that a node emitted an effect (`departure`).
-      if (event.kind !== 'leave' || event.departure.kind !== 'send') return memory;
-      const { node } = event;
-      const vote = voteOf(event.departure.message, node);
+    initial: {},
+    onSend(memory, { message }, node) {
+      const vote = voteOf(message, node);
       if (vote === undefined) return memory;
       const key = `${node} ${vote.place}`;
       const previous = memory[key];
@@ -44,7 +41,7 @@ export function noEquivocation(
         nodes: [node],
       });
     },
-  };
+  });
   return ofCorrect(checker);
 }
 

@@ -1,6 +1,12 @@
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
-import { Broken, type Checker } from '../../trace/checker.ts';
+import { Broken } from '../../trace/checker.ts';
+import type { ProtocolTypes } from '../../trace/typed-events.ts';
+import { defineChecker } from '../../trace/define-checker.ts';
+
+interface LearnerTypes extends ProtocolTypes {
+  readonly decision: Plain;
+}
 
 interface Memory {
   readonly learned: { readonly node: string; readonly value: Plain } | null;
@@ -10,18 +16,12 @@ interface Memory {
  * Checks that no two learners learn different values. With a Byzantine acceptor, the votes don't determine the chosen
  * value, so agreement is checked on the learners' decisions.
  */
-export const oneValueLearned: Checker<Memory> = {
+export const oneValueLearned = defineChecker<LearnerTypes, Memory>({
   id: 'AGREE',
   name: 'Only a single value is learned',
   source: 'Paxos Made Simple §2.1',
-  // This checker reads emitted effects, never node states.
-  ofEffects: true,
-  start: { learned: null },
-  step(memory, event) {
-    // A `leave` event records that a node emitted an effect (`departure`).
-    if (event.kind !== 'leave' || event.departure.kind !== 'decide') return memory;
-    const { node } = event;
-    const value = event.departure.value as Plain;
+  initial: { learned: null },
+  onDecide(memory, { value }, node) {
     const { learned } = memory;
     if (learned === null) return { learned: { node, value } };
     if (isEqual(learned.value, value)) return memory;
@@ -32,4 +32,4 @@ export const oneValueLearned: Checker<Memory> = {
       nodes: [learned.node, node],
     });
   },
-};
+});

@@ -1,6 +1,8 @@
 import type { NodeId } from '../../node/node.ts';
 import { signedWithin } from '../../signing/signed-content.ts';
-import { Broken, type Checker } from '../../trace/checker.ts';
+import { Broken } from '../../trace/checker.ts';
+import type { ProtocolTypes } from '../../trace/typed-events.ts';
+import { defineChecker } from '../../trace/define-checker.ts';
 
 /** The signer of each signature sent so far. */
 type Memory = Readonly<Record<string, NodeId>>;
@@ -9,23 +11,18 @@ type Memory = Readonly<Record<string, NodeId>>;
  * Checks that no node, faulty or correct, sends another node's signature before that node has sent it. It stores every
  * signature, so use it in simulations but not in model checking.
  */
-export const unforged: Checker<Memory> = {
+export const unforged = defineChecker<ProtocolTypes, Memory>({
   id: 'UNFORGED',
   name: 'Signatures can’t be forged',
   source: 'Castro & Liskov 1999, §2',
-  // This checker never reads node states.
-  ofEffects: true,
-  start: {},
-  step(memory, event) {
-    // A `leave` event records that a node emitted an effect (`departure`).
-    if (event.kind === 'leave' && event.departure.kind === 'send')
-      return checkSignatures(memory, event.node, event.departure.message);
-    // Injected messages have no send event, so check on delivery too.
-    if (event.kind === 'step' && event.event.kind === 'message')
-      return checkSignatures(memory, event.event.from, event.event.message);
-    return memory;
-  },
-};
+  // `onStep` reads only the delivered message, never the node's state.
+  allowsStateMerging: true,
+  initial: {},
+  onSend: (memory, { message }, node) => checkSignatures(memory, node, message),
+  // An injected message has no send effect, so check on delivery too.
+  onStep: (memory, { event }) =>
+    event.kind === 'message' ? checkSignatures(memory, event.from, event.message) : memory,
+});
 
 function checkSignatures(memory: Memory, node: NodeId, message: unknown): Memory | Broken {
   let known = memory;

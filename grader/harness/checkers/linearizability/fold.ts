@@ -1,15 +1,17 @@
 import { canonicalText } from '../../kernel/plain.ts';
-import type { NodeId } from '../../node/node.ts';
+import { type NodeId, isClient } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import { possibleResultsAt } from './check.ts';
 import { COVERED, DONE, doneWith, resultSetOf, withResultSet, type Configuration } from './configuration.ts';
 import { TransitionTable } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
-import { toHistoryEvent } from './history.ts';
+import { toCompletion, toHistoryEvent, type HistoryEvent } from './history.ts';
 import { ResultSets } from './result-sets.ts';
 import { formatAlternatives, callNoun, resultText, resultTexts } from './format.ts';
 import { registerSpecification, type Specification } from './specification.ts';
+import type { ProtocolTypes } from '../../trace/typed-events.ts';
+import { defineChecker } from '../../trace/define-checker.ts';
 
 /**
  * The checker's state for one key: pending operations (`open`), operations with an unknown outcome that may still take
@@ -62,47 +64,50 @@ export function linearizability({
   configurationsMax = CONFIGURATIONS_MAX,
 }: FoldOptions = {}): Checker<LinearizabilityMemory> {
   const codec = new FrontierCodec(specification, configurationsMax);
-  return {
+  const record = (
+    memory: LinearizabilityMemory,
+    clientEvent: HistoryEvent | undefined,
+  ): LinearizabilityMemory | Broken => {
+    if (!clientEvent) return memory;
+    const { client } = clientEvent;
+    if (clientEvent.kind === 'invoke') {
+      const key = specification.keyOf?.(clientEvent.call) ?? '';
+      // If the client still has a pending operation, that operation becomes indefinite.
+      const withoutPending =
+        client in memory.at
+          ? endOperation(memory, client, codec, (frontier, slot) => frontier.markIndefinite(slot))
+          : memory;
+      const stored = Object.hasOwn(withoutPending.keys, key) ? withoutPending.keys[key] : undefined;
+      return {
+        keys: { ...withoutPending.keys, [key]: codec.invoke(stored, client, clientEvent.call) },
+        at: { ...withoutPending.at, [client]: key },
+      };
+    }
+    if (!(client in memory.at)) return memory;
+    let broken: Broken | undefined;
+    const next = endOperation(memory, client, codec, (frontier, slot) => {
+      const before = frontier.copy();
+      if (clientEvent.kind === 'return')
+        frontier.completeWith(slot, codec.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
+      else if (clientEvent.kind === 'fail') frontier.fail(slot);
+      else frontier.markIndefinite(slot);
+      if (frontier.configurations.length > 0 || frontier.isCut) return;
+      broken =
+        clientEvent.kind === 'return'
+          ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions)
+          : falseFailureViolation(client, callAt(before, slot));
+    });
+    return broken ?? next;
+  };
+  return defineChecker<ProtocolTypes, LinearizabilityMemory>({
     id: 'LIN',
     name: 'Linearizability',
     source: 'Herlihy & Wing 1990 §2; Wing & Gong 1993',
-    // The event kinds to receive. `leave` is an emitted effect, such as a client's response.
-    hears: ['step', 'crash', 'leave'],
-    start: { keys: {}, at: {} },
-    step(memory, event) {
-      const clientEvent = toHistoryEvent(event);
-      if (!clientEvent) return memory;
-      const { client } = clientEvent;
-      if (clientEvent.kind === 'invoke') {
-        const key = specification.keyOf?.(clientEvent.call) ?? '';
-        // If the client still has a pending operation, that operation becomes indefinite.
-        const withoutPending =
-          client in memory.at
-            ? endOperation(memory, client, codec, (frontier, slot) => frontier.markIndefinite(slot))
-            : memory;
-        const stored = Object.hasOwn(withoutPending.keys, key) ? withoutPending.keys[key] : undefined;
-        return {
-          keys: { ...withoutPending.keys, [key]: codec.invoke(stored, client, clientEvent.call) },
-          at: { ...withoutPending.at, [client]: key },
-        };
-      }
-      if (!(client in memory.at)) return memory;
-      let broken: Broken | undefined;
-      const next = endOperation(memory, client, codec, (frontier, slot) => {
-        const before = frontier.copy();
-        if (clientEvent.kind === 'return')
-          frontier.completeWith(slot, codec.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
-        else if (clientEvent.kind === 'fail') frontier.fail(slot);
-        else frontier.markIndefinite(slot);
-        if (frontier.configurations.length > 0 || frontier.isCut) return;
-        broken =
-          clientEvent.kind === 'return'
-            ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions)
-            : falseFailureViolation(client, callAt(before, slot));
-      });
-      return broken ?? next;
-    },
-  };
+    initial: { keys: {}, at: {} },
+    onStep: (memory, step) => record(memory, toHistoryEvent(step)),
+    onCrash: (memory, crash) => record(memory, toHistoryEvent(crash)),
+    onClientReply: (memory, { reply }, node) => (isClient(node) ? record(memory, toCompletion(node, reply)) : memory),
+  });
 }
 
 /** Returns the memory after `end` has been applied to the client's pending operation. */

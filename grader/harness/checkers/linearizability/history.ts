@@ -3,6 +3,7 @@ import { isClient, type Milliseconds, type NodeId } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { Operation } from './specification.ts';
+import { emissionOf } from '../../trace/typed-events.ts';
 
 /** The start or end of a client operation. Each client has at most one operation pending. */
 export type HistoryEvent =
@@ -13,19 +14,20 @@ export type HistoryEvent =
   /** The outcome is unknown. */
   | { readonly kind: 'lose'; readonly client: NodeId };
 
-/**
- * Converts a trace event, or returns undefined if it neither starts nor ends a client operation. A response that is
- * neither `ok` nor `fail` counts as an unknown outcome.
- */
+/** Converts a trace event, or returns undefined if it neither starts nor ends a client operation. */
 export function toHistoryEvent(event: TraceEvent): HistoryEvent | undefined {
   if (!('node' in event) || !isClient(event.node)) return undefined;
   const client = event.node;
   if (event.kind === 'step' && event.event.kind === 'client')
     return { kind: 'invoke', client, call: event.event.message as Plain };
   if (event.kind === 'crash') return { kind: 'lose', client };
-  // An operation ends when the client node emits (`leave`) an `answer` effect.
-  if (event.kind !== 'leave' || event.departure.kind !== 'answer') return undefined;
-  const outcome = event.departure.reply as KvOutcome | null | undefined;
+  const effect = emissionOf(event)?.effect;
+  return effect?.kind === 'answer' ? toCompletion(client, effect.reply) : undefined;
+}
+
+/** Converts a client's response. A response that is neither `ok` nor `fail` counts as an unknown outcome. */
+export function toCompletion(client: NodeId, response: unknown): HistoryEvent {
+  const outcome = response as KvOutcome | null | undefined;
   if (outcome?.type === 'ok') return { kind: 'return', client, result: outcome.result as unknown as Plain };
   return { kind: outcome?.type === 'fail' ? 'fail' : 'lose', client };
 }

@@ -1,11 +1,12 @@
 import { lookUp, withEntry, type LayeredRecord } from '../../../harness/kernel/layered-record.ts';
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
-import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
-import type { Accept } from '../messages.ts';
+import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { ballotText } from '../ballots.ts';
 import type { AcceptorState } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
   /** Number of acceptors. */
@@ -20,40 +21,26 @@ interface CheckerState {
  * Checks that at most one value is chosen and that only this value is learned. Uses the whole history, not just the
  * final disks.
  */
-export const agreement: Checker<CheckerState> = {
+export const agreement = defineChecker<PaxosTypes, CheckerState>({
   id: 'AGREE',
   name: 'Only a single value is chosen, and only a chosen value is learned',
   source: 'Paxos Made Simple §2.1',
-  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
-  ofEffects: true,
-  start: { servers: 0, votes: [], chosen: null },
-  step(memory, event) {
-    if (event.kind === 'begin')
-      return Object.entries(event.disks).reduce<CheckerState | Broken>(
-        (current, [node, disk]) =>
-          current instanceof Broken ? current : recordVote(current, node, disk as unknown as AcceptorState),
-        { ...memory, servers: Object.keys(event.disks).length },
-      );
-    if (event.kind === 'written' && !isClient(event.node))
-      return recordVote(memory, event.node, event.disk as unknown as AcceptorState);
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave') return memory;
-    const { node, departure } = event;
-    if (departure.kind === 'decide') return checkLearned(memory, node, departure.value as Plain);
-    // Count replies too: if one write covers two acceptances, the earlier one never appears on disk.
-    const accepted = departure.kind === 'reply' ? voteInReply(departure.request, departure.reply) : undefined;
-    return accepted ? recordVote(memory, node, accepted) : memory;
-  },
-};
+  initial: { servers: 0, votes: [], chosen: null },
+  onBegin: (memory, { disks }) =>
+    Object.entries(disks).reduce<CheckerState | Broken>(
+      (current, [node, disk]) => (current instanceof Broken ? current : recordVote(current, node, disk)),
+      { ...memory, servers: Object.keys(disks).length },
+    ),
+  onWritten: (memory, { node, disk }) => (isClient(node) ? memory : recordVote(memory, node, disk)),
+  // Count replies too: if one write covers two acceptances, the earlier one never appears on disk.
+  onReply: (memory, { request, reply }, node) =>
+    request.type === 'accept' && isRecord(reply) && reply['type'] === 'accepted'
+      ? recordVote(memory, node, { acceptedN: request.n, acceptedV: request.v })
+      : memory,
+  onDecide: (memory, { value }, node) => checkLearned(memory, node, value),
+});
 
 type Vote = Pick<AcceptorState, 'acceptedN' | 'acceptedV'>;
-
-/** Returns the vote that an `accepted` reply confirms; undefined for other replies. */
-function voteInReply(request: Message, reply: unknown): Vote | undefined {
-  if (request.type !== 'accept' || !isRecord(reply) || reply['type'] !== 'accepted') return undefined;
-  const { n, v } = request as Accept;
-  return { acceptedN: n, acceptedV: v };
-}
 
 function recordVote(memory: CheckerState, node: NodeId, { acceptedN, acceptedV }: Vote): CheckerState | Broken {
   if (acceptedN === null) return memory;

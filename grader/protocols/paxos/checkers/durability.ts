@@ -2,37 +2,31 @@ import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';
 import { ballotText, isBelow } from '../ballots.ts';
-import type { AcceptorState } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-
-type Disk = Readonly<Pick<AcceptorState, 'promised' | 'acceptedN' | 'acceptedV'>>;
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { PaxosTypes, AcceptorDisk } from '../trace-types.ts';
 
 /** Checks that an acceptor persists a promise or an acceptance before it sends the reply. */
-export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
+export const paxosDurability = defineChecker<PaxosTypes, Readonly<Record<NodeId, AcceptorDisk>>>({
   id: 'DUR',
   name: 'An acceptor persists a promise or an accepted value before it replies',
   source: 'Paxos Made Simple §2.5',
-  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
-  ofEffects: true,
-  start: {},
-  step(disks, event) {
-    if (event.kind === 'begin') return event.disks as unknown as Readonly<Record<NodeId, Disk>>;
-    if (event.kind === 'written') return { ...disks, [event.node]: event.disk as unknown as Disk };
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave' || event.departure.kind !== 'reply') return disks;
-    const disk = disks[event.node];
-    const { reply, request, to } = event.departure;
+  initial: {},
+  onBegin: (_disks, { disks }) => disks,
+  onWritten: (disks, { node, disk }) => ({ ...disks, [node]: disk }),
+  onReply(disks, { to, request, reply }, node) {
+    const disk = disks[node];
     if (disk === undefined || !isRecord(reply)) return disks;
-    return checkPersisted(event.node, to, request as Prepare | Accept, reply['type'], disk) ?? disks;
+    return checkPersisted(node, to, request, reply['type'], disk) ?? disks;
   },
-};
+});
 
 function checkPersisted(
   node: NodeId,
   to: NodeId,
   request: Prepare | Accept,
   replyType: unknown,
-  disk: Disk,
+  disk: AcceptorDisk,
 ): Broken | undefined {
   const { n } = request;
   if (request.type === 'prepare' && replyType === 'promise') {

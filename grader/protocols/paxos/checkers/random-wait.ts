@@ -1,11 +1,13 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
   /** The proposers that have received a nack. */
-  readonly refused: readonly NodeId[];
-  /** The time of each refused proposer's next prepare. */
+  readonly rejected: readonly NodeId[];
+  /** The time of each rejected proposer's next prepare. */
   readonly retriedAt: Readonly<Record<NodeId, Milliseconds>>;
 }
 
@@ -13,29 +15,27 @@ interface CheckerState {
 const EQUAL_WAITS_MAX = 20;
 
 /**
- * Checks that refused proposers don't all retry at the same moment. It can only fail if over `EQUAL_WAITS_MAX` of them
+ * Checks that rejected proposers don't all retry at the same moment. It can only fail if over `EQUAL_WAITS_MAX` of them
  * start together and all delays are constant.
  */
-export const randomWait: Checker<CheckerState> = {
+export const randomWait = defineChecker<PaxosTypes, CheckerState>({
   id: 'RANDOM-WAIT',
   name: 'A rejected proposer waits for a random time before it retries',
   source: 'Paxos Made Simple §2.4',
-  hears: ['step', 'leave'],
-  start: { refused: [], retriedAt: {} },
-  step(memory, event) {
-    if (event.kind === 'step' && event.event.kind === 'reply' && isNack(event.event.reply))
-      return { ...memory, refused: [...new Set(memory.refused).add(event.node)] };
-    if (event.kind !== 'leave' || event.departure.kind !== 'send') return memory;
-    return event.departure.message.type === 'prepare' ? recordPrepare(memory, event.node, event.at) : memory;
-  },
-};
+  initial: { rejected: [], retriedAt: {} },
+  onStep: (memory, { node, event }) =>
+    event.kind === 'reply' && isNack(event.reply)
+      ? { ...memory, rejected: [...new Set(memory.rejected).add(node)] }
+      : memory,
+  onSend: (memory, { message }, node, at) => (message.type === 'prepare' ? recordPrepare(memory, node, at) : memory),
+});
 
 function isNack(reply: unknown): boolean {
   return isRecord(reply) && reply['type'] === 'nack';
 }
 
 function recordPrepare(memory: CheckerState, node: NodeId, at: Milliseconds): CheckerState | Broken {
-  if (!memory.refused.includes(node) || node in memory.retriedAt) return memory;
+  if (!memory.rejected.includes(node) || node in memory.retriedAt) return memory;
   const retriedAt = { ...memory.retriedAt, [node]: at };
   const times = Object.values(retriedAt);
   if (times.length <= EQUAL_WAITS_MAX || times.some((time) => time !== at)) return { ...memory, retriedAt };

@@ -5,7 +5,9 @@ import type { Accept, Prepare } from '../messages.ts';
 import { ballotText, orderOf } from '../ballots.ts';
 import type { Ballot } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { PaxosTypes } from '../trace-types.ts';
 
 /** The vote reported in a promise; null if the acceptor had accepted nothing. */
 type ReportedVote = { readonly n: Ballot; readonly v: Plain } | null;
@@ -24,24 +26,16 @@ interface CheckerState {
  * Checks P2c: for each proposal, some majority of promises either reports no vote, or has the proposed value as its
  * highest-ballot vote. Only a ballot's first proposal is checked; ONE-VALUE covers the rest.
  */
-export const safeProposals: Checker<CheckerState> = {
+export const safeProposals = defineChecker<PaxosTypes, CheckerState>({
   id: 'P2C',
   name: 'A proposal needs promises from a majority, and a value that those promises allow',
   source: 'Paxos Made Simple §2.2 (P2c)',
-  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
-  ofEffects: true,
-  start: { servers: 0, promises: [] },
-  step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, servers: Object.keys(event.disks).length };
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave') return memory;
-    const { node, departure } = event;
-    if (departure.kind === 'send' && departure.message.type === 'accept')
-      return checkProposal(memory, node, departure.message as Accept);
-    if (departure.kind !== 'reply' || isClient(node) || departure.request.type !== 'prepare') return memory;
-    return recordPromise(memory, node, departure.request as Prepare, departure.reply);
-  },
-};
+  initial: { servers: 0, promises: [] },
+  onBegin: (memory, { disks }) => ({ ...memory, servers: Object.keys(disks).length }),
+  onSend: (memory, { message }, node) => (message.type === 'accept' ? checkProposal(memory, node, message) : memory),
+  onReply: (memory, { request, reply }, node) =>
+    request.type === 'prepare' && !isClient(node) ? recordPromise(memory, node, request, reply) : memory,
+});
 
 function recordPromise(memory: CheckerState, node: NodeId, { n }: Prepare, reply: unknown): CheckerState {
   if (!isRecord(reply) || reply['type'] !== 'promise') return memory;

@@ -3,7 +3,9 @@ import { digestText, formatSlot } from '../accessors.ts';
 import { isEvidence, type Evidence } from '../evidence.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { simulatedSigner } from '../../../harness/signing/simulated.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { PbftTypes } from '../trace-types.ts';
 
 /** The faulty nodes. */
 type CheckerState = readonly NodeId[];
@@ -16,17 +18,14 @@ const { verify } = simulatedSigner('nobody');
  * from one signer. Valid evidence against a correct node means that it equivocated, which the `NO-EQUIV` checker
  * detects.
  */
-export const accuracy: Checker<CheckerState> = {
+export const accuracy = defineChecker<PbftTypes, CheckerState>({
   id: 'ACCURACY',
   name: 'A replica is accused only if it equivocated, with evidence that any replica can verify',
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
-  start: [],
-  step(faulty, event) {
-    if (event.kind === 'begin') return Object.keys(event.adversaries ?? {});
-    if (event.kind !== 'step' || faulty.includes(event.node) || event.after['reported'] === event.before['reported'])
-      return faulty;
-    const { node } = event;
-    const reported = event.after['reported'];
+  initial: [],
+  onBegin: (_faulty, { adversaries }) => Object.keys(adversaries ?? {}),
+  onStep(faulty, { node, before, after: { reported } }) {
+    if (faulty.includes(node) || reported === before['reported']) return faulty;
     if (!Array.isArray(reported))
       return createViolation(node, 'reports a value that is not a list of evidence', typeof reported);
     for (const evidence of reported as readonly unknown[]) {
@@ -50,7 +49,7 @@ export const accuracy: Checker<CheckerState> = {
     }
     return faulty;
   },
-};
+});
 
 function createViolation(node: NodeId, summary: string, got: string, ...others: readonly NodeId[]): Broken {
   return new Broken({

@@ -1,46 +1,44 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import type { Command } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import {
   emptyHistory,
   matchesOutcome,
   isSuperseded,
   isComplete,
-  recordCommitted,
   outcomeText,
   type CommittedHistory,
+  recordSnapshots,
+  recordCommits,
+  recordApplied,
 } from './committed-history.ts';
-import { isEffectEvent } from './raft-events.ts';
+import type { ApplyTypes } from './apply-state.ts';
 
 /**
  * Checks that an ok reply is sent only for a committed command, and carries the result that the command has in the
  * committed log. If the command occurs several times, any of its results is allowed. Replies are not checked once a
  * later request of the same client has been executed.
  */
-export const clientReplyChecker: Checker<CommittedHistory> = {
+export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
   id: 'ANSWER',
   name: 'A client gets the result of its own command, and only after that command is committed',
   source: 'Raft §5.3, §8',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['begin', 'step', 'leave'],
-  start: emptyHistory,
-  step(history, event) {
-    const updated = recordCommitted(history, event);
-    if (!isEffectEvent(event, 'answer')) return updated;
-    const {
-      node,
-      departure: { request, reply },
-    } = event;
+  initial: emptyHistory,
+  onBegin: recordSnapshots,
+  onStep: recordCommits,
+  onApply: recordApplied,
+  onClientReply(history, { request, reply }, node) {
     const command = (request as { readonly command?: Command } | null | undefined)?.command;
-    if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return updated;
+    if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return history;
     // A missing match is no violation if the history has gaps, because a snapshot may contain the command.
-    const executions = updated.executed.filter((executed) => isEqual(executed.command, command));
+    const executions = history.executed.filter((executed) => isEqual(executed.command, command));
     if (
       executions.some(({ outcome }) => matchesOutcome(reply, outcome)) ||
-      isSuperseded(updated, command) ||
-      !isComplete(updated)
+      isSuperseded(history, command) ||
+      !isComplete(history)
     )
-      return updated;
+      return history;
     const [first] = executions;
     if (!first) {
       return new Broken({
@@ -57,4 +55,4 @@ export const clientReplyChecker: Checker<CommittedHistory> = {
       nodes: [node],
     });
   },
-};
+});

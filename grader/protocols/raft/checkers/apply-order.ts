@@ -1,9 +1,10 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { InstallSnapshot } from '../messages.ts';
 import type { Index } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
-import { asAppliedStep, snapshotThrough, type ApplyState, type AppliedStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import type { StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { type ApplyTypes, type ApplyState, snapshotThrough } from './apply-state.ts';
 
 /** A server's progress in applying entries since its last restart. */
 interface ApplyProgress {
@@ -25,37 +26,25 @@ type ProgressByNode = Readonly<Record<NodeId, ApplyProgress>>;
  * Checks that between restarts, a server applies entries in order, once, without gaps and never beyond commitIndex, and
  * that lastApplied neither decreases nor runs ahead. State Machine Safety checks the entries' contents.
  */
-export const applyOrder: Checker<ProgressByNode> = {
+export const applyOrder = defineChecker<ApplyTypes, ProgressByNode>({
   id: 'APPLY-ORDER',
   name: 'Committed entries are applied in order, each once',
   source: 'Raft §5.3, Fig. 2 (all servers)',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['begin', 'restart', 'crash', 'written', 'step', 'leave'],
-  start: {},
-  step(byNode, event) {
-    switch (event.kind) {
-      case 'begin':
-        return Object.fromEntries(Object.entries(event.states).map(([node, state]) => [node, initialProgress(state)]));
-      case 'restart':
-        return { ...byNode, [event.node]: initialProgress(event.state) };
-      case 'crash': {
-        const { [event.node]: _crashed, ...others } = byNode;
-        return others;
-      }
-      case 'written':
-        return updateProgress(byNode, event.node, { isWriting: false });
-      case 'step':
-        return onStep(byNode, event);
-      case 'leave':
-        return onEffect(byNode, event);
-      default:
-        return byNode;
-    }
+  initial: {},
+  onBegin: (_byNode, { states }) =>
+    Object.fromEntries(Object.entries(states).map(([node, state]) => [node, initialProgress(state)])),
+  onRestart: (byNode, { node, state }) => ({ ...byNode, [node]: initialProgress(state) }),
+  onCrash(byNode, { node }) {
+    const { [node]: _crashed, ...others } = byNode;
+    return others;
   },
-};
+  onPersist: (byNode, _effect, node) => updateProgress(byNode, node, { isWriting: true }),
+  onWritten: (byNode, { node }) => updateProgress(byNode, node, { isWriting: false }),
+  onStep,
+  onApply,
+});
 
-function initialProgress(state: unknown): ApplyProgress {
-  const { lastApplied, commitIndex = Infinity } = state as ApplyState;
+function initialProgress({ lastApplied, commitIndex = Infinity }: ApplyState): ApplyProgress {
   return { applied: lastApplied, restored: [], commitIndex, isWriting: false };
 }
 
@@ -64,8 +53,7 @@ function updateProgress(byNode: ProgressByNode, node: NodeId, change: Partial<Ap
   return progress ? { ...byNode, [node]: { ...progress, ...change } } : byNode;
 }
 
-function onStep(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'step' }>): ProgressByNode | Broken {
-  const step = asAppliedStep(event) as AppliedStep;
+function onStep(byNode: ProgressByNode, step: StepEvent<ApplyTypes>): ProgressByNode | Broken {
   const { node, before, after } = step;
   const progress = byNode[node];
   if (!progress) return byNode;
@@ -89,7 +77,7 @@ function onStep(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'step
   }
   const commitIndex = after.commitIndex ?? Infinity;
   if (after.lastApplied === before.lastApplied && commitIndex === progress.commitIndex) return byNode;
-  const restored = snapshotsReached(step, event).filter(
+  const restored = snapshotsReached(step).filter(
     (index) => index > progress.applied && !progress.restored.includes(index),
   );
   return updateProgress(byNode, node, {
@@ -102,10 +90,7 @@ function onStep(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'step
  * Returns the last indices of the snapshots that lastApplied reached or passed in this step. The trace does not
  * distinguish restoring a snapshot from taking one.
  */
-function snapshotsReached(
-  { before, after }: AppliedStep,
-  { event }: Extract<TraceEvent, { kind: 'step' }>,
-): readonly Index[] {
+function snapshotsReached({ event, before, after }: StepEvent<ApplyTypes>): readonly Index[] {
   const received =
     event.kind === 'message' && event.message.type === 'InstallSnapshot'
       ? (event.message as InstallSnapshot).lastIncludedIndex
@@ -116,12 +101,9 @@ function snapshotsReached(
   return [...new Set(passed)].sort((a, b) => a - b);
 }
 
-function onEffect(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'leave' }>): ProgressByNode | Broken {
-  if (event.departure.kind === 'persist') return updateProgress(byNode, event.node, { isWriting: true });
-  const { node } = event;
+function onApply(byNode: ProgressByNode, { index }: ApplyEffect<ApplyTypes>, node: NodeId): ProgressByNode | Broken {
   const progress = byNode[node];
-  if (!progress || event.departure.kind !== 'apply') return byNode;
-  const { index } = event.departure;
+  if (!progress) return byNode;
   if (index > progress.commitIndex) {
     return new Broken({
       summary: `${node} applied entry ${index}, which is above its commitIndex`,

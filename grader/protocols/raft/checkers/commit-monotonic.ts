@@ -1,22 +1,20 @@
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that commitIndex never decreases, except on restart. */
-export const commitMonotonic: Checker<null> = {
+export const commitMonotonic = defineChecker<RaftTypes, null>({
   id: 'COMMIT-MONO',
   name: 'commitIndex increases monotonically',
   source: 'Raft Fig. 2 (volatile state)',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: null,
-  step(noState, event) {
-    const step = asRaftStep(event);
-    if (!step || step.after.commitIndex >= step.before.commitIndex) return noState;
+  initial: null,
+  onStep(noState, { node, before, after }) {
+    if (after.commitIndex >= before.commitIndex) return noState;
     return new Broken({
-      summary: `${step.node} lowered its commitIndex`,
-      got: `commitIndex ${step.before.commitIndex} → ${step.after.commitIndex}`,
-      expected: `${step.before.commitIndex} or more`,
-      nodes: [step.node],
+      summary: `${node} lowered its commitIndex`,
+      got: `commitIndex ${before.commitIndex} → ${after.commitIndex}`,
+      expected: `${before.commitIndex} or more`,
+      nodes: [node],
     });
   },
-};
+});

@@ -1,10 +1,11 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import type { ApplyResult } from '../parts.ts';
-import { snapshotIndexOf, entryOf, type RaftCopy } from '../accessors.ts';
+import { entryOf } from '../accessors.ts';
 import type { Command, Index, LogEntry } from '../state.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
-import { isEffectEvent, asRaftStep } from './raft-events.ts';
+import type { BeginEvent, StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
+import { type ApplyTypes, snapshotThrough } from './apply-state.ts';
 
 /** A command's expected result. Error messages are not compared, and `any` means that the result is unspecified. */
 export type ExpectedOutcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';
@@ -46,19 +47,18 @@ export function isComplete({ executed, ahead, hiddenThrough }: CommittedHistory)
   return ahead.size === 0 && executed.length >= hiddenThrough;
 }
 
-/**
- * Adds the entries that an event commits or applies. The first entry seen at an index wins; State Machine Safety
- * reports conflicts.
- */
-export function recordCommitted(history: CommittedHistory, event: TraceEvent): CommittedHistory {
-  if (event.kind === 'begin') {
-    const covered = Object.values(event.states).map((state) => snapshotIndexOf(state as unknown as RaftCopy));
-    return { ...history, hiddenThrough: Math.max(history.hiddenThrough, ...covered) };
-  }
-  // `departure` holds the effect that the node emitted.
-  if (isEffectEvent(event, 'apply')) return withEntry(history, event.departure.index, toEntry(event.departure.entry));
-  const step = asRaftStep(event);
-  if (!step || step.after.commitIndex <= step.before.commitIndex) return history;
+/** Records how much of the log the initial snapshots hide. */
+export function recordSnapshots(history: CommittedHistory, { states }: BeginEvent<ApplyTypes>): CommittedHistory {
+  return { ...history, hiddenThrough: Math.max(history.hiddenThrough, ...Object.values(states).map(snapshotThrough)) };
+}
+
+export function recordApplied(history: CommittedHistory, { index, entry }: ApplyEffect<ApplyTypes>): CommittedHistory {
+  return withEntry(history, index, toEntry(entry));
+}
+
+/** Adds the entries that a Raft step commits. Multi-Paxos entries are recorded only when they are applied. */
+export function recordCommits(history: CommittedHistory, step: StepEvent<ApplyTypes>): CommittedHistory {
+  if (!isRaftStep(step) || step.after.commitIndex <= step.before.commitIndex) return history;
   let next = history;
   for (let index = step.before.commitIndex + 1; index <= step.after.commitIndex; index++) {
     // The step that commits an entry may also compact it into a snapshot.
@@ -67,12 +67,17 @@ export function recordCommitted(history: CommittedHistory, event: TraceEvent): C
   return next;
 }
 
+function isRaftStep(step: StepEvent<ApplyTypes>): step is StepEvent<RaftTypes> {
+  return !('accepted' in step.after);
+}
+
 /** Normalizes an apply effect's payload: Raft reports log entries, Multi-Paxos bare commands. */
 function toEntry(applied: unknown): Pick<LogEntry, 'command'> | undefined {
   if (!isRecord(applied)) return undefined;
-  return (isRecord(applied['command']) ? applied : { command: applied }) as unknown as Pick<LogEntry, 'command'>;
+  return { command: (isRecord(applied['command']) ? applied['command'] : applied) as Command };
 }
 
+/** The first entry seen at an index wins; State Machine Safety reports conflicts. */
 function withEntry(
   history: CommittedHistory,
   index: Index,
@@ -132,42 +137,26 @@ function applyToStore(
   command: Command,
 ): { readonly outcome: ExpectedOutcome; readonly contents: Contents } {
   const done = { ok: true, value: null } as const;
-  switch ((command as Partial<Command>).op) {
+  switch (command.op) {
     case 'put':
-      return {
-        outcome: done,
-        contents: copyAndUpdate(contents, command, (next, { key, value }) => next.set(key, value)),
-      };
-    case 'delete':
-      return { outcome: done, contents: copyAndUpdate(contents, command, (next, { key }) => next.delete(key)) };
+      return { outcome: done, contents: new Map(contents).set(command.key, command.value) };
+    case 'delete': {
+      const remaining = new Map(contents);
+      remaining.delete(command.key);
+      return { outcome: done, contents: remaining };
+    }
     case 'get':
-      return { outcome: { ok: true, value: contents.get((command as CommandFields).key) ?? null }, contents };
+      return { outcome: { ok: true, value: contents.get(command.key) ?? null }, contents };
     case 'cas': {
-      const { key, expected } = command as CommandFields;
+      const { key, expected, value } = command;
       if (!contents.has(key) || !isEqual(contents.get(key), expected)) return { outcome: { ok: false }, contents };
-      return { outcome: done, contents: copyAndUpdate(contents, command, (next, { value }) => next.set(key, value)) };
+      return { outcome: done, contents: new Map(contents).set(key, value) };
     }
     case 'noop':
       return { outcome: done, contents };
     default:
       return { outcome: { ok: false }, contents };
   }
-}
-
-interface CommandFields {
-  readonly key: string;
-  readonly value: Plain;
-  readonly expected: Plain;
-}
-
-function copyAndUpdate(
-  contents: Contents,
-  command: Command,
-  change: (next: Map<string, Plain>, command: CommandFields) => unknown,
-): Contents {
-  const next = new Map(contents);
-  change(next, command as unknown as CommandFields);
-  return next;
 }
 
 /** Whether `result` matches the expected outcome. A missing value counts as null. */

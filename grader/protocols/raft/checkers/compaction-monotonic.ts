@@ -1,18 +1,15 @@
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { offsetOf } from '../accessors.ts';
-import { asRaftStep } from './raft-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that no step decreases lastDiscardedIndex. */
-export const compactionMonotonic: Checker<null> = {
+export const compactionMonotonic = defineChecker<RaftTypes, null>({
   id: 'CUT-MONO',
   name: 'lastDiscardedIndex never decreases',
   source: 'Raft §7, Fig. 12',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: null,
-  step(noState, event) {
-    const step = asRaftStep(event);
-    if (!step) return noState;
+  initial: null,
+  onStep(noState, step) {
     const [before, after] = [offsetOf(step.before), offsetOf(step.after)];
     if (after >= before) return noState;
     return new Broken({
@@ -22,4 +19,4 @@ export const compactionMonotonic: Checker<null> = {
       nodes: [step.node],
     });
   },
-};
+});

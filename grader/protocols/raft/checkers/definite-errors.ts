@@ -1,9 +1,10 @@
 import { isDenial, isKvRequest, requestIdOf, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { ApplyResult } from '../parts.ts';
-import type { Index, LogEntry } from '../state.ts';
-import { isEffectEvent } from './raft-events.ts';
+import type { Index } from '../state.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** The status of a client's write or cas across all its attempts. */
 interface RequestStatus {
@@ -21,38 +22,29 @@ type StatusByRequest = Readonly<Record<string, RequestStatus>>;
  * The trace does not show which attempt was executed, so attempts are only counted. The linearizability check misses
  * this bug if the client retries after every error.
  */
-export const definiteErrors: Checker<StatusByRequest> = {
+export const definiteErrors = defineChecker<RaftTypes, StatusByRequest>({
   id: 'DEFINITE',
   name: 'A request that gets a definite error never takes effect',
   source: 'Raft §8; Maelstrom, protocol.md',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['step', 'leave'],
-  start: {},
-  step(statuses, event) {
-    if (event.kind === 'step') {
-      const { event: input } = event;
-      return input.kind === 'message' && isAttempt(input.from, input.message)
-        ? withAttempt(statuses, requestIdOf(input.message))
-        : statuses;
-    }
-    if (isEffectEvent(event, 'reply')) {
-      const { to, request, reply } = event.departure;
-      const error = reply as KvReply | null;
-      if (!isAttempt(to, request) || error?.type !== 'error' || !isDenial(error.code)) return statuses;
-      return updateAndCheck(statuses, requestIdOf(request), ({ open }) => ({
-        open: open - 1,
-        denied: { node: event.node, client: to, code: error.code },
-      }));
-    }
-    if (!isEffectEvent(event, 'apply')) return statuses;
-    const { index, entry, result } = event.departure;
-    if ((result as ApplyResult | undefined)?.ok !== true) return statuses;
-    const id = requestIdOf((entry as LogEntry).command);
-    return statuses[id]?.executed
-      ? statuses
-      : updateAndCheck(statuses, id, () => ({ executed: { node: event.node, index } }));
+  initial: {},
+  onStep: (statuses, { event }) =>
+    event.kind === 'message' && isAttempt(event.from, event.message)
+      ? withAttempt(statuses, requestIdOf(event.message))
+      : statuses,
+  onReply(statuses, { to, request, reply }, node) {
+    const error = reply as KvReply | null;
+    if (!isAttempt(to, request) || error?.type !== 'error' || !isDenial(error.code)) return statuses;
+    return updateAndCheck(statuses, requestIdOf(request), ({ open }) => ({
+      open: open - 1,
+      denied: { node, client: to, code: error.code },
+    }));
   },
-};
+  onApply(statuses, { index, entry, result }, node) {
+    if ((result as ApplyResult | undefined)?.ok !== true) return statuses;
+    const id = requestIdOf(entry.command);
+    return statuses[id]?.executed ? statuses : updateAndCheck(statuses, id, () => ({ executed: { node, index } }));
+  },
+});
 
 /** Whether the message is a write or cas sent directly by a client, as opposed to forwarded by a server. */
 function isAttempt(sender: NodeId, message: Message): message is KvRequest {

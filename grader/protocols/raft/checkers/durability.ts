@@ -1,4 +1,4 @@
-import type { Message, NodeId } from '../../../harness/node/node.ts';
+import type { NodeId } from '../../../harness/node/node.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -8,40 +8,32 @@ import type {
   RequestVoteReply,
 } from '../messages.ts';
 import { snapshotIndexOf, lastIndexOf, termOf, type RaftDisk } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { diskChanges, isEffectEvent } from './raft-events.ts';
-
-type Disks = Readonly<Record<NodeId, RaftDisk>>;
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
+import { type Disks, diskTracking } from './disks.ts';
 
 /** Checks that a server persists a vote, appended entries or an installed snapshot before it sends the reply. */
-export const durability: Checker<Disks> = {
+export const durability = defineChecker<RaftTypes, Disks>({
   id: 'DUR',
   name: 'Persistent state is on disk before a reply is sent',
   source: 'Raft §5.1, Fig. 2 (persistent state)',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['begin', 'written', 'leave'],
-  start: {},
-  step(disks, event) {
-    const changes = diskChanges(event);
-    if (changes.length > 0) return { ...disks, ...Object.fromEntries(changes) };
-    if (!isEffectEvent(event, 'reply')) return disks;
-    const {
-      node,
-      departure: { to, request, reply },
-    } = event;
+  allowsStateMerging: false,
+  ...diskTracking,
+  onReply(disks, { to, request, reply }, node) {
     const disk = disks[node];
     return (disk && checkReplyPersisted(node, to, request, reply, disk)) ?? disks;
   },
-};
+});
 
 function checkReplyPersisted(
   node: NodeId,
   to: NodeId,
-  request: Message,
+  request: RaftTypes['message'],
   reply: unknown,
   disk: RaftDisk,
 ): Broken | undefined {
-  if (isRequestVote(request)) {
+  if (request.type === 'RequestVote') {
     if (request.preVote || !(reply as RequestVoteReply).voteGranted) return undefined;
     if (disk.currentTerm === request.term && disk.votedFor === request.candidateId) return undefined;
     // A newer term on disk supersedes this vote.
@@ -53,9 +45,10 @@ function checkReplyPersisted(
       `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
     );
   }
-  if (isAppendEntries(request) && (reply as AppendEntriesReply).success)
+  if (request.type === 'AppendEntries' && (reply as AppendEntriesReply).success)
     return checkEntriesPersisted(node, to, request, disk);
-  if (isInstallSnapshot(request)) return checkSnapshotPersisted(node, to, request, reply as InstallSnapshotReply, disk);
+  if (request.type === 'InstallSnapshot')
+    return checkSnapshotPersisted(node, to, request, reply as InstallSnapshotReply, disk);
   return undefined;
 }
 
@@ -108,16 +101,4 @@ function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: st
     expected: `ctx.persist() before the reply`,
     nodes: [node, to],
   });
-}
-
-function isRequestVote(message: Message): message is RequestVote {
-  return message.type === 'RequestVote';
-}
-
-function isInstallSnapshot(message: Message): message is InstallSnapshot {
-  return message.type === 'InstallSnapshot';
-}
-
-function isAppendEntries(message: Message): message is AppendEntries {
-  return message.type === 'AppendEntries';
 }

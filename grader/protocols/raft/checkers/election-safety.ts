@@ -1,27 +1,25 @@
 import type { Term } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that at most one leader is elected per term. */
-export const electionSafety: Checker<Readonly<Record<Term, string>>> = {
+export const electionSafety = defineChecker<RaftTypes, Readonly<Record<Term, string>>>({
   id: 'ES',
   name: 'Election Safety',
   source: 'Raft §5.2, Fig. 3',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: {},
-  step(leaders, event) {
-    const step = asRaftStep(event);
-    if (!step || step.after.role !== 'leader') return leaders;
-    const term = step.after.currentTerm;
+  initial: {},
+  onStep(leaders, { node, after }) {
+    if (after.role !== 'leader') return leaders;
+    const term = after.currentTerm;
     const other = leaders[term];
-    if (other === step.node) return leaders;
-    if (other === undefined) return { ...leaders, [term]: step.node };
+    if (other === node) return leaders;
+    if (other === undefined) return { ...leaders, [term]: node };
     return new Broken({
-      summary: `${other} and ${step.node} are both leaders in term ${term}`,
+      summary: `${other} and ${node} are both leaders in term ${term}`,
       expected: `one leader in term ${term}`,
-      got: `${other} and ${step.node}`,
-      nodes: [other, step.node],
+      got: `${other} and ${node}`,
+      nodes: [other, node],
     });
   },
-};
+});

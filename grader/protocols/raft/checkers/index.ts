@@ -28,6 +28,7 @@ import { stateMachineSafety } from './state-machine-safety.ts';
 import { termDurability } from './term-durability.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
+import type { BeginEvent } from '../../../harness/trace/typed-events.ts';
 
 /**
  * Raft's invariants, keyed by the names that scenarios use. If one step violates several, the first is reported, so
@@ -65,12 +66,15 @@ const invariants = {
 const clientCheckers = { DEFINITE: definiteErrors, LIN: linearizability() };
 
 /** All Raft checkers. The server invariants are wrapped to ignore client nodes. */
-export const raftCheckers = {
-  ...Object.fromEntries(Object.entries(invariants).map(([id, checker]) => [id, ignoreClients(checker as Checker)])),
+export const raftCheckers: Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>> = {
+  ...(Object.fromEntries(Object.entries(invariants).map(([id, checker]) => [id, ignoreClients(checker)])) as Record<
+    keyof typeof invariants,
+    Checker
+  >),
   ...clientCheckers,
-} as unknown as Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>>;
+};
 
-function ignoreClients<CheckerState>(checker: Checker<CheckerState>): Checker<CheckerState> {
+function ignoreClients(checker: Checker): Checker {
   return {
     ...checker,
     step: (memory, event) =>
@@ -84,6 +88,6 @@ function isClientEvent(event: TraceEvent): boolean {
   return node !== undefined && isClient(node);
 }
 
-function withoutClientStates(begin: Extract<TraceEvent, { kind: 'begin' }>): TraceEvent {
+function withoutClientStates(begin: BeginEvent): TraceEvent {
   return { ...begin, states: Object.fromEntries(Object.entries(begin.states).filter(([id]) => !isClient(id))) };
 }

@@ -1,19 +1,16 @@
 import { firstDifference, lastIndexOf } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** A leader never overwrites or deletes entries in its log; it only appends new entries. */
-export const leaderAppendOnly: Checker<null> = {
+export const leaderAppendOnly = defineChecker<RaftTypes, null>({
   id: 'LAO',
   name: 'Leader Append-Only',
   source: 'Raft §5.3, Fig. 3',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: null,
-  step(noState, event) {
-    const step = asRaftStep(event);
-    if (!step?.changed.includes('log')) return noState;
-    const { node, before, after } = step;
+  initial: null,
+  onStep(noState, { node, before, after, changed }) {
+    if (!changed.includes('log')) return noState;
     if (before.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm) return noState;
     const index = firstDifference(before, after);
     if (index > lastIndexOf(before)) return noState;
@@ -24,4 +21,4 @@ export const leaderAppendOnly: Checker<null> = {
       nodes: [node],
     });
   },
-};
+});

@@ -1,7 +1,9 @@
 import { entryOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep, type RaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import type { StepEvent } from '../../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 interface CommittedEntry {
   readonly index: Index;
@@ -25,22 +27,19 @@ interface CheckerState {
 }
 
 /** If an entry is committed in a given term, it is present in the logs of the leaders of all higher terms. */
-export const leaderCompleteness: Checker<CheckerState> = {
+export const leaderCompleteness = defineChecker<RaftTypes, CheckerState>({
   id: 'LC',
   name: 'Leader Completeness',
   source: 'Raft §5.4, Fig. 3',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: { committed: [], elected: [] },
-  step(memory, event) {
-    const step = asRaftStep(event);
-    if (!step || step.after.role !== 'leader') return memory;
+  initial: { committed: [], elected: [] },
+  onStep(memory, step) {
+    if (step.after.role !== 'leader') return memory;
     const withLeader = recordElection(memory, step);
     return withLeader instanceof Broken ? withLeader : recordCommits(withLeader, step);
   },
-};
+});
 
-function recordElection(memory: CheckerState, { node, before, after }: RaftStep): CheckerState | Broken {
+function recordElection(memory: CheckerState, { node, before, after }: StepEvent<RaftTypes>): CheckerState | Broken {
   if (before.role === 'leader' && before.currentTerm === after.currentTerm) return memory;
   const elected: ElectedLeader = {
     term: after.currentTerm,
@@ -53,7 +52,7 @@ function recordElection(memory: CheckerState, { node, before, after }: RaftStep)
 }
 
 /** Records the entries that a leader commits in this step, and checks them against known leaders of later terms. */
-function recordCommits(memory: CheckerState, { node, before, after }: RaftStep): CheckerState | Broken {
+function recordCommits(memory: CheckerState, { node, before, after }: StepEvent<RaftTypes>): CheckerState | Broken {
   // This includes entries committed in the step that elects the leader.
   const committed: CommittedEntry[] = [];
   for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {

@@ -1,68 +1,64 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, type RaftCopy } from '../accessors.ts';
+import type { NodeEvent } from '../../../harness/node/node.ts';
+import { entryOf, firstDifference, lastIndexOf } from '../accessors.ts';
 import type { Command, Index, LogEntry, Term } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
-import { asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 interface CheckerState {
   /** The commands from the initial logs and from clients, as sorted, distinct canonical texts. */
-  readonly asked: readonly string[];
+  readonly requested: readonly string[];
   /** For each term, the index of its leader's no-op. */
-  readonly own: Readonly<Record<Term, Index>>;
+  readonly noOpIndexByTerm: Readonly<Record<Term, Index>>;
 }
 
 /**
  * Checks that only a leader appends entries that no client requested: at most one per term, in its current term, and it
  * must be a no-op that opens no session.
  */
-export const leaderNoOp: Checker<CheckerState> = {
+export const leaderNoOp = defineChecker<RaftTypes, CheckerState>({
   id: 'NO-OP',
   name: 'A new leader appends exactly one no-op',
   source: 'Raft §5.4.2, §8',
-  // The kinds of trace event passed to `step`.
-  hears: ['begin', 'step'],
-  start: { asked: [], own: {} },
-  step(memory, event) {
-    if (event.kind === 'begin')
-      return recordCommands(
-        memory,
-        Object.values(event.states).flatMap((state) =>
-          (state as unknown as RaftCopy).log.map(({ command }) => command),
-        ),
-      );
-    const step = asRaftStep(event);
-    if (!step) return memory;
+  initial: { requested: [], noOpIndexByTerm: {} },
+  onBegin: (memory, { states }) =>
+    recordCommands(
+      memory,
+      Object.values(states).flatMap(({ log }) => log.map(({ command }) => command)),
+    ),
+  onStep(memory, { node, event, before, after, changed }) {
     let next = recordCommands(memory, commandsOf(event));
-    const { node, before, after, changed } = step;
     if (!changed.includes('log')) return next;
     for (let index = firstDifference(before, after); index <= lastIndexOf(after); index++) {
       const entry = entryOf(after, index);
-      if (!entry || next.asked.includes(canonicalText(entry.command))) continue;
+      if (!entry || next.requested.includes(canonicalText(entry.command))) continue;
       // A follower may receive the leader's no-op through replication.
-      if (after.role !== 'leader' && next.own[entry.term] === index) continue;
+      if (after.role !== 'leader' && next.noOpIndexByTerm[entry.term] === index) continue;
       const problem =
-        after.role === 'leader' ? checkNoOp(entry, after.currentTerm, index, next.own) : nonLeaderProblem(entry, index);
+        after.role === 'leader'
+          ? checkNoOp(entry, after.currentTerm, index, next.noOpIndexByTerm)
+          : nonLeaderProblem(entry, index);
       if (problem)
         return new Broken({
           ...problem,
           summary: `${node}, ${after.role} in term ${after.currentTerm}, ${problem.summary}`,
           nodes: [node],
         });
-      next = { ...next, own: { ...next.own, [entry.term]: index } };
+      next = { ...next, noOpIndexByTerm: { ...next.noOpIndexByTerm, [entry.term]: index } };
     }
     return next;
   },
-};
+});
 
 function recordCommands(memory: CheckerState, commands: readonly unknown[]): CheckerState {
-  const texts = commands.map(canonicalText).filter((text) => !memory.asked.includes(text));
-  return texts.length === 0 ? memory : { ...memory, asked: [...new Set([...memory.asked, ...texts])].sort() };
+  const texts = commands.map(canonicalText).filter((text) => !memory.requested.includes(text));
+  return texts.length === 0 ? memory : { ...memory, requested: [...new Set([...memory.requested, ...texts])].sort() };
 }
 
-function commandsOf(event: TraceEvent): readonly unknown[] {
-  if (event.kind !== 'step' || event.event.kind !== 'client') return [];
-  const { command } = (event.event.message ?? {}) as { readonly command?: unknown };
+function commandsOf(event: NodeEvent): readonly unknown[] {
+  if (event.kind !== 'client') return [];
+  const { command } = (event.message ?? {}) as { readonly command?: unknown };
   return command === undefined ? [] : [command];
 }
 
@@ -84,7 +80,7 @@ function checkNoOp(
   { term, command }: LogEntry,
   currentTerm: Term,
   index: Index,
-  noOpIndexByTerm: CheckerState['own'],
+  noOpIndexByTerm: CheckerState['noOpIndexByTerm'],
 ): Problem | undefined {
   const { op, clientId, seq } = (command as Partial<Command> | undefined) ?? {};
   const got = `entry ${index} of term ${term}: ${canonicalText(command)}`;

@@ -1,7 +1,8 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep } from './raft-events.ts';
+import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 interface SeenEntry {
   readonly command: string;
@@ -23,33 +24,26 @@ type SeenEntries = Readonly<Record<string, SeenEntry>>;
  * A single server is not checked, and has the state null. It leads before its term is on disk, so after a crash it may
  * use that term again. So may the only member of a larger cluster, whose entries of that term are then forgotten.
  */
-export const logMatching: Checker<SeenEntries | null> = {
+export const logMatching = defineChecker<RaftTypes, SeenEntries | null>({
   id: 'LM',
   name: 'Log Matching',
   source: 'Raft §5.3, Fig. 3',
-  // The kinds of trace event passed to `step`.
-  hears: ['begin', 'step', 'crash'],
-  start: {},
-  step(seen, event) {
-    if (seen === null) return null;
-    if (event.kind === 'begin') {
-      if (Object.keys(event.states).length === 1) return null;
-      let updated: SeenEntries | Broken = seen;
-      for (const [node, state] of Object.entries(event.states)) {
-        const copy = state as unknown as RaftCopy;
-        updated = checkEntries(updated, node, copy, offsetOf(copy) + 1);
-        if (updated instanceof Broken) return updated;
-      }
-      return updated;
+  initial: {},
+  onBegin(seen, { states }) {
+    if (seen === null || Object.keys(states).length === 1) return null;
+    let updated: SeenEntries | Broken = seen;
+    for (const [node, state] of Object.entries(states)) {
+      updated = checkEntries(updated, node, state, offsetOf(state) + 1);
+      if (updated instanceof Broken) return updated;
     }
-    if (event.kind === 'crash') return withoutLostTerms(seen, event.node, (event.disk as RaftDisk).currentTerm);
-    const step = asRaftStep(event);
-    if (!step?.changed.includes('log')) return seen;
-    return checkEntries(seen, step.node, step.after, firstDifference(step.before, step.after));
+    return updated;
   },
-};
+  onCrash: (seen, { node, disk }) => seen && withoutLostTerms(seen, node, disk.currentTerm),
+  onStep: (seen, { node, before, after, changed }) =>
+    seen && changed.includes('log') ? checkEntries(seen, node, after, firstDifference(before, after)) : seen,
+});
 
-/** No message of a term leaves before the term is on disk, so no other node has these entries. */
+/** A node sends no message in a term before the term is on disk, so no other node has these entries. */
 function withoutLostTerms(seen: SeenEntries, crashed: string, termOnDisk: number): SeenEntries {
   const entries = Object.entries(seen);
   const kept = entries.filter(([, { node, unopposedTerm = 0 }]) => !(node === crashed && unopposedTerm > termOnDisk));

@@ -1,27 +1,20 @@
-import type { NodeId } from '../../../harness/node/node.ts';
 import { snapshotIndexOf, termOf, type RaftDisk } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { diskChanges, asRaftStep } from './raft-events.ts';
-
-type Disks = Readonly<Record<NodeId, RaftDisk>>;
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
+import { type Disks, diskTracking } from './disks.ts';
 
 /**
  * Checks that an entry is on a majority of disks when the leader commits it. A later leader cannot have overwritten
  * those copies, because it would have needed a vote from one of their servers.
  */
-export const commitMajority: Checker<Disks> = {
+export const commitMajority = defineChecker<RaftTypes, Disks>({
   id: 'MAJORITY',
   name: 'A committed entry is on the disks of a majority',
   source: 'Raft §5.3, §5.4.2, thesis §10.2.1',
-  // The kinds of trace event passed to `step`.
-  hears: ['begin', 'written', 'step'],
-  start: {},
-  step(disks, event) {
-    const changes = diskChanges(event);
-    if (changes.length > 0) return { ...disks, ...Object.fromEntries(changes) };
-    const step = asRaftStep(event);
-    if (step?.after.role !== 'leader' || step.after.commitIndex <= step.before.commitIndex) return disks;
-    const { node, after } = step;
+  ...diskTracking,
+  onStep(disks, { node, before, after }) {
+    if (after.role !== 'leader' || after.commitIndex <= before.commitIndex) return disks;
     const index = after.commitIndex;
     const term = termOf(after, index);
     const servers = Object.keys(disks);
@@ -34,7 +27,7 @@ export const commitMajority: Checker<Disks> = {
       nodes: [node],
     });
   },
-};
+});
 
 /** Whether the disk has the entry. Entries covered by a snapshot count, because they are committed. */
 function hasEntry(disk: RaftDisk | undefined, index: number, term: number | undefined): boolean {

@@ -1,18 +1,15 @@
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that a leader's matchIndex never decreases within its term. */
-export const matchMonotonic: Checker<null> = {
+export const matchMonotonic = defineChecker<RaftTypes, null>({
   id: 'MATCH-MONO',
   name: 'matchIndex increases monotonically',
   source: 'Raft Fig. 2 (matchIndex[])',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: null,
-  step(noState, event) {
-    const step = asRaftStep(event);
-    if (step?.after.role !== 'leader' || !step.changed.includes('matchIndex')) return noState;
-    const { node, before, after } = step;
+  initial: null,
+  onStep(noState, { node, before, after, changed }) {
+    if (after.role !== 'leader' || !changed.includes('matchIndex')) return noState;
     const isSameTerm = before.role === 'leader' && before.currentTerm === after.currentTerm;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
       const previous = isSameTerm ? (before.matchIndex[peer] ?? 0) : 0;
@@ -27,4 +24,4 @@ export const matchMonotonic: Checker<null> = {
     }
     return noState;
   },
-};
+});

@@ -1,8 +1,10 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { snapshotIndexOf, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { diskChanges, type RaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Each server's disk and current term, and each leader's log and matchIndex. */
 interface CheckerState {
@@ -17,38 +19,22 @@ type LeaderState = Pick<RaftCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' |
  * Checks that while a peer is in the leader's term, its disk matches the leader's log through matchIndex. A stale
  * leader may keep an old matchIndex after a newer leader has overwritten the peer's log.
  */
-export const matchSoundness: Checker<CheckerState> = {
+export const matchSoundness = defineChecker<RaftTypes, CheckerState>({
   id: 'MATCH-SOUND',
   name: 'matchIndex counts only entries that the follower has persisted',
   source: 'Raft §5.3, Fig. 2',
-  // The kinds of trace event passed to `step`.
-  hears: ['begin', 'written', 'crash', 'restart', 'step'],
-  start: { disks: {}, terms: {}, leaders: {} },
-  step(memory, event) {
-    switch (event.kind) {
-      case 'begin':
-        return { ...memory, disks: Object.fromEntries(diskChanges(event)) };
-      case 'written':
-        return onWrite(memory, event.node, event.disk as unknown as RaftDisk);
-      case 'crash':
-        return { ...memory, leaders: withoutLeader(memory.leaders, event.node) };
-      case 'restart':
-        return {
-          ...memory,
-          terms: withTerm(memory.terms, event.node, (event.state as unknown as RaftCopy).currentTerm),
-        };
-      case 'step':
-        return onStep(memory, event as unknown as RaftStep);
-      default:
-        return memory;
-    }
-  },
-};
+  initial: { disks: {}, terms: {}, leaders: {} },
+  onBegin: (memory, { disks }) => ({ ...memory, disks }),
+  onCrash: (memory, { node }) => ({ ...memory, leaders: withoutLeader(memory.leaders, node) }),
+  onRestart: (memory, { node, state }) => ({ ...memory, terms: withTerm(memory.terms, node, state.currentTerm) }),
+  onStep,
+  onWritten,
+});
 
 /** The state fields that this checker depends on. */
 const watchedFields: readonly string[] = ['role', 'currentTerm', 'log', 'lastDiscardedIndex', 'snapshot', 'matchIndex'];
 
-function onStep(memory: CheckerState, { node, after, changed }: RaftStep): CheckerState | Broken {
+function onStep(memory: CheckerState, { node, after, changed }: StepEvent<RaftTypes>): CheckerState | Broken {
   if (node in memory.terms && !changed.some((field) => watchedFields.includes(field))) return memory;
   const next = {
     ...memory,
@@ -79,7 +65,7 @@ function withLeader(
 }
 
 /** Checks that a peer's write preserves the entries it has acknowledged. */
-function onWrite(memory: CheckerState, peer: NodeId, disk: RaftDisk): CheckerState | Broken {
+function onWritten(memory: CheckerState, { node: peer, disk }: WrittenEvent<RaftTypes>): CheckerState | Broken {
   const next: CheckerState = { ...memory, disks: { ...memory.disks, [peer]: disk } };
   for (const [leader, leaderState] of Object.entries(memory.leaders)) {
     const persistedThrough = findOverstatedMatch(leaderState, peer, next);

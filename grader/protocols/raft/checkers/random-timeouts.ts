@@ -1,20 +1,24 @@
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** With 151 possible timeouts, this many coincide by chance once in 10^15 times. */
 const SIMULTANEOUS_TIMEOUTS = 8;
 
 /** Checks that many servers don't time out at the same instant. Only for runs without pauses or forced timeouts. */
-export const randomTimeouts: Checker<{ readonly at: Milliseconds; readonly nodes: readonly NodeId[] }> = {
+export const randomTimeouts = defineChecker<
+  RaftTypes,
+  { readonly at: Milliseconds; readonly nodes: readonly NodeId[] }
+>({
   id: 'RANDOM-TIMEOUT',
   name: 'Election timeouts are random',
   source: 'Raft §5.2',
-  hears: ['step'],
-  start: { at: 0, nodes: [] },
-  step(latest, event) {
-    if (event.kind !== 'step' || event.event.kind !== 'timer' || event.event.name !== 'election') return latest;
-    const nodes = [...(event.at === latest.at ? latest.nodes : []), event.node];
-    if (nodes.length < SIMULTANEOUS_TIMEOUTS) return { at: event.at, nodes };
+  initial: { at: 0, nodes: [] },
+  onStep(latest, { node, at, event }) {
+    if (event.kind !== 'timer' || event.name !== 'election') return latest;
+    const nodes = [...(at === latest.at ? latest.nodes : []), node];
+    if (nodes.length < SIMULTANEOUS_TIMEOUTS) return { at, nodes };
     return new Broken({
       summary: `${nodes.length} servers start an election at the same instant, so they split the vote`,
       got: 'the same timeout on each server',
@@ -22,4 +26,4 @@ export const randomTimeouts: Checker<{ readonly at: Milliseconds; readonly nodes
       nodes,
     });
   },
-};
+});

@@ -1,7 +1,9 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Index, Term } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { isEffectEvent, asRaftStep, type RaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import type { StepEvent } from '../../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** A pending read: the commit index that it must cover, and the leader and term that committed it. */
 interface PendingRead {
@@ -21,36 +23,25 @@ interface CheckerState {
  * Checks that a read index covers everything committed in the leader's term or earlier when the read arrived. Later
  * terms are excluded: confirming leadership is a separate step of the read (Raft thesis §6.4).
  */
-export const readIndex: Checker<CheckerState> = {
+export const readIndex = defineChecker<RaftTypes, CheckerState>({
   id: 'READ-INDEX',
   name: 'A read sees every entry that was committed before the read began',
   source: 'Raft §8, thesis §6.4',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['crash', 'step', 'leave'],
-  start: { committed: {}, reads: {} },
-  step(memory, event) {
-    if (event.kind === 'crash') return withReads(memory, event.node, []);
-    const step = asRaftStep(event);
-    if (step)
-      return onStep(
-        memory,
-        step,
-        event.kind === 'step' && event.event.kind === 'client' && isRead(event.event.message),
-      );
-    if (!isEffectEvent(event, 'answer') || !isRead(event.departure.request)) return memory;
-    const {
-      node,
-      departure: { reply },
-    } = event;
+  initial: { committed: {}, reads: {} },
+  onCrash: (memory, { node }) => withReads(memory, node, []),
+  onStep,
+  onClientReply(memory, { request, reply }, node) {
+    if (!isRead(request)) return memory;
     const [read, ...others] = memory.reads[node] ?? [];
     const { ok, readIndex: returnedIndex } = (reply ?? {}) as { readonly ok?: unknown; readonly readIndex?: unknown };
     if (read && ok === true && typeof returnedIndex === 'number' && returnedIndex < read.index)
       return staleReadViolation(node, returnedIndex, read);
     return withReads(memory, node, others);
   },
-};
+});
 
-function onStep(memory: CheckerState, { node, before, after }: RaftStep, isReadRequest: boolean): CheckerState {
+function onStep(memory: CheckerState, { node, event, before, after }: StepEvent<RaftTypes>): CheckerState {
+  const isReadRequest = event.kind === 'client' && isRead(event.message);
   const updated = isReadRequest
     ? withReads(memory, node, [
         ...(memory.reads[node] ?? []),

@@ -1,15 +1,18 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { ClientCommand } from '../messages.ts';
 import type { Command } from '../state.ts';
 import {
   emptyHistory,
   isComplete,
   matchesOutcome,
-  recordCommitted,
   type CommittedHistory,
+  recordSnapshots,
+  recordCommits,
+  recordApplied,
 } from './committed-history.ts';
-import { isEffectEvent } from './raft-events.ts';
+import type { ApplyTypes } from './apply-state.ts';
 
 interface CheckerState {
   readonly history: CommittedHistory;
@@ -19,31 +22,34 @@ interface CheckerState {
 
 /**
  * Checks the replies that `ANSWER` ignores. Apart from `unknown` and `not-leader`, a reply that is not ok must be the
- * state machine's refusal of a committed command.
+ * state machine's rejection of a committed command.
  */
-export const justifiedRefusals: Checker<CheckerState> = {
+export const justifiedRefusals = defineChecker<ApplyTypes, CheckerState>({
   id: 'REFUSAL',
   name: 'A command is reported as failed only if the state machine rejected it',
   source: 'Raft §5.3, §8',
-  hears: ['begin', 'step', 'leave'],
-  start: { history: emptyHistory, latestSeq: new Map() },
-  step(memory, event) {
-    const history = recordCommitted(memory.history, event);
-    const next = history === memory.history ? memory : { ...memory, history };
-    if (event.kind === 'step' && event.event.kind === 'client')
-      return withRequest(next, commandOf(event.event.message));
-    if (!isEffectEvent(event, 'answer')) return next;
-    const { request, reply } = event.departure;
+  initial: { history: emptyHistory, latestSeq: new Map() },
+  onBegin: (memory, begin) => withHistory(memory, recordSnapshots(memory.history, begin)),
+  onApply: (memory, effect) => withHistory(memory, recordApplied(memory.history, effect)),
+  onStep(memory, step) {
+    const next = withHistory(memory, recordCommits(memory.history, step));
+    return step.event.kind === 'client' ? withRequest(next, commandOf(step.event.message)) : next;
+  },
+  onClientReply(memory, { request, reply }, node) {
     const command = commandOf(request);
-    if (!command || !isRefusal(reply) || isJustified(next, command, reply)) return next;
+    if (!command || !isRejection(reply) || isJustified(memory, command, reply)) return memory;
     return new Broken({
-      summary: `${event.node} did not reply ok to ${canonicalText(command)}, although the state machine has not rejected that command`,
+      summary: `${node} did not reply ok to ${canonicalText(command)}, although the state machine has not rejected that command`,
       got: canonicalText(reply),
       expected: 'the result of its entry, or the error "unknown" after stepping down',
-      nodes: [event.node],
+      nodes: [node],
     });
   },
-};
+});
+
+function withHistory(memory: CheckerState, history: CommittedHistory): CheckerState {
+  return history === memory.history ? memory : { ...memory, history };
+}
 
 function commandOf(request: unknown): Command | undefined {
   return (request as Partial<ClientCommand> | null | undefined)?.command;
@@ -54,7 +60,7 @@ function withRequest(memory: CheckerState, { clientId, seq }: Partial<Command> =
   return { ...memory, latestSeq: new Map(memory.latestSeq).set(clientId, seq) };
 }
 
-function isRefusal(reply: unknown): boolean {
+function isRejection(reply: unknown): boolean {
   const { ok, error } = (reply ?? {}) as { readonly ok?: unknown; readonly error?: unknown };
   return ok !== true && error !== 'unknown' && error !== 'not-leader';
 }

@@ -1,7 +1,8 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { Index } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { asAppliedStep, type ApplyState } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { ApplyTypes, ApplyState } from './apply-state.ts';
 
 /** For each value of lastApplied, the state of the first server that reached it. */
 type StatesByIndex = Readonly<
@@ -12,17 +13,13 @@ type StatesByIndex = Readonly<
  * Checks that servers with the same lastApplied have equal state machines and client sessions. Compares only when
  * lastApplied changes, because code may update it at the end of a batch.
  */
-export const replicaConsistency: Checker<StatesByIndex> = {
+export const replicaConsistency = defineChecker<ApplyTypes, StatesByIndex>({
   id: 'REPLICAS',
   name: 'Applying the same log produces the same state machine and sessions',
   source: 'Raft §2, §7, §8',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: {},
-  step(seen, event) {
-    const step = asAppliedStep(event);
-    if (!step?.changed.includes('lastApplied') || step.digest === undefined) return seen;
-    const { node, after, digest } = step;
+  initial: {},
+  onStep(seen, { node, after, changed, digest }) {
+    if (!changed.includes('lastApplied') || digest === undefined) return seen;
     const index = after.lastApplied;
     const sessions = serializeSessions(after.sessions);
     const known = seen[index];
@@ -39,7 +36,7 @@ export const replicaConsistency: Checker<StatesByIndex> = {
       nodes: isSameNode ? [node] : [known.node, node],
     });
   },
-};
+});
 
 const EMPTY_CONTAINERS = new Set(['{}', '[]', 'Map{}', 'Set{}']);
 

@@ -1,24 +1,22 @@
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { matchMonotonic } from './match-monotonic.ts';
-import { asRaftStep } from './raft-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /**
  * Checks that within a leader's term, matchIndex never decreases and nextIndex stays above it, so that replicated
  * entries are not probed again.
  */
-export const replicationProgress: Checker<null> = {
+export const replicationProgress = defineChecker<RaftTypes, null>({
   id: 'PROGRESS',
   name: 'nextIndex stays above matchIndex',
   source: 'Raft §5.3, Fig. 2 (nextIndex[], matchIndex[])',
-  // The kinds of trace event passed to `step`.
-  hears: ['step'],
-  start: null,
-  step(noState, event) {
-    const step = asRaftStep(event);
-    if (step?.after.role !== 'leader') return noState;
+  initial: null,
+  onStep(noState, step) {
     const { node, after, changed } = step;
+    if (after.role !== 'leader') return noState;
     if (!changed.includes('matchIndex') && !changed.includes('nextIndex')) return noState;
-    const lowered = matchMonotonic.step(noState, event);
+    const lowered = matchMonotonic.step(noState, step);
     if (lowered) return lowered;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
       const nextIndex = after.nextIndex[peer];
@@ -41,7 +39,7 @@ export const replicationProgress: Checker<null> = {
     }
     return noState;
   },
-};
+});
 
 function violation(summary: string, got: string, expected: string, nodes: readonly string[]): Broken {
   return new Broken({ summary, got, expected, nodes });

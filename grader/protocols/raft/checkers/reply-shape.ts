@@ -1,7 +1,8 @@
 import type { Message } from '../../../harness/node/node.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { isEffectEvent } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** For each request type, the fields that its reply must have, with their `typeof`. */
 const requiredFields: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -11,19 +12,13 @@ const requiredFields: Readonly<Record<string, Readonly<Record<string, string>>>>
 };
 
 /** Checks that each RPC reply has the required fields. Catches a client's result sent to a peer by mistake. */
-export const replyShape: Checker<null> = {
+export const replyShape = defineChecker<RaftTypes, null>({
   id: 'REPLIES',
   name: 'Each reply has the shape that its request requires',
   source: 'Raft Fig. 2 (results), Fig. 13 (results)',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['leave'],
-  start: null,
-  step(_memory, event) {
-    if (!isEffectEvent(event, 'reply')) return null;
-    const {
-      node,
-      departure: { to, request, reply },
-    } = event;
+  allowsStateMerging: false,
+  initial: null,
+  onReply(_memory, { to, request, reply }, node) {
     if (hasRequiredFields(request, reply)) return null;
     return new Broken({
       summary: `${node} replied to ${to}'s ${request.type} with ${canonicalText(reply)}`,
@@ -32,7 +27,7 @@ export const replyShape: Checker<null> = {
       nodes: [node, to],
     });
   },
-};
+});
 
 function hasRequiredFields({ type }: Message, reply: unknown): boolean {
   const fields = Object.entries(requiredFields[type] ?? {});

@@ -1,13 +1,16 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import {
   emptyHistory,
   matchesOutcome,
-  recordCommitted,
   outcomeText,
   type CommittedHistory,
+  recordSnapshots,
+  recordCommits,
+  recordApplied,
 } from './committed-history.ts';
-import { isEffectEvent } from './raft-events.ts';
+import type { ApplyTypes } from './apply-state.ts';
 
 /**
  * Checks each applied command's result against a sequential execution of the committed log, on every server and after
@@ -15,17 +18,15 @@ import { isEffectEvent } from './raft-events.ts';
  *
  * If commands carry a clientId, use this checker only with nodes that have sessions (task 7 onwards).
  */
-export const applyResultChecker: Checker<CommittedHistory> = {
+export const applyResultChecker = defineChecker<ApplyTypes, CommittedHistory>({
   id: 'RESULT',
   name: 'Every server executes the same log, each command once',
   source: 'Raft §2, §5.3, §8',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['begin', 'step', 'leave'],
-  start: emptyHistory,
-  step(history, event) {
-    const updated = recordCommitted(history, event);
-    if (!isEffectEvent(event, 'apply')) return updated;
-    const { node, departure: applied } = event;
+  initial: emptyHistory,
+  onBegin: recordSnapshots,
+  onStep: recordCommits,
+  onApply(history, applied, node) {
+    const updated = recordApplied(history, applied);
     const executed = updated.executed[applied.index - 1];
     // The expected result is unknown if a snapshot hides earlier entries. State Machine Safety reports wrong entries.
     if (!executed || matchesOutcome(applied.result, executed.outcome)) return updated;
@@ -36,4 +37,4 @@ export const applyResultChecker: Checker<CommittedHistory> = {
       nodes: [node],
     });
   },
-};
+});

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import type { EmittedEffect } from '../../../harness/trace/events.ts';
-import type { RaftMessage, RequestVoteReply } from '../messages.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import type { StepEvent, SendEffect, ReplyEffect } from '../../../harness/trace/typed-events.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RequestVoteReply } from '../messages.ts';
 import type { Term } from '../state.ts';
-import { asRaftStep, type RaftStep } from './raft-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 interface Elections {
   readonly servers: number;
@@ -16,22 +17,18 @@ interface Elections {
  * This directly catches code that acts on a stale check after an `await`, which violates the properties of Fig. 3 only
  * in rare schedules.
  */
-export const roles: Checker<Elections> = {
+export const roles = defineChecker<RaftTypes, Elections>({
   id: 'ROLES',
   name: 'Terms never decrease, and a server leads a term only after winning its election',
   source: 'Raft §5.1, §5.2, Fig. 2, Fig. 4',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['begin', 'step', 'leave'],
-  start: { servers: 0, voters: {} },
-  step(elections, event) {
-    if (event.kind === 'begin') return { servers: Object.keys(event.states).length, voters: {} };
-    if (event.kind === 'leave') return checkEffect(elections, event.node, event.departure);
-    const step = asRaftStep(event);
-    return step ? checkStep(elections, step) : elections;
-  },
-};
+  initial: { servers: 0, voters: {} },
+  onBegin: (_elections, { states }) => ({ servers: Object.keys(states).length, voters: {} }),
+  onStep: checkStep,
+  onSend: checkSend,
+  onReply: recordVote,
+});
 
-function checkStep(elections: Elections, { node, before, after }: RaftStep): Elections | Broken {
+function checkStep(elections: Elections, { node, before, after }: StepEvent<RaftTypes>): Elections | Broken {
   const term = after.currentTerm;
   if (term < before.currentTerm) {
     return new Broken({
@@ -48,20 +45,17 @@ function checkStep(elections: Elections, { node, before, after }: RaftStep): Ele
  * Uses the message's term rather than the sender's current role, because a pending write can delay a message until
  * after the leader is deposed.
  */
-function checkEffect(elections: Elections, node: NodeId, effect: EmittedEffect): Elections | Broken {
-  if (effect.kind === 'send') {
-    const { type, term } = effect.message as RaftMessage;
-    return type === 'AppendEntries' || type === 'InstallSnapshot'
-      ? checkWonTerm(elections, node, term, `sends ${type} in`)
-      : elections;
-  }
-  if (effect.kind !== 'reply') return elections;
-  const request = effect.request as RaftMessage;
-  if (request.type !== 'RequestVote' || request.preVote || !(effect.reply as RequestVoteReply).voteGranted)
-    return elections;
-  const key = keyOf(effect.to, request.term);
+function checkSend(elections: Elections, { message }: SendEffect<RaftTypes>, node: NodeId): Elections | Broken {
+  return message.type === 'AppendEntries' || message.type === 'InstallSnapshot'
+    ? checkWonTerm(elections, node, message.term, `sends ${message.type} in`)
+    : elections;
+}
+
+function recordVote(elections: Elections, { to, request, reply }: ReplyEffect<RaftTypes>, node: NodeId): Elections {
+  if (request.type !== 'RequestVote' || request.preVote || !(reply as RequestVoteReply).voteGranted) return elections;
+  const key = keyOf(to, request.term);
   const voters = elections.voters[key] ?? [];
-  return node === effect.to || voters.includes(node)
+  return node === to || voters.includes(node)
     ? elections
     : { ...elections, voters: { ...elections.voters, [key]: [...voters, node] } };
 }

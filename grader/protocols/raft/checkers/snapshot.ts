@@ -1,29 +1,36 @@
-import { snapshotIndexOf, offsetOf } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { diskChanges } from './raft-events.ts';
+import { snapshotIndexOf, offsetOf, type RaftDisk } from '../accessors.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { NodeId } from '../../../harness/node/node.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks after every write that a snapshot on the same disk covers all entries discarded from the log. */
-export const snapshotCoverage: Checker<null> = {
+export const snapshotCoverage = defineChecker<RaftTypes, null>({
   id: 'SNAPSHOT',
   name: 'Discarded log entries are covered by a snapshot on disk',
   source: 'Raft §7, Fig. 12',
-  // The kinds of trace event passed to `step`.
-  hears: ['begin', 'written'],
-  start: null,
-  step(noState, event) {
-    for (const [node, disk] of diskChanges(event)) {
-      const firstUncovered = snapshotIndexOf(disk) + 1;
-      if (firstUncovered > offsetOf(disk)) continue;
-      return new Broken({
-        summary: `${node} persisted a log that starts after entry ${offsetOf(disk)}, but no snapshot on its disk covers ${firstUncovered === offsetOf(disk) ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${offsetOf(disk)}`}; a crash now would lose that state`,
-        got:
-          snapshotIndexOf(disk) === 0
-            ? `no snapshot on ${node}'s disk`
-            : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
-        expected: `a snapshot up to entry ${offsetOf(disk)} or more, written before the shorter log or together with it`,
-        nodes: [node],
-      });
+  allowsStateMerging: false,
+  initial: null,
+  onBegin(noState, { disks }) {
+    for (const [node, disk] of Object.entries(disks)) {
+      const violation = checkCoverage(node, disk);
+      if (violation) return violation;
     }
     return noState;
   },
-};
+  onWritten: (noState, { node, disk }) => checkCoverage(node, disk) ?? noState,
+});
+
+function checkCoverage(node: NodeId, disk: RaftDisk): Broken | undefined {
+  const firstUncovered = snapshotIndexOf(disk) + 1;
+  if (firstUncovered > offsetOf(disk)) return undefined;
+  return new Broken({
+    summary: `${node} persisted a log that starts after entry ${offsetOf(disk)}, but no snapshot on its disk covers ${firstUncovered === offsetOf(disk) ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${offsetOf(disk)}`}; a crash now would lose that state`,
+    got:
+      snapshotIndexOf(disk) === 0
+        ? `no snapshot on ${node}'s disk`
+        : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
+    expected: `a snapshot up to entry ${offsetOf(disk)} or more, written before the shorter log or together with it`,
+    nodes: [node],
+  });
+}

@@ -1,8 +1,9 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import { snapshotIndexOf, entryOf, lastIndexOf } from '../accessors.ts';
 import type { Index, LogEntry } from '../state.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { isEffectEvent, asRaftStep } from './raft-events.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** For each index: the first entry that a server committed or applied there. */
 type CommittedEntries = Readonly<
@@ -13,25 +14,14 @@ type CommittedEntries = Readonly<
  * Checks that no two servers apply different entries at the same index. Committed entries count too, because they may
  * be applied at any time.
  */
-export const stateMachineSafety: Checker<CommittedEntries> = {
+export const stateMachineSafety = defineChecker<RaftTypes, CommittedEntries>({
   id: 'SMS',
   name: 'State Machine Safety',
   source: 'Raft §5.4.3, Fig. 3',
-  // The kinds of trace event passed to `step`. A `leave` event carries an emitted effect in `departure`.
-  hears: ['step', 'leave'],
-  start: {},
-  step(committed, event) {
-    if (isEffectEvent(event, 'apply'))
-      return recordEntry(
-        committed,
-        event.node,
-        event.departure.index,
-        event.departure.entry as LogEntry | undefined,
-        'applied',
-      );
-    const step = asRaftStep(event);
-    if (!step || step.after.commitIndex <= step.before.commitIndex) return committed;
-    const { node, before, after } = step;
+  initial: {},
+  onApply: (committed, { index, entry }, node) => recordEntry(committed, node, index, entry, 'applied'),
+  onStep(committed, { node, before, after }) {
+    if (after.commitIndex <= before.commitIndex) return committed;
     if (after.commitIndex > Math.max(lastIndexOf(after), snapshotIndexOf(after))) {
       return new Broken({
         summary: `${node} set commitIndex to ${after.commitIndex}, but its log ends at ${lastIndexOf(after)}`,
@@ -48,7 +38,7 @@ export const stateMachineSafety: Checker<CommittedEntries> = {
     }
     return updated;
   },
-};
+});
 
 function recordEntry(
   committed: CommittedEntries,

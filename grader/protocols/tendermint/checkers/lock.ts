@@ -1,8 +1,10 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ownMessage, type TendermintVote } from '../messages.ts';
 import { idText, formatRound } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
+import type { TendermintTypes } from '../trace-types.ts';
 
 interface Lock {
   readonly round: number;
@@ -25,24 +27,19 @@ interface CheckerState extends ValidatorSet {
  * Tendermint accepts any other value or nil. An unsafe mix of the two also passes; only the agreement checker over
  * three rounds, or a table test, detects it.
  */
-export const lock: Checker<CheckerState> = {
+export const lock = defineChecker<TendermintTypes, CheckerState>({
   id: 'LOCK',
   name: 'After precommitting a value, a validator prevotes another value only if a prevote quorum unlocks it',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 22, 28, Lemma 3',
-  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
-  ofEffects: true,
-  start: { ...emptyValidatorSet, locks: {}, prevotes: {} },
-  step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave' || event.departure.kind !== 'send' || memory.faulty.includes(event.node)) return memory;
-    const message = ownMessage(event.departure.message, event.node);
+  initial: { ...emptyValidatorSet, locks: {}, prevotes: {} },
+  onBegin: (memory, begin) => ({ ...memory, ...validatorSetOf(begin) }),
+  onSend(memory, send, node) {
+    if (memory.faulty.includes(node)) return memory;
+    const message = ownMessage(send.message, node);
     if (!message || message.type === 'proposal') return memory;
-    return message.type === 'prevote'
-      ? checkPrevote(memory, event.node, message)
-      : recordPrecommit(memory, event.node, message);
+    return message.type === 'prevote' ? checkPrevote(memory, node, message) : recordPrecommit(memory, node, message);
   },
-};
+});
 
 function recordPrecommit(memory: CheckerState, node: NodeId, { height, round, id }: TendermintVote): CheckerState {
   const key = `${node} ${height}`;

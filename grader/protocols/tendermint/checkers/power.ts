@@ -1,7 +1,7 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { isQuorum } from '../accessors.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
+import type { BeginEvent } from '../../../harness/trace/typed-events.ts';
 
 /** Each validator's voting power, and which validators are faulty. */
 export interface ValidatorSet {
@@ -11,9 +11,9 @@ export interface ValidatorSet {
 
 export const emptyValidatorSet: ValidatorSet = { powers: {}, faulty: [] };
 
-export function validatorSetOf({ states, adversaries = {} }: Extract<TraceEvent, { kind: 'begin' }>): ValidatorSet {
+export function validatorSetOf({ states, adversaries = {} }: BeginEvent): ValidatorSet {
   const config = Object.values(states)
-    .map(({ config: one }) => one)
+    .map((state) => state['config'])
     .find(isRecord);
   return { powers: (config?.['powers'] ?? {}) as ValidatorSet['powers'], faulty: Object.keys(adversaries) };
 }

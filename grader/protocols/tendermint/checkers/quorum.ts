@@ -1,10 +1,11 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ownMessage, type TendermintVote } from '../messages.ts';
-import type { Plain } from '../../../harness/node/plain.ts';
 import { idText, formatRound } from '../accessors.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
+import type { TendermintTypes, Decision } from '../trace-types.ts';
 
 interface CheckerState extends ValidatorSet {
   /** The correct validators that cast each vote, keyed by type, height, round and value id. */
@@ -16,28 +17,19 @@ interface CheckerState extends ValidatorSet {
  * it only if a quorum may have precommitted it in a single round. Faulty validators count towards any quorum. A
  * validator's own vote counts once signed, which can be long before it is sent.
  */
-export const quorum: Checker<CheckerState> = {
+export const quorum = defineChecker<TendermintTypes, CheckerState>({
   id: 'QUORUM',
   name: 'Precommitting or deciding a value needs more than two thirds of the voting power in one round',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',
-  // Reads only effects and disks, never a node's memory, so the model checker may merge states that behave alike.
-  ofEffects: true,
-  start: { ...emptyValidatorSet, votes: {} },
-  step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave' || memory.faulty.includes(event.node)) return memory;
-    const { node, departure } = event;
-    if (departure.kind === 'decide')
-      return checkDecision(
-        memory,
-        node,
-        departure.value as { readonly height: number; readonly value: Plain; readonly id: string },
-      );
-    const message = departure.kind === 'send' ? ownMessage(departure.message, node) : undefined;
+  initial: { ...emptyValidatorSet, votes: {} },
+  onBegin: (memory, begin) => ({ ...memory, ...validatorSetOf(begin) }),
+  onDecide: (memory, { value }, node) => (memory.faulty.includes(node) ? memory : checkDecision(memory, node, value)),
+  onSend(memory, send, node) {
+    if (memory.faulty.includes(node)) return memory;
+    const message = ownMessage(send.message, node);
     return message && message.type !== 'proposal' ? checkVote(memory, node, message) : memory;
   },
-};
+});
 
 function checkVote(memory: CheckerState, node: NodeId, vote: TendermintVote): CheckerState | Broken {
   const voters = votersFor(memory, vote);
@@ -54,11 +46,7 @@ function checkVote(memory: CheckerState, node: NodeId, vote: TendermintVote): Ch
   return { ...memory, votes: { ...memory.votes, [keyOf(vote)]: [...voters, node] } };
 }
 
-function checkDecision(
-  memory: CheckerState,
-  node: NodeId,
-  { height, value, id }: { readonly height: number; readonly value: Plain; readonly id: string },
-): CheckerState | Broken {
+function checkDecision(memory: CheckerState, node: NodeId, { height, value, id }: Decision): CheckerState | Broken {
   // Any round with a vote for this value could be the deciding round.
   const rounds = [
     ...new Set(

@@ -1,21 +1,22 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { NodeFactory } from '../../../harness/protocol/node-factory.ts';
 import type { Protocol } from '../../../harness/protocol/protocol.ts';
 import { fixtureProgram } from '../../../harness/suite/fixture-program.ts';
-import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
+import type { ProtocolTypes } from '../../../harness/trace/typed-events.ts';
+import { defineFactory } from '../../../harness/protocol/define.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { nodeOf, fresh, type RingPart, type RingState, type Token } from './node.ts';
 
 /** The state fields that survive a crash. */
-
 const durable = ['holds', 'turn'];
 
-const ringFactory: NodeFactory = {
+const ringFactory = defineFactory<{ readonly ring: RingPart }>({
   tasks: { ring: 'task-77-token-ring' },
   // A node consists of a single task module ("part").
   partsWith: (part) => [part],
-  programOf: ({ ring }) => nodeOf(ring as unknown as RingPart, durable),
+  programOf: ({ ring }) => nodeOf(ring, durable),
   // Builds the single-node fixture for unit tests.
   benchOf: (module, parts) =>
     fixtureProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
@@ -28,28 +29,31 @@ const ringFactory: NodeFactory = {
     explainLack: () => '',
     liveness: { id: 'LIVE', name: 'Progress', source: 'Le Lann 1977' },
   },
-};
+});
+
+interface RingTypes extends ProtocolTypes {
+  readonly state: Readonly<RingState>;
+}
 
 type Holders = readonly NodeId[];
 
 /** Checks that at most one server holds the token. No server holds it while it is in transit. */
-const oneHolder: Checker<Holders> = {
+const oneHolder = defineChecker<RingTypes, Holders>({
   id: 'ONE-TOKEN',
   name: 'One server holds the token',
   source: 'Le Lann 1977',
-  start: [],
-  step: (holders, event) => {
-    if (event.kind === 'begin') return Object.keys(event.states).filter((id) => event.states[id]?.['holds'] === true);
-    if (event.kind !== 'step') return holders;
-    const others = holders.filter((id) => id !== event.node);
-    if (event.after['holds'] !== true) return others;
-    if (others.length === 0) return [event.node];
+  initial: [],
+  onBegin: (_holders, { states }) => Object.keys(states).filter((id) => states[id]?.holds),
+  onStep(holders, { node, after }) {
+    const others = holders.filter((id) => id !== node);
+    if (!after.holds) return others;
+    if (others.length === 0) return [node];
     return new Broken({
-      summary: `${event.node} takes the token, and ${others.join(' and ')} holds it.`,
-      nodes: [event.node, ...others],
+      summary: `${node} takes the token, and ${others.join(' and ')} holds it.`,
+      nodes: [node, ...others],
     });
   },
-};
+});
 
 const isToken = (message: unknown): message is Token => isRecord(message) && message['type'] === 'token';
 

@@ -1,0 +1,17 @@
+import type { ProtocolTypes } from '../../../harness/trace/typed-events.ts';
+import { snapshotIndexOf, type RaftCopy } from '../accessors.ts';
+import type { Index } from '../state.ts';
+
+/** The state fields that track applied commands. Multi-Paxos has no commitIndex, because its chosen slots may have gaps. */
+export type ApplyState = Pick<RaftCopy, 'lastApplied' | 'sessions'> &
+  Partial<Pick<RaftCopy, 'commitIndex' | 'snapshot'>>;
+
+/** The types for the checkers that Raft shares with Multi-Paxos. */
+export interface ApplyTypes extends ProtocolTypes {
+  readonly state: ApplyState;
+}
+
+/** Returns the last index covered by the snapshot, or 0 if there is none. */
+export function snapshotThrough({ snapshot = null }: ApplyState): Index {
+  return snapshotIndexOf({ snapshot });
+}
