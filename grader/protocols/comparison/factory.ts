@@ -1,4 +1,3 @@
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { raftView } from '../raft/view.ts';
 import { readSpec } from './lab/spec.ts';
 import type { Lab, RunRequest, RunTrace, Stack } from './lab.ts';
@@ -7,7 +6,8 @@ import type { ComparisonOptions } from './report.ts';
 import type { Context } from '../../harness/node/node.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { multiPaxosFactory } from '../multi-paxos/factory.ts';
-import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import type { NodeFactory, Parts } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 import { raftFactory } from '../raft/factory.ts';
 
 /** The node id to which `lab.run` sends its requests. */
@@ -23,7 +23,7 @@ export const stackFactories: Readonly<Record<Stack, NodeFactory>> = {
 };
 
 /** Task 15's module is not part of a node: it requests runs of Raft and Multi-Paxos clusters and measures them. */
-export const comparisonFactory: NodeFactory = {
+export const comparisonFactory: NodeFactory = defineFactory<Parts, ComparisonPart>({
   tasks: { comparison: 'task-15-raft-vs-multi-paxos' },
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => [
@@ -37,11 +37,11 @@ export const comparisonFactory: NodeFactory = {
     step: (_state, event, context) => {
       if (event.kind !== 'client') return undefined;
       const { with: options } = event.message as Call;
-      return (module as unknown as ComparisonPart).runComparison(options as ComparisonOptions, createLab(context));
+      return module.runComparison(options as ComparisonOptions, createLab(context));
     },
   }),
-  view: raftView as unknown as ProtocolView,
-};
+  view: raftView,
+});
 
 /**
  * Creates the `Lab` passed to the submission. It forwards each request by RPC to the grader, which runs the simulation.

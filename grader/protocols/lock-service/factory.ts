@@ -1,7 +1,7 @@
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { isClient } from '../../harness/node/node.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 import { raftView } from '../raft/view.ts';
 import { assembleLockService } from './assemble.ts';
 import { increment } from './client.ts';
@@ -10,7 +10,7 @@ import type { LockServiceParts } from './parts.ts';
 import { lockInvariants, lockRules } from './rules.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
 
-export const lockServiceFactory: NodeFactory = {
+export const lockServiceFactory: NodeFactory = defineFactory<LockServiceParts>({
   tasks: { lockService: 'lock-service' },
   partsWith: (part) => [...electiveBaseParts, part],
   // Each pair shares a data format.
@@ -20,10 +20,10 @@ export const lockServiceFactory: NodeFactory = {
   ],
   returnRules: { lockService: { synchronous: ['applyEntry', 'findExpired'] } },
   isNodeTimer: (name, node) => (isClient(node) ? name === 'retry' : isRaftTimer(name)),
-  programOf: (parts) => assembleLockService(parts as unknown as LockServiceParts),
+  programOf: (parts) => assembleLockService(parts),
   benchOf: createFixture,
   view: {
-    ...(raftView as unknown as ProtocolView),
+    ...raftView,
     // Progress means that every client completes an increment.
     members: () => [],
     lastOperations: [frozenCopy(increment('a'))],
@@ -32,4 +32,4 @@ export const lockServiceFactory: NodeFactory = {
     liveness: lockRules.progress,
   },
   byHand: () => ({ servers: 4, serversMin: 2, clients: 2, requests: () => [increment('a')], checkers: lockInvariants }),
-};
+});

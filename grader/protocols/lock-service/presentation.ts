@@ -2,12 +2,13 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { raftDiagram } from '../raft/diagram.ts';
 import { raftFormatter } from '../raft/formatter.ts';
 import { storageDurableFields } from './assemble.ts';
-import type { ClientMessage, LockCommand } from './messages.ts';
+import type { ClientMessage, LockCommand, LockEntry } from './messages.ts';
 import { summarizeResult } from './specification.ts';
 
 export function formatLockCommand(
@@ -75,8 +76,8 @@ export const lockFormatter: TraceFormatter = {
     isRecord(message) && 'increment' in message ? `increment ${short(message['increment'])}` : undefined,
   outcome: (answer) => (isRecord(answer) && 'incremented' in answer ? raftFormatter.answer?.(answer) : undefined),
   applied: ({ index, entry, result }) => {
-    if (!isRecord(entry) || !isRecord(entry['command']) || !('lock' in entry['command'])) return undefined;
-    const command = entry['command'] as unknown as LockCommand;
+    const command = (entry as Partial<LockEntry> | null | undefined)?.command;
+    if (!isRecord(command) || !('lock' in command)) return undefined;
     return `applies entry ${index}, ${formatLockCommand(command)}: ${summarizeResult(command, result)}`;
   },
 };

@@ -1,8 +1,8 @@
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import type { NodeId, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
 import type { LoadedModule, NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { defineFactory, defineView } from '../../harness/protocol/define.ts';
 import { put } from '../raft/script.ts';
 import { leaderOf, raftView } from '../raft/view.ts';
 import { assembleMembership } from './assemble.ts';
@@ -13,8 +13,9 @@ import { addServer, removeServer } from './script.ts';
 import { freshMembershipState, membershipDurableFields, type MembershipState, type ServerState } from './state.ts';
 import { withCheckedAppend } from './checked-part.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
+import type { MembershipTypes } from './trace-types.ts';
 
-export const membershipFactory: NodeFactory = {
+export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({
   tasks: { membership: 'membership' },
   partsWith: (part) => [...electiveBaseParts, part],
   // These share the record of the change in progress.
@@ -33,15 +34,15 @@ export const membershipFactory: NodeFactory = {
     },
   },
   isNodeTimer: isRaftTimer,
-  programOf: (parts) => assembleMembership(parts as unknown as MembershipParts) as NodeProgram<object>,
-  benchOf: (module, parts) => createFixture(module, parts as unknown as MembershipParts),
-  view: { ...raftView, members: leadersMembers, liveness: membershipRules.progress } as unknown as ProtocolView,
+  programOf: (parts) => assembleMembership(parts) as NodeProgram<object>,
+  benchOf: createFixture,
+  view: defineView<MembershipTypes>({ ...raftView, members: leadersMembers, liveness: membershipRules.progress }),
   byHand: () => ({
     servers: 4,
     requests: (count) => [put(`x${count + 1}`), ...['S1', 'S2'].flatMap((id) => [removeServer(id), addServer(id)])],
     checkers: membershipInvariants,
   }),
-};
+});
 
 /** The fixture updates `configuration` itself, so that a wrong `currentConfiguration` fails only its own rows. */
 function createFixture(module: LoadedModule, parts: MembershipParts): NodeProgram<object> {

@@ -1,16 +1,18 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { raftDiagram } from '../raft/diagram.ts';
 import { raftFormatter } from '../raft/formatter.ts';
 import { configurationAt, formatConfiguration, formatMembers } from './configuration.ts';
 import { isChangeRequest } from './parts.ts';
-import type { Configuration, MembershipEntry, MembershipState } from './state.ts';
+import type { Configuration, MembershipEntry } from './state.ts';
+import type { MembershipTypes } from './trace-types.ts';
 
 const configurationOf = (state: StateCopy): Configuration => state['configuration'] as Configuration;
 
-const storedConfigurationOf = (disk: StateCopy): Configuration => configurationAt(disk as unknown as MembershipState);
+const storedConfigurationOf = (disk: StateCopy): Configuration => configurationAt(disk as MembershipTypes['disk']);
 
 /** Whether the configuration changed, other than by loading the initial one at startup. */
 function isReconfiguration({ event, changed, after }: StepEvent): boolean {
@@ -31,7 +33,7 @@ export const membershipFormatter: TraceFormatter = {
   freeFields: raftFormatter.freeFields,
   value: (field, value) =>
     (field === 'configuration' || field === 'baseConfiguration') && isRecord(value)
-      ? formatConfiguration(value as unknown as Configuration)
+      ? formatConfiguration(value as Readonly<Configuration>)
       : undefined,
   disk: (disk) => `${raftFormatter.disk(disk)}, members ${formatMembers(storedConfigurationOf(disk).servers)}`,
   changes: (step) => [

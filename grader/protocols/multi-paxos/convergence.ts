@@ -2,9 +2,10 @@ import type { Convergence } from '../../harness/cluster/scenario.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import { sendsIn } from '../../harness/trace/typed-events.ts';
 import type { Ballot } from '../paxos/state.ts';
-import type { MultiPaxosMessage } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
+import type { MultiPaxosTypes } from './trace-types.ts';
 
 /** The highest slots for which a leader has begun phase 1 and phase 2 under its ballot. */
 interface LastSlots {
@@ -39,9 +40,9 @@ export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
 
 function lastSlotsOf(leader: NodeId, ballot: Ballot | null, events: readonly TraceEvent[]): LastSlots {
   const last: LastSlots = { prepared: 0, proposed: 0 };
-  for (const event of events) {
-    if (event.kind !== 'leave' || event.node !== leader || event.departure.kind !== 'send') continue;
-    const message = event.departure.message as MultiPaxosMessage;
+  for (const { node, effect } of sendsIn<MultiPaxosTypes>(events)) {
+    if (node !== leader) continue;
+    const { message } = effect;
     if (message.type === 'prepare' && isEqual(message.n, ballot))
       last.prepared = Math.max(last.prepared, message.toSlot ?? Infinity);
     if (message.type === 'accept' && isEqual(message.n, ballot)) last.proposed = Math.max(last.proposed, message.slot);

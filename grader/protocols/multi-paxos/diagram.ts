@@ -9,8 +9,7 @@ const MAX_SLOTS_SHOWN = 8;
 /** Labels Multi-Paxos replicas in diagrams. `eraOf` numbers the ballots, so that each gets a colour. */
 export const multiPaxosDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
-    const { role, promised, ballot, accepted, chosen, nextSlot, lastApplied } =
-      state as unknown as Partial<ReplicaState>;
+    const { role, promised, ballot, accepted, chosen, nextSlot, lastApplied } = state as Partial<ReplicaState>;
     const votes = Object.entries(accepted ?? {}).slice(-MAX_SLOTS_SHOWN);
     return {
       role,

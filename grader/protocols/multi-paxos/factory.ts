@@ -1,5 +1,4 @@
 import { multiPaxosView } from './view.ts';
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { assembleMultiPaxos, multiPaxosContext } from './assemble.ts';
 import type { MultiPaxosParts } from './parts.ts';
 import { freshReplica, multiPaxosDurableFields, type ReplicaState } from './state.ts';
@@ -7,26 +6,25 @@ import type { NodeProgram } from '../../harness/node/node.ts';
 import { put } from '../raft/script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** The task modules that form a replica: the state machine (task 4), ballots (task 11) and Multi-Paxos (task 14). */
 const nodeParts: readonly (keyof MultiPaxosParts)[] = ['machine', 'prepare', 'replica'];
 
-export const multiPaxosFactory: NodeFactory = {
+export const multiPaxosFactory: NodeFactory = defineFactory<MultiPaxosParts>({
   tasks: { replica: 'task-14-multi-paxos' },
   partsWith: () => nodeParts,
   isNodeTimer: (name) => name === 'election' || name === 'heartbeat',
-  programOf: (parts) => assembleMultiPaxos(parts as unknown as MultiPaxosParts) as NodeProgram<object>,
+  programOf: (parts) => assembleMultiPaxos(parts) as NodeProgram<object>,
   // Builds the single-node fixture on which table tests call the module's functions.
-  benchOf: (module, loadedParts) => {
-    const parts = loadedParts as unknown as MultiPaxosParts;
-    return fixtureProgram<ReplicaState>(module, parts, {
+  benchOf: (module, parts) =>
+    fixtureProgram<ReplicaState>(module, parts, {
       fresh: () => freshReplica(parts.machine.newMachine()),
       durable: multiPaxosDurableFields,
       contextOf: (state, context) => multiPaxosContext(state, context, parts),
-    });
-  },
+    }),
   // Lets the simulator inspect node states and check progress.
-  view: multiPaxosView as unknown as ProtocolView,
+  view: multiPaxosView,
   // The cluster setup for the interactive `grade play` command.
   byHand: () => ({
     servers: 3,
@@ -44,4 +42,4 @@ export const multiPaxosFactory: NodeFactory = {
       'ANSWER',
     ],
   }),
-};
+});

@@ -6,7 +6,9 @@ import { ballotText } from '../paxos/ballots.ts';
 import type { Command } from '../raft/state.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { defineFormatter } from '../../harness/protocol/define.ts';
+import type { MultiPaxosTypes } from './trace-types.ts';
 
 type Replica = Readonly<ReplicaState>;
 
@@ -45,8 +47,7 @@ function formatSlots<T>(slots: Readonly<Record<string, T>>, format: (item: T) =>
     .join(', ')}${all.length > MAX_SLOTS_LISTED ? `, and ${all.length - MAX_SLOTS_LISTED} earlier slots` : ''}`;
 }
 
-function describeDisk(state: StateCopy): string {
-  const { promised, accepted } = state as unknown as Replica;
+function describeDisk({ promised, accepted }: MultiPaxosTypes['disk']): string {
   return `promised ${ballotText(promised)}, accepted ${formatSlots(accepted, voteText)}`;
 }
 
@@ -57,42 +58,40 @@ function changedSlots<T>(
   return Object.fromEntries(Object.entries(after).filter(([slot, item]) => before[slot] !== item));
 }
 
-function describeChanges({ node, before, after, changed }: StepEvent): string[] {
-  const old = before as unknown as Replica;
-  const now = after as unknown as Replica;
+function describeChanges({ node, before, after, changed }: StepEvent<MultiPaxosTypes>): string[] {
   const lines: string[] = [];
   if (changed.includes('promised'))
-    lines.push(`  ${node} promised ${ballotText(old.promised)} → ${ballotText(now.promised)}`);
+    lines.push(`  ${node} promised ${ballotText(before.promised)} → ${ballotText(after.promised)}`);
   if (changed.includes('role') || changed.includes('ballot'))
     lines.push(
-      `  ${node} becomes ${now.role === 'follower' ? 'a follower' : `${now.role} for ballot ${ballotText(now.ballot)}, from slot ${now.fromSlot}`}`,
+      `  ${node} becomes ${after.role === 'follower' ? 'a follower' : `${after.role} for ballot ${ballotText(after.ballot)}, from slot ${after.fromSlot}`}`,
     );
   if (changed.includes('accepted'))
-    lines.push(`  ${node} accepts in slot ${formatSlots(changedSlots(old.accepted, now.accepted), voteText)}`);
+    lines.push(`  ${node} accepts in slot ${formatSlots(changedSlots(before.accepted, after.accepted), voteText)}`);
   if (changed.includes('chosen'))
-    lines.push(`  ${node} learns slot ${formatSlots(changedSlots(old.chosen, now.chosen), commandText)}`);
+    lines.push(`  ${node} learns slot ${formatSlots(changedSlots(before.chosen, after.chosen), commandText)}`);
   return lines;
 }
 
 /** Whether the step is important enough for the summary of a run. */
-function isTurningPoint({ before, after, changed }: StepEvent): boolean {
-  const wasLeader = before['role'] === 'leader';
+function isTurningPoint({ before, after, changed }: StepEvent<MultiPaxosTypes>): boolean {
+  const wasLeader = before.role === 'leader';
   return (
-    (changed.includes('role') && (wasLeader || after['role'] === 'leader')) ||
+    (changed.includes('role') && (wasLeader || after.role === 'leader')) ||
     changed.includes('chosen') ||
     changed.includes('accepted')
   );
 }
 
-function coverageLabels({ event, before, after, changed }: StepEvent): string[] {
+function coverageLabels({ event, before, after, changed }: StepEvent<MultiPaxosTypes>): string[] {
   const names: string[] = [];
-  if (changed.includes('role') && after['role'] === 'leader') names.push('leaders elected');
-  if (changed.includes('role') && before['role'] === 'leader') names.push('leaders deposed');
+  if (changed.includes('role') && after.role === 'leader') names.push('leaders elected');
+  if (changed.includes('role') && before.role === 'leader') names.push('leaders deposed');
   if (changed.includes('accepted')) names.push('values accepted');
   if (changed.includes('chosen'))
     names.push(
-      ...Object.values(changedSlots((before as unknown as Replica).chosen, (after as unknown as Replica).chosen)).map(
-        (command: unknown) => (isRecord(command) && command['op'] === 'noop' ? 'no-ops chosen' : 'commands chosen'),
+      ...Object.values(changedSlots(before.chosen, after.chosen)).map((command: unknown) =>
+        isRecord(command) && command['op'] === 'noop' ? 'no-ops chosen' : 'commands chosen',
       ),
     );
   if (event.kind !== 'reply' || !isRecord(event.reply)) return names;
@@ -133,8 +132,8 @@ function describeMessage(message: Message): string | undefined {
 function describeReply(request: Message, reply: unknown): string | undefined {
   const requestText = describeMessage(request);
   if (requestText === undefined) return undefined;
-  const answer = (isRecord(reply) ? reply : {}) as unknown as MultiPaxosReply | { readonly type: undefined };
-  switch (answer.type) {
+  const answer = reply as MultiPaxosReply | null | undefined;
+  switch (answer?.type) {
     case 'promise':
       return `promise(${ballotText(answer.n)}, accepted ${formatSlots(Object.fromEntries(answer.accepted.map((vote) => [vote.slot, vote])), voteText)})`;
     case 'accepted':
@@ -149,7 +148,7 @@ function describeReply(request: Message, reply: unknown): string | undefined {
 }
 
 /** Trace formatter for Multi-Paxos. Client requests and replies are left to Raft's formatter. */
-export const multiPaxosFormatter: TraceFormatter = {
+export const multiPaxosFormatter = defineFormatter<MultiPaxosTypes>({
   // The state fields that `changes` reports.
   toldFields: ['promised', 'role', 'ballot', 'accepted', 'chosen'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
@@ -165,4 +164,4 @@ export const multiPaxosFormatter: TraceFormatter = {
   reached: coverageLabels,
   message: describeMessage,
   reply: describeReply,
-};
+});

@@ -1,12 +1,19 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import type { AcceptSlot, Decide, PrepareSlots } from './messages.ts';
+import type { AcceptSlot, PrepareSlots } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
 import type { NodeEvent, NodeId } from '../../harness/node/node.ts';
 import { isBelow, orderOf } from '../paxos/ballots.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Command } from '../raft/state.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../harness/trace/typed-events.ts';
+import type { MultiPaxosTypes } from './trace-types.ts';
 
 /** Facts extracted from Multi-Paxos traces, used to diagnose mistakes. Each list has one item per occurrence. */
 export interface MultiPaxosObservations {
@@ -58,7 +65,7 @@ export function observeMultiPaxos(traces: readonly TestTrace[]): MultiPaxosObser
   return readAll<MultiPaxosObservations>(traces, MultiPaxosObserver);
 }
 
-class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
+class MultiPaxosObserver extends TraceReader<MultiPaxosTypes> implements MultiPaxosObservations {
   readonly prepared: PrepareObservation[] = [];
   readonly proposed: SlotProposalObservation[] = [];
   readonly overruled: HigherBallotObservation[] = [];
@@ -69,7 +76,9 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
   readonly #incarnations = new Map<NodeId, Incarnation>();
   #servers = 0;
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<MultiPaxosTypes>): void {
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
         this.#servers = Object.keys(event.states).length;
@@ -79,18 +88,15 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
         break;
       case 'step':
         this.#readStep(event);
-        this.#states.set(event.node, event.after as unknown as ReplicaState);
-        break;
-      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-      case 'leave':
-        if (event.departure.kind === 'send' && event.departure.message.type === 'prepare')
-          this.#recordPrepare(event.node, event.departure.message as PrepareSlots);
-        if (event.departure.kind === 'send' && event.departure.message.type === 'accept')
-          this.#recordProposal(event.node, event.departure.message as AcceptSlot);
-        if (event.departure.kind === 'apply')
-          this.#recordApply(event.node, event.departure.entry as Command, event.departure.result);
+        this.#states.set(event.node, event.after);
         break;
     }
+  }
+
+  #readEffect({ node, effect }: Emission<TypedEffect<MultiPaxosTypes>>): void {
+    if (effect.kind === 'send' && effect.message.type === 'prepare') this.#recordPrepare(node, effect.message);
+    if (effect.kind === 'send' && effect.message.type === 'accept') this.#recordProposal(node, effect.message);
+    if (effect.kind === 'apply') this.#recordApply(node, effect.entry, effect.result);
   }
 
   override end(): void {
@@ -111,15 +117,14 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
     return incarnation;
   }
 
-  #readStep({ node, event, before: from, after: to }: Extract<TraceEvent, { kind: 'step' }>): void {
-    const [before, after] = [from, to] as unknown as readonly [ReplicaState, ReplicaState];
+  #readStep({ node, event, before, after }: StepEvent<MultiPaxosTypes>): void {
     if (
       event.kind === 'reply' &&
       event.request.type === 'prepare' &&
       isRecord(event.reply) &&
       event.reply['type'] === 'promise'
     ) {
-      this.#incarnationOf(node).promises.push({ from: event.from, request: event.request as PrepareSlots });
+      this.#incarnationOf(node).promises.push({ from: event.from, request: event.request });
     }
     const receivedBallot = highestBallotIn(event);
     if (
@@ -131,7 +136,7 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
       this.overruled.push({ ...this.at(node), leadsOn: after.role === 'leader' });
     }
     if (event.kind !== 'message' || event.message.type !== 'decide') return;
-    const { n } = event.message as Decide;
+    const { n } = event.message;
     const decidedSlot = (event.message as { readonly slot?: Slot }).slot;
     for (const slot of Object.keys(after.chosen).map(Number)) {
       const vote = before.accepted[slot];
@@ -184,13 +189,13 @@ class MultiPaxosObserver extends TraceReader implements MultiPaxosObservations {
 
 /** Returns the highest ballot in a received message or reply. */
 function highestBallotIn(event: NodeEvent): Ballot | undefined {
-  const candidates =
+  const candidates: readonly unknown[] =
     event.kind === 'message'
       ? [(event.message as { readonly n?: unknown }).n]
       : event.kind === 'reply' && isRecord(event.reply)
         ? [event.reply['n'], event.reply['promised']]
         : [];
-  const ballots = candidates.filter((n) => n !== undefined && n !== null) as unknown as readonly Ballot[];
+  const ballots = candidates.filter((n): n is Ballot => n !== undefined && n !== null);
   return ballots.reduce<Ballot | undefined>(
     (highest, n) => (highest === undefined || isBelow(highest, n) ? n : highest),
     undefined,

@@ -8,10 +8,10 @@ import type { AcceptorState } from '../paxos/state.ts';
 import { Broken, type Checker } from '../../harness/trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import {
-  type BeginEvent,
-  type WrittenEvent,
-  type ReplyEffect,
   emissionEvent,
+  type BeginEvent,
+  type ReplyEffect,
+  type WrittenEvent,
 } from '../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
 import type { MultiPaxosTypes } from './trace-types.ts';

@@ -16,10 +16,10 @@ test('reports which servers have accepted, persisted, learned and applied a requ
     server('S2', { accepted: { 4: vote } }),
     server('S3', {}),
   ];
-  expect(multiPaxosView.whereIs({ command }, servers)).toBe(
+  expect(multiPaxosView.whereIs?.({ command }, servers, [])).toBe(
     'the command is in slot 4; accepted by S1, S2; on the disk of S1; learned as chosen by S1; applied by no server',
   );
-  expect(multiPaxosView.whereIs({ command }, [server('S3', {})])).toBe(
+  expect(multiPaxosView.whereIs?.({ command }, [server('S3', {})], [])).toBe(
     'no acceptor has accepted the command in any slot',
   );
 });

@@ -6,6 +6,8 @@ import { ballotText, isBelow } from '../paxos/ballots.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { ClientCommand } from '../raft/messages.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
+import { defineView } from '../../harness/protocol/define.ts';
+import type { MultiPaxosTypes } from './trace-types.ts';
 
 type States = ReadonlyMap<NodeId, Readonly<ReplicaState>>;
 
@@ -52,7 +54,7 @@ function describeRequestProgress(
 }
 
 /** Lets the simulator find the Multi-Paxos leader, check progress and explain a stall. */
-export const multiPaxosView = {
+export const multiPaxosView = defineView<MultiPaxosTypes, ClientCommand>({
   leader: leaderOf,
   // Whether the request has taken effect on this server.
   holds: (state: Readonly<ReplicaState>, _request: ClientCommand, appliedAt: number | undefined): boolean =>
@@ -65,4 +67,4 @@ export const multiPaxosView = {
   whereIs: describeRequestProgress,
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4, §3' },
   convergence: multiPaxosConvergence,
-};
+});

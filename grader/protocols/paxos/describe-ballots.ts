@@ -1,15 +1,14 @@
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import { Broken } from '../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import { sendsIn } from '../../harness/trace/typed-events.ts';
 import { agreement } from './checkers/agreement.ts';
-import type { Prepare } from './messages.ts';
+import type { PaxosTypes } from './trace-types.ts';
 
 /** Summarizes the ballots of a run that makes no progress. Returns undefined unless there were several. */
 export function describeBallots(events: readonly TraceEvent[]): string | undefined {
-  const prepares = events.flatMap((event) =>
-    event.kind === 'leave' && event.departure.kind === 'send' && event.departure.message.type === 'prepare'
-      ? [{ node: event.node, at: event.at, ballot: canonicalText((event.departure.message as Prepare).n) }]
-      : [],
+  const prepares = sendsIn<PaxosTypes>(events).flatMap(({ node, at, effect: { message } }) =>
+    message.type === 'prepare' ? [{ node, at, ballot: canonicalText(message.n) }] : [],
   );
   const count = new Set(prepares.map(({ ballot }) => ballot)).size;
   if (count < 2) return undefined;

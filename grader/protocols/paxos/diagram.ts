@@ -2,7 +2,8 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Cell, EraOf, DiagramAdapter, EraRole } from '../../harness/protocol/diagram-adapter.ts';
 import { ballotText } from './ballots.ts';
-import type { AcceptorState, ProposerState } from './state.ts';
+import type { ProposerState } from './state.ts';
+import type { AcceptorDisk } from './trace-types.ts';
 
 export const emptyLabel = '–';
 export const ballotLabel = (ballot: unknown): string =>
@@ -17,13 +18,13 @@ export function voteCell(n: unknown, value: string, eraOf: EraOf, prefix = ''): 
 export const paxosDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
     if ('promised' in state) {
-      const { promised, acceptedN, acceptedV } = state as unknown as AcceptorState;
+      const { promised, acceptedN, acceptedV } = state as AcceptorDisk;
       return {
         promised: ballotLabel(promised),
         accepted: acceptedN === null ? emptyLabel : [voteCell(acceptedN, short(acceptedV), eraOf)],
       };
     }
-    const { lastBallot, ballot, proposal, promises = {}, chosen } = state as unknown as Partial<ProposerState>;
+    const { lastBallot, ballot, proposal, promises = {}, chosen } = state as Partial<ProposerState>;
     return {
       lastBallot: ballotLabel(lastBallot),
       proposal: proposal ? short(proposal.v) : undefined,

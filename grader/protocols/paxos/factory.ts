@@ -1,5 +1,4 @@
 import { paxosView } from './view.ts';
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { assemblePaxos, paxosContext } from './assemble.ts';
 import { orderOf } from './ballots.ts';
 import { paxosForgeries } from './forgeries.ts';
@@ -9,6 +8,7 @@ import { freshAcceptor, freshProposer, paxosDurableFields, type Ballot } from '.
 import { propose } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {
@@ -27,7 +27,7 @@ function withAnyBallotFormat({ prepare, accept }: PaxosParts): PaxosParts {
   return { accept, prepare: { ...prepare, compareBallots } };
 }
 
-export const paxosFactory: NodeFactory = {
+export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),
@@ -36,10 +36,9 @@ export const paxosFactory: NodeFactory = {
     accept: { declaredSynchronous: ['chooseValue'] },
   },
   isNodeTimer: (name) => name === 'retry',
-  programOf: (parts) => assemblePaxos(parts as unknown as PaxosParts),
+  programOf: (parts) => assemblePaxos(parts),
   // Builds the single-node fixture on which table tests call the module's functions.
-  benchOf: (module, loadedParts) => {
-    const parts = loadedParts as unknown as PaxosParts;
+  benchOf: (module, parts) => {
     const contextParts = 'onAccept' in module ? withAnyBallotFormat(parts) : parts;
     return fixtureProgram<object>(module, parts, {
       // A table test may call the handlers of either role, so the state has the fields of both.
@@ -52,7 +51,7 @@ export const paxosFactory: NodeFactory = {
   // How a Byzantine node forges this protocol's messages.
   shell: { lies: paxosForgeries },
   // Lets the simulator inspect node states and check progress.
-  view: paxosView as unknown as ProtocolView,
+  view: paxosView,
   // The cluster setup for the interactive `grade play` command.
   byHand: (part) =>
     part === 'safety'
@@ -63,4 +62,4 @@ export const paxosFactory: NodeFactory = {
           requests: (requestCount) => [propose(`v${requestCount + 1}`)],
           checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
         },
-};
+});

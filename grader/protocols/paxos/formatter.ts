@@ -5,9 +5,12 @@ import { ballotText } from './ballots.ts';
 import type { ProposerState } from './state.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { ProtocolTypes, StepEvent } from '../../harness/trace/typed-events.ts';
 
-type Proposer = Readonly<ProposerState>;
+interface ProposerTypes extends ProtocolTypes {
+  readonly state: Readonly<ProposerState>;
+}
 
 /** Recognizes an acceptor's or proposer's state, in memory or on disk. */
 export function isPaxosState(state: StateCopy): boolean {
@@ -15,6 +18,8 @@ export function isPaxosState(state: StateCopy): boolean {
 }
 
 const isProposer = (state: StateCopy): boolean => 'lastBallot' in state && !('promised' in state);
+
+const isProposerStep = (step: StepEvent): step is StepEvent<ProposerTypes> => isProposer(step.after);
 
 const ballotFields = ['promised', 'acceptedN', 'lastBallot', 'ballot'];
 const MAX_VALUE_LENGTH = 60;
@@ -42,7 +47,7 @@ function describeDisk(state: StateCopy): string {
 }
 
 function describeChanges(event: StepEvent): string[] {
-  return isProposer(event.after) ? describeProposerChanges(event) : describeAcceptorChanges(event);
+  return isProposerStep(event) ? describeProposerChanges(event) : describeAcceptorChanges(event);
 }
 
 function describeAcceptorChanges({ node, before, after, changed }: StepEvent): string[] {
@@ -54,14 +59,13 @@ function describeAcceptorChanges({ node, before, after, changed }: StepEvent): s
   return lines;
 }
 
-function describeProposerChanges({ node, before, after, changed }: StepEvent): string[] {
-  const old = before as unknown as Proposer;
-  const { ballot, lastBallot, promises, chosen } = after as unknown as Proposer;
+function describeProposerChanges({ node, before, after, changed }: StepEvent<ProposerTypes>): string[] {
+  const { ballot, lastBallot, promises, chosen } = after;
   const lines: string[] = [];
   if (changed.includes('ballot'))
     lines.push(
       ballot === null
-        ? `  ${node} abandons ballot ${ballotText(old.ballot)}`
+        ? `  ${node} abandons ballot ${ballotText(before.ballot)}`
         : `  ${node} starts ballot ${ballotText(ballot)}`,
     );
   if (changed.includes('lastBallot') && !(changed.includes('ballot') && ballot !== null))
@@ -103,8 +107,8 @@ function describeMessage(message: Message): string | undefined {
 function describeReply(request: Message, reply: unknown): string | undefined {
   const requestText = describeMessage(request);
   if (requestText === undefined) return undefined;
-  const answer = (isRecord(reply) ? reply : {}) as unknown as PaxosReply | { readonly type: undefined };
-  switch (answer.type) {
+  const answer = reply as PaxosReply | null | undefined;
+  switch (answer?.type) {
     case 'promise':
       return `promise(${ballotText(answer.n)}, accepted ${acceptedText(answer)})`;
     case 'nack':

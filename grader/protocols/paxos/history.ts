@@ -1,14 +1,15 @@
-import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { isEqual } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import type { Accept, Prepare } from './messages.ts';
+import type { PaxosReply } from './messages.ts';
 import { orderOf } from './ballots.ts';
-import type { BallotNumber, PaxosEvent, PaxosTrace, Value } from './safety.ts';
-import type { AcceptorState, Ballot } from './state.ts';
+import type { BallotNumber, PaxosEvent, PaxosTrace } from './safety.ts';
+import type { Ballot } from './state.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import { emissionOf, type TypedEvent } from '../../harness/trace/typed-events.ts';
+import type { PaxosTypes, AcceptorDisk } from './trace-types.ts';
 
 /** A history event whose ballots are still in the format of the code under test. */
-type RawEvent = { readonly [Field in keyof AnyEvent]: AnyEvent[Field] };
-interface AnyEvent {
+interface RawEvent {
   readonly type: PaxosEvent['type'];
   readonly n: Ballot;
   readonly from?: NodeId;
@@ -22,12 +23,11 @@ interface AnyEvent {
  * persisted. Ballot formats vary, so ballots are renumbered in order from 1.
  */
 export function paxosHistory(events: readonly TraceEvent[]): PaxosTrace {
-  const disks = new Map<NodeId, AcceptorState>();
+  const disks = new Map<NodeId, AcceptorDisk>();
   const raw: RawEvent[] = [];
-  for (const event of events) {
+  for (const event of events as readonly TypedEvent<PaxosTypes>[]) {
     if (event.kind === 'begin')
-      for (const [id, disk] of Object.entries(event.disks))
-        if (!isClient(id)) disks.set(id, disk as unknown as AcceptorState);
+      for (const [id, disk] of Object.entries(event.disks)) if (!isClient(id)) disks.set(id, disk);
     for (const item of extractEvents(event, disks))
       if (item.type !== 'accept' || !raw.some((other) => isEqual(other, item))) raw.push(item);
   }
@@ -35,31 +35,23 @@ export function paxosHistory(events: readonly TraceEvent[]): PaxosTrace {
   return { acceptors: [...disks.keys()], events: raw.map((item) => renumberEvent(item, numberOf)) };
 }
 
-function extractEvents(event: TraceEvent, disks: Map<NodeId, AcceptorState>): readonly RawEvent[] {
+function extractEvents(event: TypedEvent<PaxosTypes>, disks: Map<NodeId, AcceptorDisk>): readonly RawEvent[] {
   if (event.kind === 'written' && disks.has(event.node)) {
-    const { node: from } = event;
-    const disk = event.disk as unknown as AcceptorState;
+    const { node: from, disk } = event;
     const before = disks.get(from)?.acceptedN ?? null;
     disks.set(from, disk);
     const isVote = disk.acceptedN !== null && (before === null || orderOf(before, disk.acceptedN) !== 0);
-    return isVote ? [{ type: 'accepted', from, n: disk.acceptedN as Ballot, v: disk.acceptedV }] : [];
+    return isVote ? [{ type: 'accepted', from, n: disk.acceptedN, v: disk.acceptedV }] : [];
   }
-  // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-  if (event.kind !== 'leave') return [];
-  const { node: from, departure } = event;
-  if (departure.kind === 'send' && departure.message.type === 'accept') {
-    const { n, v } = departure.message as Accept;
-    return [{ type: 'accept', n, v }];
-  }
-  if (
-    departure.kind !== 'reply' ||
-    departure.request.type !== 'prepare' ||
-    !isRecord(departure.reply) ||
-    departure.reply['type'] !== 'promise'
-  )
-    return [];
-  const { acceptedN, acceptedV } = departure.reply as unknown as AcceptorState;
-  return [{ type: 'promise', from, n: (departure.request as Prepare).n, acceptedN, acceptedV }];
+  const emission = emissionOf(event);
+  if (!emission) return [];
+  const { node: from, effect } = emission;
+  if (effect.kind === 'send' && effect.message.type === 'accept')
+    return [{ type: 'accept', n: effect.message.n, v: effect.message.v }];
+  if (effect.kind !== 'reply' || effect.request.type !== 'prepare') return [];
+  const reply = effect.reply as PaxosReply | null | undefined;
+  if (reply?.type !== 'promise') return [];
+  return [{ type: 'promise', from, n: effect.request.n, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV }];
 }
 
 function createBallotNumbering(raw: readonly RawEvent[]): (ballot: Ballot) => BallotNumber {
@@ -72,5 +64,5 @@ function createBallotNumbering(raw: readonly RawEvent[]): (ballot: Ballot) => Ba
 
 function renumberEvent({ n, acceptedN, ...rest }: RawEvent, numberOf: (ballot: Ballot) => BallotNumber): PaxosEvent {
   const reported = acceptedN === undefined ? {} : { acceptedN: acceptedN === null ? null : numberOf(acceptedN) };
-  return { ...rest, n: numberOf(n), ...reported } as unknown as PaxosEvent & { readonly v: Value };
+  return { ...rest, n: numberOf(n), ...reported } as PaxosEvent;
 }

@@ -4,9 +4,16 @@ import type { Accept, Prepare } from './messages.ts';
 import { isBelow, orderOf } from './ballots.ts';
 import type { AcceptorState, Ballot, ProposerState } from './state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
-import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
-import type { StepEvent } from '../../harness/protocol/trace-formatter.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type ReplyEffect,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../harness/trace/typed-events.ts';
+import type { PaxosTypes, AcceptorDisk } from './trace-types.ts';
 
 /**
  * Facts extracted from Paxos traces, used to diagnose mistakes. Each list has one item per occurrence; all are empty
@@ -87,8 +94,11 @@ export interface LearnObservation extends ObservationSite {
   readonly votesOfAll: number;
 }
 
-/** An effect that a node emitted, such as a sent message. Traces record it as a `leave` event. */
-type Effect = Extract<TraceEvent, { kind: 'leave' }>['departure'];
+interface AcceptorTypes extends PaxosTypes {
+  readonly state: Readonly<AcceptorState>;
+}
+
+const isAcceptorStep = (step: StepEvent<PaxosTypes>): step is StepEvent<AcceptorTypes> => 'promised' in step.after;
 
 export function observePaxos(traces: readonly TestTrace[]): PaxosObservations {
   return readAll<PaxosObservations>(traces, PaxosObserver);
@@ -105,7 +115,7 @@ interface ProposerHistory {
   readonly proposed: Set<string>;
 }
 
-class PaxosObserver extends TraceReader implements PaxosObservations {
+class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations {
   readonly promises: PromiseObservation[] = [];
   readonly lowered: ObservationSite[] = [];
   readonly late: ObservationSite[] = [];
@@ -114,13 +124,15 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
   readonly begun: BallotStartObservation[] = [];
   readonly proposals: ProposalObservation[] = [];
   readonly learned: LearnObservation[] = [];
-  readonly #states = new Map<NodeId, StateCopy>();
-  readonly #disks = new Map<NodeId, StateCopy>();
+  readonly #states = new Map<NodeId, PaxosTypes['state']>();
+  readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #histories = new Map<NodeId, ProposerHistory>();
   /** The first proposer to use each ballot. */
   readonly #owners = new Map<string, NodeId>();
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<PaxosTypes>): void {
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
@@ -135,11 +147,8 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
         break;
       case 'step':
         this.#states.set(event.node, event.after);
-        if ('promised' in event.after) this.#readAcceptor(event);
+        if (isAcceptorStep(event)) this.#readAcceptor(event);
         else if (event.event.kind === 'reply') this.#recordReceivedReply(event.node, event.event);
-        break;
-      case 'leave':
-        this.#readEffect(event.node, event.departure);
         break;
     }
   }
@@ -160,8 +169,7 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
     return received;
   }
 
-  #readAcceptor({ node, event, before: from, after: to, changed }: StepEvent): void {
-    const [before, after] = [from, to] as unknown as readonly [AcceptorState, AcceptorState];
+  #readAcceptor({ node, event, before, after, changed }: StepEvent<AcceptorTypes>): void {
     const location = this.at(node);
     if (before.promised !== null && (after.promised === null || orderOf(after.promised, before.promised) < 0))
       this.lowered.push(location);
@@ -195,11 +203,11 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
     }
   }
 
-  #readEffect(node: NodeId, effect: Effect): void {
+  #readEffect({ node, effect }: Emission<TypedEffect<PaxosTypes>>): void {
     if (effect.kind === 'send' && isPrepare(effect.message)) this.#recordPrepare(node, effect.message);
     if (effect.kind === 'send' && isAccept(effect.message)) this.#recordProposal(node, effect.message);
     if (effect.kind === 'reply') this.#recordSentReply(node, effect);
-    if (effect.kind === 'decide' && isClient(node)) this.#recordLearned(node, effect.value as Plain);
+    if (effect.kind === 'decide' && isClient(node)) this.#recordLearned(node, effect.value);
   }
 
   #recordPrepare(node: NodeId, { n }: Prepare): void {
@@ -222,7 +230,7 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
       acceptedN === null || acceptedN === undefined ? [] : [{ n: acceptedN as Ballot, v: acceptedV }],
     );
     const highest = reported.reduce<Ballot | null>((best, vote) => (isBelow(best, vote.n) ? vote.n : best), null);
-    const { proposal } = this.#states.get(node) as unknown as ProposerState;
+    const { proposal } = this.#states.get(node) as ProposerState;
     this.proposals.push({
       ...this.at(node),
       v,
@@ -236,9 +244,9 @@ class PaxosObserver extends TraceReader implements PaxosObservations {
     });
   }
 
-  #recordSentReply(node: NodeId, { request, reply }: Extract<Effect, { kind: 'reply' }>): void {
-    const disk = this.#disks.get(node) as unknown as AcceptorState | undefined;
-    const state = this.#states.get(node) as unknown as AcceptorState | undefined;
+  #recordSentReply(node: NodeId, { request, reply }: ReplyEffect<PaxosTypes>): void {
+    const disk = this.#disks.get(node);
+    const state = this.#states.get(node) as AcceptorState | undefined;
     if (!disk || !state || !isRecord(reply)) return;
     const location = this.at(node);
     if (isPrepare(request) && reply['type'] === 'promise') {

@@ -1,13 +1,15 @@
 import type { Propose, ProposeReply } from './messages.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
+import { defineView } from '../../harness/protocol/define.ts';
 import { describeBallots } from './describe-ballots.ts';
+import type { PaxosTypes } from './trace-types.ts';
 
 /**
  * Defines progress for simulations of single-decree Paxos: every proposer must eventually learn the chosen value. There
  * is no leader, and acceptors need not catch up.
  */
-export const paxosView = {
+export const paxosView = defineView<PaxosTypes, unknown, Partial<ProposeReply> | undefined>({
   leader: (): undefined => undefined,
   // `holds`, `isOf`, `lastRequest` and `explainLack` check that a final request reaches every server's log. There is no
   // log here, so they are stubs.
@@ -24,4 +26,4 @@ export const paxosView = {
     describeBallots(events),
   describeStorm: describeBallots,
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4' },
-};
+});

@@ -11,7 +11,7 @@ import type { PbftClientState, PbftState } from './state.ts';
  */
 export const pbftDiagram: DiagramAdapter = {
   fields: (state) => {
-    const { view, seq, lastExecuted, machine } = state as unknown as Partial<PbftState>;
+    const { view, seq, lastExecuted, machine } = state as Partial<PbftState>;
     if (view !== undefined)
       return {
         view: formatIfDefined(view),
@@ -19,7 +19,7 @@ export const pbftDiagram: DiagramAdapter = {
         lastExecuted: formatIfDefined(lastExecuted),
         machine: machine && Object.keys(machine).length > 0 ? short(machine) : undefined,
       };
-    const { timestamp, request } = state as unknown as Partial<PbftClientState>;
+    const { timestamp, request } = state as Partial<PbftClientState>;
     return { timestamp: formatIfDefined(timestamp), pending: request ? describeRequest(request) : undefined };
   },
   // The replica's current view and its role in it. `eraOf` numbers the views, so that each gets a colour.

@@ -7,12 +7,13 @@ import { pbftForgeries } from './forgeries.ts';
 import { pbftPlayConfig } from './factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** The task modules that form a node: PBFT (task 17) and equivocation detection (task 18). */
 const nodeParts: readonly (keyof EvidenceParts)[] = ['pbft', 'evidence'];
 
 /** Builds PBFT nodes that detect equivocation (task 18). */
-export const evidenceFactory: NodeFactory = {
+export const evidenceFactory: NodeFactory = defineFactory<EvidenceParts>({
   // To locate a bug, the grader replaces submitted functions with the reference solution's. These two must be replaced
   // together: either can spread conflicting votes, so a correct `toEmbed` would mask missing gossip in `onMessage`.
   together: [['onMessage', 'toEmbed']],
@@ -27,7 +28,7 @@ export const evidenceFactory: NodeFactory = {
   },
   isNodeTimer: isClientTimer,
   timerPart: () => 'evidence',
-  programOf: (parts) => assembleEvidence(parts as unknown as EvidenceParts),
+  programOf: (parts) => assembleEvidence(parts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
@@ -44,4 +45,4 @@ export const evidenceFactory: NodeFactory = {
   view: pbftView,
   // The cluster setup for the interactive `grade play` command.
   byHand: () => ({ ...pbftPlayConfig, checkers: ['ACCURACY', ...pbftPlayConfig.checkers] }),
-};
+});

@@ -7,6 +7,7 @@ import { freshPbftClient, freshReplica } from './state.ts';
 import { invoke, put } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 import { isPbftMessage } from './messages.ts';
 
 /** The task that implements each module ("part") of a node. */
@@ -25,13 +26,13 @@ export const pbftPlayConfig: ManualPlaySetup = {
   checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
 };
 
-export const pbftFactory: NodeFactory = {
+export const pbftFactory: NodeFactory = defineFactory<PbftParts>({
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => (part === 'threshold' ? Object.keys(tasks) : Object.keys(nodeTasks)),
   returnRules: { pbft: { resultIgnored: ['onRequest', 'onPrePrepare', 'onPrepare', 'onCommit'] } },
   isNodeTimer: isClientTimer,
-  programOf: (parts) => assemblePbft(parts as unknown as PbftParts),
+  programOf: (parts) => assemblePbft(parts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
@@ -50,4 +51,4 @@ export const pbftFactory: NodeFactory = {
   view: pbftView,
   // The cluster setup for the interactive `grade play` command.
   byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
-};
+});

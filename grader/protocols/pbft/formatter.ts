@@ -4,9 +4,10 @@ import { isEvidence, isPbftOrEvidenceMessage } from './evidence.ts';
 import { isBallot, isPbftMessage, type PbftMessage, type PbftRequest } from './messages.ts';
 import { digestText, type Ballot } from './accessors.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import type { EmittedEffect, StateCopy } from '../../harness/trace/events.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { ProtocolTypes, StepEvent, ApplyEffect } from '../../harness/trace/typed-events.ts';
 
 /** Whether the state belongs to a PBFT replica or client. */
 export function isPbftState(state: StateCopy): boolean {
@@ -106,9 +107,10 @@ function describeOutcome(reply: unknown): string | undefined {
     : undefined;
 }
 
-function describeApplied({ index, entry, result }: Extract<EmittedEffect, { kind: 'apply' }>): string | undefined {
-  if (!isRecord(entry) || entry['type'] !== 'request') return undefined;
-  return `executes ${requestText(entry as unknown as PbftRequest)}, at sequence number ${index}: ${canonicalText(result)}`;
+function describeApplied({ index, entry, result }: ApplyEffect<ProtocolTypes>): string | undefined {
+  const request = entry as PbftRequest | null | undefined;
+  if (request?.type !== 'request') return undefined;
+  return `executes ${requestText(request)}, at sequence number ${index}: ${canonicalText(result)}`;
 }
 
 /** Describes PBFT replicas and clients in transcripts. */

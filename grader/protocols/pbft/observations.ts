@@ -5,8 +5,16 @@ import { isEvidence, type Evidence } from './evidence.ts';
 import { isPbftMessage, type PbftReply, type PbftRequest } from './messages.ts';
 import { ballotIn, ownBallot, requestKey, type Ballot } from './accessors.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type BeginEvent,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../harness/trace/typed-events.ts';
+import type { PbftTypes } from './trace-types.ts';
 
 /**
  * Facts about correct replicas and clients, extracted from failing runs to diagnose mistakes. A slot is a view and
@@ -99,7 +107,7 @@ interface NodeHistory {
   request: Signed<PbftRequest> | undefined;
 }
 
-class PbftObserver extends TraceReader implements PbftObservations {
+class PbftObserver extends TraceReader<PbftTypes> implements PbftObservations {
   readonly certificates: PreparedCertificate[] = [];
   readonly secondPrepares: ObservationSite[] = [];
   readonly executions: Execution[] = [];
@@ -111,24 +119,25 @@ class PbftObserver extends TraceReader implements PbftObservations {
   #quorum = 0;
   #f = 0;
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<PbftTypes>): void {
     if (event.kind === 'begin') this.#onBegin(event);
     else if ('node' in event && this.#faulty.includes(event.node)) return;
     else if (event.kind === 'step') this.#onStep(event);
-    else if (event.kind === 'leave') this.#onEffect(event.node, event.departure);
+    const emission = emissionOf(event);
+    if (emission) this.#onEffect(emission);
   }
 
-  #onBegin({ states, adversaries = {} }: Extract<TraceEvent, { kind: 'begin' }>): void {
+  #onBegin({ states, adversaries = {} }: BeginEvent): void {
     this.#faulty = Object.keys(adversaries);
     this.#replicas = Object.keys(states).filter((id) => !isClient(id)).length;
     const config = Object.values(states)
-      .map(({ config: one }) => one)
+      .map((state) => state['config'])
       .find(isRecord);
     this.#quorum = Number(config?.['quorum']);
     this.#f = Number(config?.['f']);
   }
 
-  #onStep({ node, event, before, after }: Extract<TraceEvent, { kind: 'step' }>): void {
+  #onStep({ node, event, before, after }: StepEvent): void {
     this.#onReceive(node, event);
     if (after['reported'] === before['reported']) return;
     const known = new Set(evidenceIn(before['reported']).map(canonicalText));
@@ -159,8 +168,8 @@ class PbftObserver extends TraceReader implements PbftObservations {
     if (isReply(message)) this.#historyOf(node).replies.push(message);
   }
 
-  #onEffect(node: NodeId, effect: EmittedEffect): void {
-    if (effect.kind === 'apply') return this.#recordExecution(node, effect.index, effect.entry as PbftRequest);
+  #onEffect({ node, effect }: Emission<TypedEffect<PbftTypes>>): void {
+    if (effect.kind === 'apply') return this.#recordExecution(node, effect.index, effect.entry);
     if (effect.kind === 'answer' && isClient(node)) return this.#recordResult(node, effect.reply);
     if (effect.kind !== 'send') return;
     const { message } = effect;

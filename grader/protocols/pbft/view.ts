@@ -4,16 +4,15 @@ import { isPbftMessage, type Invoke, type PbftMessage } from './messages.ts';
 import { formatSlot } from './accessors.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { describeStages } from '../../harness/cluster/stages.ts';
+import { sendsIn } from '../../harness/trace/typed-events.ts';
 
 /** Returns the PBFT messages sent in a trace, in order. */
 function sentMessagesIn(
   events: readonly TraceEvent[],
 ): readonly { readonly node: NodeId; readonly message: PbftMessage }[] {
-  return events.flatMap((event) => {
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    if (event.kind !== 'leave' || event.departure.kind !== 'send' || !isPbftMessage(event.departure.message)) return [];
-    return [{ node: event.node, message: event.departure.message }];
-  });
+  return sendsIn(events).flatMap(({ node, effect: { message } }) =>
+    isPbftMessage(message) ? [{ node, message }] : [],
+  );
 }
 
 /**

@@ -1,5 +1,4 @@
 import { raftView } from './view.ts';
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import type { raftCheckers } from './checkers/index.ts';
 import { resolveRaftParts, assembleRaftCluster } from './assemble.ts';
 import { raftForgeries } from './forgeries.ts';
@@ -10,6 +9,7 @@ import { raftDurableFields, type RaftState } from './state.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { isClient } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 import { wholeLog } from './log.ts';
 
 /** The modules ("parts") that form a Raft node, and the task that implements each. */
@@ -38,7 +38,7 @@ export function isRaftTimer(name: string): boolean {
   return name === 'election' || name === 'heartbeat';
 }
 
-export const raftFactory: NodeFactory = {
+export const raftFactory: NodeFactory = defineFactory<RaftParts>({
   // These share a data format, so the search for a faulty function replaces them only as a group.
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,
@@ -60,10 +60,10 @@ export const raftFactory: NodeFactory = {
   },
   isNodeTimer: isRaftTimer,
   timerPart: (node) => (isClient(node) ? 'store' : 'channel'),
-  programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts as unknown as RaftParts)),
+  programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts)),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, loadedParts) => {
-    const { parts, fresh, contextOf } = resolveRaftParts(loadedParts as unknown as RaftParts);
+    const { parts, fresh, contextOf } = resolveRaftParts(loadedParts);
     return fixtureProgram<RaftState>(module, parts, {
       fresh,
       durable: raftDurableFields,
@@ -75,7 +75,7 @@ export const raftFactory: NodeFactory = {
   // How a Byzantine node forges this protocol's messages.
   shell: { lies: raftForgeries },
   // Lets the simulator inspect node states and check progress.
-  view: raftView as unknown as ProtocolView,
+  view: raftView,
   // The cluster setup for the interactive `grade play` command.
   byHand: (part) => {
     const defaults = { servers: 3, requests: (requestCount: number) => [put(`x${requestCount + 1}`)] };
@@ -91,7 +91,7 @@ export const raftFactory: NodeFactory = {
         };
     }
   },
-};
+});
 
 /** The invariants that apply with or without log compaction. */
 const safetyCheckers: readonly (keyof typeof raftCheckers)[] = [

@@ -9,12 +9,13 @@ import type {
   RequestVote,
   RequestVoteReply,
 } from './messages.ts';
-import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftCopy } from './accessors.ts';
+import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftCopy, type RaftDisk } from './accessors.ts';
 import type { LogEntry } from './state.ts';
-import type { StateCopy } from '../../harness/trace/events.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
 import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { defineFormatter } from '../../harness/protocol/define.ts';
+import type { RaftTypes } from './trace-types.ts';
 
 /** Fields whose changes are printed as `old → new`. */
 const scalarFields = ['currentTerm', 'votedFor', 'commitIndex'] as const;
@@ -22,16 +23,12 @@ const scalarFields = ['currentTerm', 'votedFor', 'commitIndex'] as const;
 /** Fields with one value per peer. Only changed values are printed, and none on a role change. */
 const perPeerFields = ['nextIndex', 'matchIndex'] as const;
 
-function describeDisk(state: StateCopy): string {
-  const disk = state as unknown as RaftCopy;
+function describeDisk(disk: RaftDisk): string {
   const { currentTerm, votedFor, snapshot } = disk;
   return `term ${currentTerm}, vote ${votedFor ?? 'none'},${snapshot ? ` snapshot up to entry ${snapshot.lastIncludedIndex},` : ''} log ${formatLogTerms(disk)}`;
 }
 
-function describeChanges(event: StepEvent): string[] {
-  const { node, changed } = event;
-  const before = event.before as unknown as RaftCopy;
-  const after = event.after as unknown as RaftCopy;
+function describeChanges({ node, before, after, changed }: StepEvent<RaftTypes>): string[] {
   const lines: string[] = [];
   for (const field of scalarFields) {
     if (changed.includes(field)) lines.push(`  ${node} ${field} ${short(before[field])} → ${short(after[field])}`);
@@ -62,7 +59,7 @@ function describeChanges(event: StepEvent): string[] {
 }
 
 /** Returns the most important changed field, which labels the step in a diagram. */
-function headlineField({ after: { role }, changed }: StepEvent): string | undefined {
+function headlineField({ after: { role }, changed }: StepEvent<RaftTypes>): string | undefined {
   const byImportance = [
     ...(role === 'leader' ? ['role', 'currentTerm'] : []),
     'commitIndex',
@@ -163,25 +160,22 @@ function describeAnswer(reply: unknown): string | undefined {
 }
 
 /** Whether a shortened transcript should keep the step: an election win, a leader's commit or a truncation. */
-function isTurningPoint(event: StepEvent): boolean {
-  const before = event.before as unknown as RaftCopy;
-  const after = event.after as unknown as RaftCopy;
+function isTurningPoint(event: StepEvent<RaftTypes>): boolean {
+  const { before, after } = event;
   const isElected = after.role === 'leader' && before.role !== 'leader';
   return isElected || isCommit(event) || isTruncation(event);
 }
 
-function isCommit(event: StepEvent): boolean {
-  return event.after['role'] === 'leader' && event.changed.includes('commitIndex');
+function isCommit(event: StepEvent<RaftTypes>): boolean {
+  return event.after.role === 'leader' && event.changed.includes('commitIndex');
 }
 
-function isTruncation({ before, after, changed }: StepEvent): boolean {
-  const old = before as unknown as RaftCopy;
-  return changed.includes('log') && firstDifference(old, after as unknown as RaftCopy) <= lastIndexOf(old);
+function isTruncation({ before, after, changed }: StepEvent<RaftTypes>): boolean {
+  return changed.includes('log') && firstDifference(before, after) <= lastIndexOf(before);
 }
 
-function coverageLabels(event: StepEvent): string[] {
-  const before = event.before as unknown as RaftCopy;
-  const after = event.after as unknown as RaftCopy;
+function coverageLabels(event: StepEvent<RaftTypes>): string[] {
+  const { before, after } = event;
   const names: string[] = [];
   if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm))
     names.push('elections won');
@@ -196,7 +190,7 @@ function coverageLabels(event: StepEvent): string[] {
 }
 
 /** Trace formatter for Raft and its key-value store. */
-export const raftFormatter: TraceFormatter = {
+export const raftFormatter = defineFormatter<RaftTypes>({
   // The state fields that `changes` reports.
   toldFields: [...scalarFields, ...perPeerFields, 'log', 'role'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
@@ -221,4 +215,4 @@ export const raftFormatter: TraceFormatter = {
   mayBeHandedOn: (message) => isRecord(message) && isKvRequest({ type: String(message['type']) }),
   // The reference solution doesn't use PreVote, so such steps are not compared with it.
   isForeign: (message) => isRecord(message) && message['preVote'] === true,
-};
+});

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
+import type { RaftCopy } from './accessors.ts';
 import { logOf } from './data.ts';
 import { hasCommitted, leaderOf, raftView } from './view.ts';
 
-const state = (fields: Partial<RaftState> = {}): RaftState => ({ ...freshRaftState(), ...fields });
-const leading = (currentTerm: number): RaftState => state({ role: 'leader', currentTerm });
+const state = (fields: Partial<RaftState> = {}): RaftCopy => ({ ...freshRaftState(), ...fields });
+const leading = (currentTerm: number): RaftCopy => state({ role: 'leader', currentTerm });
 
 test('picks the leader with the highest term', () => {
   expect(
@@ -31,18 +32,18 @@ test('reports which servers have appended, persisted, committed and applied a re
   const request = { command: (log[1] as LogEntry).command };
   const s1 = { id: 'S1', state: { ...leading(1), log, commitIndex: 2, lastApplied: 1 }, disk: state({ log }) };
   const s2 = { id: 'S2', state: state({ log }), disk: state({ log: logOf(1) }) };
-  expect(raftView.whereIs(request, [s1, s2])).toBe(
+  expect(raftView.whereIs?.(request, [s1, s2], [])).toBe(
     'the command is entry 2 of term 1; in the log of S1, S2; on the disk of S1; committed on S1; applied by no server',
   );
-  expect(raftView.whereIs(request, [{ id: 'S3', state: state(), disk: state() }])).toBe(
+  expect(raftView.whereIs?.(request, [{ id: 'S3', state: state(), disk: state() }], [])).toBe(
     'the command is not in any log',
   );
-  expect(raftView.whereIs({}, [s1])).toBeUndefined();
+  expect(raftView.whereIs?.({}, [s1], [])).toBeUndefined();
 });
 
 test('explains why a server lags behind', () => {
   const leader = { ...leading(2), log: logOf(1, 1) };
-  const explain = (s2: RaftState, s1: RaftState = leader): string =>
+  const explain = (s2: RaftCopy, s1: RaftCopy = leader): string =>
     raftView.explainLack(
       'S2',
       new Map([

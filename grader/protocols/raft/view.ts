@@ -6,6 +6,8 @@ import { entryOf, lastIndexOf, offsetOf, type RaftCopy, type RaftDisk } from './
 import { raftConvergence } from './convergence.ts';
 import type { Index, LogEntry } from './state.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
+import { defineView } from '../../harness/protocol/define.ts';
+import type { RaftTypes } from './trace-types.ts';
 
 type States = ReadonlyMap<NodeId, RaftCopy>;
 
@@ -66,7 +68,7 @@ function describeRequestProgress(
 }
 
 /** Lets the simulator find the Raft leader, check progress and explain a stall. */
-export const raftView = {
+export const raftView = defineView<RaftTypes, ClientCommand, KvOutcome>({
   leader: leaderOf,
   holds: hasCommitted,
   // Whether an applied entry corresponds to the request.
@@ -88,4 +90,4 @@ export const raftView = {
     source: 'Raft §5.3, §5.5',
   },
   convergence: raftConvergence,
-};
+});

@@ -17,7 +17,7 @@ export const tendermintDiagram: DiagramAdapter = {
       validValue,
       validRound = -1,
       decisions,
-    } = state as unknown as Partial<ValidatorState>;
+    } = state as Partial<ValidatorState>;
     const formatValue = (value: unknown, since: number): string =>
       since === -1 ? '–' : `${short(value)} (round ${since})`;
     return {

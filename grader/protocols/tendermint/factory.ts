@@ -1,4 +1,3 @@
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { tendermintView } from './view.ts';
 import { assembleTendermint, tendermintContext, validatorsOf } from './assemble.ts';
 import { tendermintForgeries } from './forgeries.ts';
@@ -6,6 +5,7 @@ import type { TendermintParts } from './parts.ts';
 import { freshValidator, tendermintDurableFields, type ValidatorState } from './state.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 import { timeoutOf } from './accessors.ts';
 import { gossipTimer } from './gossip.ts';
 import { isTendermintMessage } from './messages.ts';
@@ -15,13 +15,13 @@ const tasks = {
   tendermint: 'task-20-tendermint',
 } as const satisfies Record<keyof TendermintParts, string>;
 
-export const tendermintFactory: NodeFactory = {
+export const tendermintFactory: NodeFactory = defineFactory<TendermintParts>({
   tasks,
   // Lists the task modules to load when testing one of them.
   partsWith: () => Object.keys(tasks),
   returnRules: { tendermint: { resultIgnored: ['onStart', 'onProposal', 'onPrevote', 'onPrecommit', 'onTimeout'] } },
   isNodeTimer: (name) => name === gossipTimer || timeoutOf(name) !== undefined,
-  programOf: (parts) => assembleTendermint(parts as unknown as TendermintParts),
+  programOf: (parts) => assembleTendermint(parts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>
     fixtureProgram<object>(module, parts, {
@@ -33,7 +33,7 @@ export const tendermintFactory: NodeFactory = {
   // How a Byzantine node forges this protocol's messages.
   shell: { lies: tendermintForgeries, isSigned: true },
   // Lets the simulator inspect node states and check progress.
-  view: tendermintView as unknown as ProtocolView,
+  view: tendermintView,
   // The setup for the interactive `grade play` command. Validators generate their own values, so it has no requests.
   byHand: () => ({ servers: 4, requests: () => [], checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] }),
-};
+});

@@ -9,8 +9,15 @@ import {
 import { isQuorum } from './accessors.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
-import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../harness/trace/typed-events.ts';
+import type { TendermintTypes } from './trace-types.ts';
 
 /**
  * Facts about correct validators, extracted from failing runs to diagnose mistakes. All lists are empty for other
@@ -70,7 +77,7 @@ interface NodeHistory {
   byTimeout: boolean;
 }
 
-class TendermintObserver extends TraceReader implements TendermintObservations {
+class TendermintObserver extends TraceReader<TendermintTypes> implements TendermintObservations {
   readonly turns: PrevoteAgainstLock[] = [];
   readonly contradictions: Contradiction[] = [];
   readonly decisions: Decision[] = [];
@@ -78,19 +85,19 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
   #faulty: readonly NodeId[] = [];
   #powers: Readonly<Record<NodeId, number>> = {};
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<TendermintTypes>): void {
     if (event.kind === 'begin') {
       this.#faulty = Object.keys(event.adversaries ?? {});
       const [state] = Object.values(event.states).filter((one) => 'config' in one);
-      this.#powers =
-        (state?.['config'] as { readonly powers: Readonly<Record<NodeId, number>> } | undefined)?.powers ?? {};
+      this.#powers = state?.config.powers ?? {};
       return;
     }
     if (!('node' in event) || this.#faulty.includes(event.node)) return;
     const history = this.#historyOf(event.node);
     if (event.kind === 'restart') history.incarnation++;
     else if (event.kind === 'step') this.#onStep(history, event.event);
-    else if (event.kind === 'leave') this.#onEffect(event.node, event.departure);
+    const emission = emissionOf(event);
+    if (emission) this.#onEffect(emission);
   }
 
   #historyOf(node: NodeId): NodeHistory {
@@ -99,7 +106,7 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
     return history;
   }
 
-  #onStep(history: NodeHistory, event: Extract<TraceEvent, { kind: 'step' }>['event']): void {
+  #onStep(history: NodeHistory, event: StepEvent['event']): void {
     if (event.kind === 'timer' || event.kind === 'message') history.byTimeout = event.kind === 'timer';
     const received: readonly Message[] =
       event.kind === 'message'
@@ -110,9 +117,8 @@ class TendermintObserver extends TraceReader implements TendermintObservations {
     for (const message of received) if (isTendermintMessage(message)) history.messages.push(message);
   }
 
-  #onEffect(node: NodeId, effect: EmittedEffect): void {
-    if (effect.kind === 'decide')
-      return this.#recordDecision(node, effect.value as { readonly height: number; readonly id: string });
+  #onEffect({ node, effect }: Emission<TypedEffect<TendermintTypes>>): void {
+    if (effect.kind === 'decide') return this.#recordDecision(node, effect.value);
     const sent = effect.kind === 'send' ? ownMessage(effect.message, node) : undefined;
     if (!sent) return;
     const history = this.#historyOf(node);

@@ -1,10 +1,12 @@
+import { defineView } from '../../harness/protocol/define.ts';
 import type { ValidatorState } from './state.ts';
+import type { TendermintTypes } from './trace-types.ts';
 
 /**
  * Defines liveness for Tendermint simulations: every correct validator must eventually decide the last height. There
  * are no clients.
  */
-export const tendermintView = {
+export const tendermintView = defineView<TendermintTypes>({
   leader: (): undefined => undefined,
   // Whether this validator has finished.
   holds: ({ decisions, config }: ValidatorState): boolean => Object.hasOwn(decisions, config.lastHeight),
@@ -19,4 +21,4 @@ export const tendermintView = {
       : `${node} is down`;
   },
   liveness: { id: 'LIVE', name: 'Progress', source: 'Buchman, Kwon & Milosevic 2018, §2.2 (termination), Lemma 7' },
-};
+});

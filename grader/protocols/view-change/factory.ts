@@ -13,6 +13,7 @@ import { viewChangeInvariants, viewChangeRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
 import type { Context } from '../../harness/node/node.ts';
 import { withOverrides } from '../../harness/node/with-overrides.ts';
+import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** An equivocating replica also hides its certificates, and drops a request from its NEW-VIEW. */
 const lies: Lies = {
@@ -34,7 +35,7 @@ function fixtureContext(state: Replica & { timerStarts?: number }, context: Cont
   return viewChangeContext(state, withOverrides(context, { setTimer }));
 }
 
-export const viewChangeFactory: NodeFactory = {
+export const viewChangeFactory: NodeFactory = defineFactory<ViewChangeParts>({
   tasks: { viewChange: 'view-change' },
   partsWith: (part) => ['pbft', part],
   // These share the collected VIEW-CHANGE messages.
@@ -46,7 +47,7 @@ export const viewChangeFactory: NodeFactory = {
     },
   },
   isNodeTimer: (name, node) => name === VIEW_TIMER || isClientTimer(name, node),
-  programOf: (parts) => assembleViewChange(parts as unknown as ViewChangeParts),
+  programOf: (parts) => assembleViewChange(parts),
   benchOf: (module, parts) =>
     fixtureProgram<Replica>(module, parts, {
       fresh: (_id, peers) => freshReplica(peers.length + 1),
@@ -62,4 +63,4 @@ export const viewChangeFactory: NodeFactory = {
     liveness: viewChangeRules.progress,
   },
   byHand: () => ({ ...pbftPlayConfig, serversMin: 4, checkers: viewChangeInvariants }),
-};
+});

@@ -1,8 +1,9 @@
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { defineFormatter } from '../../harness/protocol/define.ts';
 import { requestKey } from '../pbft/accessors.ts';
 import { pbftDiagram } from '../pbft/diagram.ts';
 import { pbftFormatter } from '../pbft/formatter.ts';
@@ -14,6 +15,11 @@ import {
   type ViewPrePrepare,
 } from './messages.ts';
 import type { Replica } from './state.ts';
+import type { PbftTypes } from '../pbft/trace-types.ts';
+
+interface ViewChangeTypes extends PbftTypes {
+  readonly state: Readonly<Replica>;
+}
 
 export function describeView({ status, view }: StateCopy): string {
   return `${status === 'normal' ? 'in' : 'changing to'} view ${short(view)}`;
@@ -38,10 +44,9 @@ function describeMessage(message: Message): string | undefined {
 
 const changesView = ({ changed }: StepEvent): boolean => changed.includes('view') || changed.includes('status');
 
-function describeChanges(step: StepEvent): string[] {
-  const { node, changed } = step;
-  const [before, after] = [step.before, step.after] as unknown as [Replica, Replica];
-  const lines = changesView(step) ? [`is ${describeView(step.after)}`] : [];
+function describeChanges(step: StepEvent<ViewChangeTypes>): string[] {
+  const { node, before, after, changed } = step;
+  const lines = changesView(step) ? [`is ${describeView(after)}`] : [];
   if (changed.includes('prepared')) {
     const known = before.prepared.map(formatCertificate);
     lines.push(
@@ -69,7 +74,7 @@ function coverageLabels(step: StepEvent): string[] {
 }
 
 /** Normal operation's messages fall through to PBFT's formatter. */
-export const viewChangeFormatter: TraceFormatter = {
+export const viewChangeFormatter = defineFormatter<ViewChangeTypes>({
   toldFields: ['view', 'status', 'prepared', 'checkpoint', 'lastExecuted'],
   freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts'],
   disk: pbftFormatter.disk,
@@ -77,7 +82,7 @@ export const viewChangeFormatter: TraceFormatter = {
   isTurningPoint: (step) => changesView(step) || step.changed.includes('lastExecuted'),
   reached: coverageLabels,
   message: describeMessage,
-};
+});
 
 export const viewChangeDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {

@@ -1,7 +1,7 @@
-import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import { isMessage, type NodeId, type NodeProgram } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import { defineFactory, defineView } from '../../harness/protocol/define.ts';
 import { put } from '../raft/script.ts';
 import { raftView } from '../raft/view.ts';
 import { assembleViewstamped, vrContext, withReturnedResponse } from './assemble.ts';
@@ -11,10 +11,11 @@ import type { VrPart, VrParts } from './parts.ts';
 import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
+import type { VrTypes } from './trace-types.ts';
 
 type States = ReadonlyMap<NodeId, Replica>;
 
-const view = {
+const view = defineView<VrTypes>({
   leader: (states: States): NodeId | undefined =>
     [...states].filter(([id, state]) => isActivePrimary(state, id)).sort(([, a], [, b]) => b.view - a.view)[0]?.[0],
   // If more than f replicas are recovering, none can get f + 1 responses, so progress is not required.
@@ -27,9 +28,9 @@ const view = {
     `${node} does not execute a new operation; ${[...states].map(([id, state]) => `${id} is ${describeStatus(state)}`).join(', ')}`,
   liveness: vrRules.progress,
   convergence: vrConvergence,
-};
+});
 
-export const viewstampedFactory: NodeFactory = {
+export const viewstampedFactory: NodeFactory = defineFactory<VrParts, VrPart>({
   tasks: { viewstamped: 'viewstamped' },
   partsWith: (part) => ['machine', part],
   // These share the collected messages.
@@ -49,14 +50,14 @@ export const viewstampedFactory: NodeFactory = {
     },
   },
   isNodeTimer: (name) => name === 'view' || name === 'heartbeat',
-  programOf: (parts) => assembleViewstamped(parts as unknown as VrParts) as NodeProgram<object>,
+  programOf: (parts) => assembleViewstamped(parts) as NodeProgram<object>,
   benchOf: (module, parts) =>
-    fixtureProgram<Replica>({ ...withReturnedResponse(module as unknown as VrPart) }, parts, {
+    fixtureProgram<Replica>({ ...withReturnedResponse(module) }, parts, {
       fresh: freshReplica,
       durable: [],
       contextOf: vrContext,
       isMessage,
     }),
-  view: view as unknown as ProtocolView,
+  view,
   byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
-};
+});

@@ -2,10 +2,13 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { StepEvent, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { defineFormatter } from '../../harness/protocol/define.ts';
 import { isStamped } from './messages.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import type { Replica } from './state.ts';
+import type { VrTypes } from './trace-types.ts';
 
 const OPERATIONS_SHOWN = 8;
 
@@ -36,8 +39,8 @@ function describeMessage(message: Message, fields: readonly string[]): string | 
 
 const changesStatus = ({ changed }: StepEvent): boolean => changed.includes('view') || changed.includes('status');
 
-function describeChanges(step: StepEvent): string[] {
-  const [before, after] = [step.before, step.after] as unknown as [Replica, Replica];
+function describeChanges(step: StepEvent<VrTypes>): string[] {
+  const { before, after } = step;
   const restarted = Object.keys(after.crashVector).filter((id) => after.crashVector[id] !== before.crashVector[id]);
   const fields = (['log', 'commitNumber', 'lastNormalView'] as const).filter((field) => step.changed.includes(field));
   return [
@@ -47,12 +50,12 @@ function describeChanges(step: StepEvent): string[] {
   ].map((line) => `  ${step.node} ${line}`);
 }
 
-function coverageLabels(step: StepEvent): string[] {
-  if (!changesStatus(step) || step.after['status'] !== 'normal') return [];
-  return [step.before['status'] === 'recovering' ? 'recoveries' : 'views entered'];
+function coverageLabels(step: StepEvent<VrTypes>): string[] {
+  if (!changesStatus(step) || step.after.status !== 'normal') return [];
+  return [step.before.status === 'recovering' ? 'recoveries' : 'views entered'];
 }
 
-export const vrFormatter: TraceFormatter = {
+export const vrFormatter = defineFormatter<VrTypes>({
   toldFields: ['view', 'status', 'log', 'commitNumber', 'lastNormalView', 'crashVector'],
   freeFields: ['own', 'machine', 'waiting'],
   value: (field, value) =>
@@ -65,7 +68,9 @@ export const vrFormatter: TraceFormatter = {
   reached: coverageLabels,
   sent: ({ type }) => (type === 'GetState' ? ['state transfers'] : []),
   message: (message) => describeMessage(message, MESSAGE_FIELDS),
-};
+});
+
+const isReplica = (state: StateCopy): state is VrTypes['state'] => 'status' in state;
 
 export const vrDiagram: DiagramAdapter = {
   fields: ({ status, view, lastNormalView, log, commitNumber }) => ({
@@ -76,11 +81,10 @@ export const vrDiagram: DiagramAdapter = {
     'committed': formatIfDefined(commitNumber),
   }),
   standing: (state, eraOf, node) => {
-    const replica = state as unknown as Replica;
-    if (!('status' in state)) return undefined;
-    const era = eraOf(`view ${replica.view}`);
-    if (isActivePrimary(replica, node)) return { era, role: 'leads', text: `primary of view ${replica.view}` };
-    return { era, role: replica.status === 'normal' ? 'follows' : 'runs', text: describeStatus(replica) };
+    if (!isReplica(state)) return undefined;
+    const era = eraOf(`view ${state.view}`);
+    if (isActivePrimary(state, node)) return { era, role: 'leads', text: `primary of view ${state.view}` };
+    return { era, role: state.status === 'normal' ? 'follows' : 'runs', text: describeStatus(state) };
   },
   label: (message) => describeMessage(message, ['view', 'nonce', 'operations', 'opNumber']),
 };

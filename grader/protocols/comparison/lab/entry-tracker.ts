@@ -1,6 +1,7 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { RunSpec } from '../lab.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { emissionOf } from '../../../harness/trace/typed-events.ts';
 import { requestFor, isOkReply } from './stacks.ts';
 
 /** Generates the client requests of one simulated run, one per log entry, and tracks their outcomes. */
@@ -9,7 +10,7 @@ export class EntryTracker {
   /** Entry numbers, keyed by the request's canonical text. */
   readonly #numbers = new Map<string, number>();
   readonly #committed = new Set<number>();
-  readonly #refused = new Set<number>();
+  readonly #rejected = new Set<number>();
   /** Number of the first entry submitted after the leader's crash. */
   #firstAfterCrash = Infinity;
 
@@ -35,14 +36,14 @@ export class EntryTracker {
   /** Records crashes and client replies. Call it for every trace event. */
   onEvent(event: TraceEvent): void {
     if (event.kind === 'crash') this.#firstAfterCrash = this.#numbers.size + 1;
-    // Only replies to clients matter. The trace records each as an emitted effect (`leave`) of kind `answer`.
-    if (event.kind !== 'leave' || event.departure.kind !== 'answer') return;
-    const number = this.numberOf(event.departure.request);
-    if (number !== undefined) (isOkReply(event.departure.reply) ? this.#committed : this.#refused).add(number);
+    const effect = emissionOf(event)?.effect;
+    if (effect?.kind !== 'answer') return;
+    const number = this.numberOf(effect.request);
+    if (number !== undefined) (isOkReply(effect.reply) ? this.#committed : this.#rejected).add(number);
   }
 
   get areAllAnswered(): boolean {
-    return this.#committed.size + this.#refused.size >= this.#numbers.size;
+    return this.#committed.size + this.#rejected.size >= this.#numbers.size;
   }
 
   get isSomeCommitted(): boolean {

@@ -3,6 +3,7 @@ import { canonicalText, frozenCopy } from '../../../harness/kernel/plain.ts';
 import type { LabEvent, RunSpec, RunTrace } from '../lab.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { emissionOf, type Emission } from '../../../harness/trace/typed-events.ts';
 import type { EntryTracker } from './entry-tracker.ts';
 import { isLeader, isOkReply } from './stacks.ts';
 
@@ -25,12 +26,11 @@ export function toLabTrace(
 }
 
 function toLabEvents(event: TraceEvent, spec: RunSpec, entries: EntryTracker): LabEvent[] {
+  const emission = emissionOf(event);
+  if (emission) return effectEvents(emission, entries);
   switch (event.kind) {
     case 'step':
       return stepEvents(event, spec, entries);
-    // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-    case 'leave':
-      return effectEvents(event, entries);
     // Links are cut only to stop the leader from receiving messages. Each cut link is a [from, to] pair.
     case 'links':
       return event.cut.length === 0 ? [] : [{ kind: 'deafened', at: event.at, node: event.cut[0]?.[1] ?? '' }];
@@ -58,20 +58,17 @@ function stepEvents(
   return events;
 }
 
-function effectEvents(
-  { at, node, departure }: Extract<TraceEvent, { kind: 'leave' }>,
-  entries: EntryTracker,
-): LabEvent[] {
-  switch (departure.kind) {
+function effectEvents({ at, node, effect }: Emission, entries: EntryTracker): LabEvent[] {
+  switch (effect.kind) {
     case 'send':
       return [
         {
           kind: 'sent',
           at,
           from: node,
-          to: departure.to,
-          message: departure.message,
-          bytes: bytesOf(departure.message),
+          to: effect.to,
+          message: effect.message,
+          bytes: bytesOf(effect.message),
         },
       ];
     case 'reply':
@@ -80,15 +77,15 @@ function effectEvents(
           kind: 'sent',
           at,
           from: node,
-          to: departure.to,
-          message: departure.reply,
-          request: departure.request,
-          bytes: bytesOf(departure.reply),
+          to: effect.to,
+          message: effect.reply,
+          request: effect.request,
+          bytes: bytesOf(effect.reply),
         },
       ];
     case 'answer': {
-      const entry = entries.numberOf(departure.request);
-      return entry === undefined ? [] : [{ kind: 'answered', at, node, entry, ok: isOkReply(departure.reply) }];
+      const entry = entries.numberOf(effect.request);
+      return entry === undefined ? [] : [{ kind: 'answered', at, node, entry, ok: isOkReply(effect.reply) }];
     }
     default:
       return [];

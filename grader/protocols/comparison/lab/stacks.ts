@@ -7,8 +7,8 @@ import type { StateCopy } from '../../../harness/trace/events.ts';
 
 /** For each stack (a protocol being compared), the function that finds the current leader from the servers' states. */
 export const leaderFinders: Readonly<Record<Stack, ProtocolView['leader']>> = {
-  raft: (raftView as unknown as ProtocolView).leader,
-  'multi-paxos': (multiPaxosView as unknown as ProtocolView).leader,
+  raft: raftView.leader,
+  'multi-paxos': multiPaxosView.leader,
 };
 
 // Both stacks use the same `role` field and client messages, so the helpers below work for either.

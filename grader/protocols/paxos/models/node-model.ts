@@ -7,6 +7,7 @@ import {
   type NodeId,
   type NodeProgram,
 } from '../../../harness/node/node.ts';
+import type { Accept, PaxosMessage, PromiseReply } from '../messages.ts';
 import type { AcceptorState, Ballot } from '../state.ts';
 import type { BallotNumber, PaxosEvent, Value } from '../safety.ts';
 import type { PlainModel } from './memoize-model.ts';
@@ -223,7 +224,7 @@ export class NodeModel implements PlainModel<State, Event> {
   #proposerEvents(sent: readonly InFlightMessage[]): readonly PaxosEvent[] {
     const proposals = sent.flatMap(({ message }): PaxosEvent[] =>
       message.type === 'accept'
-        ? [{ type: 'accept', n: this.#messageBallotNumber(message), v: (message as unknown as { v: Value }).v }]
+        ? [{ type: 'accept', n: this.#messageBallotNumber(message), v: (message as Accept).v as Value }]
         : [],
     );
     return proposals.filter((item, i) => proposals.findIndex((other) => isEqual(other, item)) === i);
@@ -241,7 +242,7 @@ export class NodeModel implements PlainModel<State, Event> {
       ? [{ type: 'accepted', from: id, n: this.#ballotNumber(after.acceptedN as Ballot), v: after.acceptedV as Value }]
       : [];
     const promises = sent.flatMap(({ reply }): PaxosEvent[] => {
-      const { acceptedN, acceptedV } = reply as unknown as AcceptorState;
+      const { acceptedN, acceptedV } = reply as PromiseReply;
       return delivered && reply
         ? [
             {
@@ -258,7 +259,7 @@ export class NodeModel implements PlainModel<State, Event> {
   }
 
   #messageBallotNumber(message: Message): BallotNumber {
-    return this.#ballotNumber((message as unknown as { readonly n: Ballot }).n);
+    return this.#ballotNumber((message as PaxosMessage).n);
   }
 
   /** Numbers ballots from 1, by round and then by proposer id. Assumes the format of task 11's reference solution. */

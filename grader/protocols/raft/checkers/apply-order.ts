@@ -4,7 +4,7 @@ import type { Index } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { type ApplyTypes, type ApplyState, snapshotThrough } from './apply-state.ts';
+import { snapshotThrough, type ApplyState, type ApplyTypes } from './apply-state.ts';
 
 /** A server's progress in applying entries since its last restart. */
 interface ApplyProgress {

@@ -5,7 +5,7 @@ import { entryOf } from '../accessors.ts';
 import type { Command, Index, LogEntry } from '../state.ts';
 import type { BeginEvent, StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { type ApplyTypes, snapshotThrough } from './apply-state.ts';
+import { snapshotThrough, type ApplyTypes } from './apply-state.ts';
 
 /** A command's expected result. Error messages are not compared, and `any` means that the result is unspecified. */
 export type ExpectedOutcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';

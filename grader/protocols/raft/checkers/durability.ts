@@ -4,14 +4,13 @@ import type {
   AppendEntriesReply,
   InstallSnapshot,
   InstallSnapshotReply,
-  RequestVote,
   RequestVoteReply,
 } from '../messages.ts';
 import { snapshotIndexOf, lastIndexOf, termOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { type Disks, diskTracking } from './disks.ts';
+import { diskTracking, type Disks } from './disks.ts';
 
 /** Checks that a server persists a vote, appended entries or an installed snapshot before it sends the reply. */
 export const durability = defineChecker<RaftTypes, Disks>({

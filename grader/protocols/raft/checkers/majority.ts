@@ -2,7 +2,7 @@ import { snapshotIndexOf, termOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { type Disks, diskTracking } from './disks.ts';
+import { diskTracking, type Disks } from './disks.ts';
 
 /**
  * Checks that an entry is on a majority of disks when the leader commits it. A later leader cannot have overwritten

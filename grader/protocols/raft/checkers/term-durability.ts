@@ -4,7 +4,7 @@ import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftDisk } from '../accessors.ts';
 import type { RaftReply } from '../messages.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { type Disks, diskTracking } from './disks.ts';
+import { diskTracking, type Disks } from './disks.ts';
 
 /** Checks two cases that `DUR` allows: a rejection in an unwritten term, and a candidate's unwritten vote for itself. */
 export const termDurability = defineChecker<RaftTypes, Disks>({

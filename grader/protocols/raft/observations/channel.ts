@@ -1,9 +1,16 @@
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import { snapshotIndexOf, type RaftCopy } from '../accessors.ts';
+import { snapshotIndexOf } from '../accessors.ts';
 import type { Index } from '../state.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /**
  * Facts from traces about how servers applied entries and whether that delayed replication. Used to diagnose task 7
@@ -58,7 +65,7 @@ export function observeApplyChannel(traces: readonly TestTrace[]): ApplyChannelO
   return readAll<ApplyChannelObservations>(traces, ApplyChannelObserver);
 }
 
-class ApplyChannelObserver extends TraceReader implements ApplyChannelObservations {
+class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChannelObservations {
   readonly lateReplies: Delay[] = [];
   readonly silences: Delay[] = [];
   readonly idleWrites: ObservationSite[] = [];
@@ -67,16 +74,18 @@ class ApplyChannelObserver extends TraceReader implements ApplyChannelObservatio
   readonly #disks = new Map<NodeId, unknown>();
   #nowMs: Milliseconds = 0;
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<RaftTypes>): void {
     this.#nowMs = event.at;
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
         for (const [node, state] of Object.entries(event.states))
-          this.#incarnations.set(node, newIncarnation(asRaftState(state).lastApplied, event.at));
+          this.#incarnations.set(node, newIncarnation(state.lastApplied, event.at));
         for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
         return;
       case 'restart':
-        this.#incarnations.set(event.node, newIncarnation(asRaftState(event.state).lastApplied, event.at));
+        this.#incarnations.set(event.node, newIncarnation(event.state.lastApplied, event.at));
         return;
       case 'crash':
         this.#incarnations.delete(event.node);
@@ -88,9 +97,6 @@ class ApplyChannelObserver extends TraceReader implements ApplyChannelObservatio
         return this.#readWrite(event.node, event.disk);
       case 'step':
         return this.#readStep(event);
-      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-      case 'leave':
-        return this.#readEffect(event);
       default:
         return;
     }
@@ -132,39 +138,36 @@ class ApplyChannelObserver extends TraceReader implements ApplyChannelObservatio
     this.#disks.set(node, disk);
   }
 
-  #readStep({ node, event, before, after }: Extract<TraceEvent, { kind: 'step' }>): void {
+  #readStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
-    const { lastApplied } = asRaftState(before);
-    if (!incarnation.isWriting && lastApplied > Math.max(incarnation.applied, snapshotIndexOf(asRaftState(before))))
+    const { lastApplied } = before;
+    if (!incarnation.isWriting && lastApplied > Math.max(incarnation.applied, snapshotIndexOf(before)))
       this.ahead.push(this.at(node));
     if (event.kind === 'message' && event.message.type === 'AppendEntries')
       incarnation.unanswered.push({ request: event.message, sinceMs: this.#nowMs });
-    const isLeader = asRaftState(after).role === 'leader';
+    const isLeader = after.role === 'leader';
     if (isLeader === incarnation.isLeader) return;
     if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
     incarnation.isLeader = isLeader;
     incarnation.sentMs = this.#nowMs;
   }
 
-  #readEffect({ node, departure }: Extract<TraceEvent, { kind: 'leave' }>): void {
+  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
-    if (departure.kind === 'persist') {
+    if (effect.kind === 'persist') {
       incarnation.isWriting = true;
       incarnation.writingSinceMs = this.#nowMs;
     }
-    if (departure.kind === 'apply') incarnation.applied = departure.index;
-    if (departure.kind === 'send' && departure.message.type === 'AppendEntries') {
+    if (effect.kind === 'apply') incarnation.applied = effect.index;
+    if (effect.kind === 'send' && effect.message.type === 'AppendEntries') {
       if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
       incarnation.sentMs = this.#nowMs;
     }
-    if (departure.kind !== 'reply') return;
-    const at = incarnation.unanswered.findIndex(({ request }) => isEqual(request, departure.request));
+    if (effect.kind !== 'reply') return;
+    const at = incarnation.unanswered.findIndex(({ request }) => isEqual(request, effect.request));
     const [answered] = at < 0 ? [] : incarnation.unanswered.splice(at, 1);
     if (answered) this.lateReplies.push(this.#delay(node, answered.sinceMs));
   }
 }
-
-/** An unchecked cast: submitted code may have stored anything in the state. */
-const asRaftState = (state: unknown): RaftCopy => state as RaftCopy;

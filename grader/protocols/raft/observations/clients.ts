@@ -10,11 +10,17 @@ import {
 } from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
 import { lastIndexOf, entryOf, type RaftCopy } from '../accessors.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { Confirmations } from './confirmations.ts';
-import type { StepEvent } from '../../../harness/protocol/trace-formatter.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Mutable } from '../../../harness/kernel/mutable.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about client operations and how servers handled them. Used to diagnose task 10 mistakes. */
 export interface ClientObservations {
@@ -76,10 +82,8 @@ interface PendingRequest {
 type MutableOperation = Mutable<ObservedOperation> & {
   readonly attempts: Attempt[];
 };
-/** A trace event in which a node emits an effect (its `departure`), such as a sent message. */
-type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
 
-class ClientObserver extends TraceReader implements ClientObservations {
+class ClientObserver extends TraceReader<RaftTypes> implements ClientObservations {
   readonly operations: MutableOperation[] = [];
   readonly reads: ServedRead[] = [];
   readonly denials: DefiniteErrorObservation[] = [];
@@ -91,7 +95,9 @@ class ClientObserver extends TraceReader implements ClientObservations {
   readonly #loggedReads = new Set<string>();
   #confirmations = new Confirmations(0);
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<RaftTypes>): void {
+    const emission = emissionOf(event);
+    if (emission) return isClient(emission.node) ? this.#readClientEffect(emission) : this.#readServerEffect(emission);
     switch (event.kind) {
       case 'begin':
         this.#confirmations = new Confirmations(Object.keys(event.disks).length);
@@ -101,14 +107,12 @@ class ClientObserver extends TraceReader implements ClientObservations {
         return this.#confirmations.forget(event.node);
       case 'step':
         return isClient(event.node) ? this.#readClientStep(event) : this.#readServerStep(event);
-      case 'leave':
-        return isClient(event.node) ? this.#readClientEffect(event) : this.#readServerEffect(event);
       default:
         return;
     }
   }
 
-  #readClientStep({ node, event }: StepEvent): void {
+  #readClientStep({ node, event }: StepEvent<RaftTypes>): void {
     if (event.kind === 'client') {
       const operation: MutableOperation = {
         test: this.at(node).test,
@@ -127,21 +131,19 @@ class ClientObserver extends TraceReader implements ClientObservations {
     }
   }
 
-  #readClientEffect({ node, departure }: EmitEvent): void {
+  #readClientEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     const operation = this.#activeOperations.get(node);
-    if (departure.kind === 'send' && isKvRequest(departure.message)) {
-      const { clientId, seq } = departure.message;
-      operation?.attempts.push({ to: departure.to, clientId, seq });
-    } else if (departure.kind === 'answer' && operation) {
-      operation.outcome = departure.reply as KvOutcome;
+    if (effect.kind === 'send' && isKvRequest(effect.message)) {
+      const { clientId, seq } = effect.message;
+      operation?.attempts.push({ to: effect.to, clientId, seq });
+    } else if (effect.kind === 'answer' && operation) {
+      operation.outcome = effect.reply as KvOutcome;
       this.#activeOperations.delete(node);
     }
   }
 
-  #readServerStep(step: StepEvent): void {
-    const { node, event, changed } = step;
-    const before = step.before as unknown as RaftCopy;
-    const after = step.after as unknown as RaftCopy;
+  #readServerStep(step: StepEvent<RaftTypes>): void {
+    const { node, event, before, after, changed } = step;
     this.#states.set(node, after);
     this.#lastArrivals.delete(node);
     if (changed.includes('log')) this.#readLog(after);
@@ -168,22 +170,21 @@ class ClientObserver extends TraceReader implements ClientObservations {
       if (isRecord(command) && command.op === 'get') this.#loggedReads.add(requestIdOf(command));
   }
 
-  #readServerEffect({ node, at, departure }: EmitEvent): void {
-    if (departure.kind === 'send') {
-      if (!isKvRequest(departure.message))
-        return this.#confirmations.recordSend(node, departure.to, departure.message, at);
-      const forwardedId = requestIdOf(departure.message);
+  #readServerEffect({ node, at, effect }: Emission<TypedEffect<RaftTypes>>): void {
+    if (effect.kind === 'send') {
+      if (!isKvRequest(effect.message)) return this.#confirmations.recordSend(node, effect.to, effect.message, at);
+      const forwardedId = requestIdOf(effect.message);
       for (const item of this.#pendingRequests.get(node) ?? [])
         if (requestIdOf(item.request) === forwardedId) item.mayTakeEffect = true;
-    } else if (departure.kind === 'reply' && isKvRequest(departure.request)) {
-      const text = canonicalText(departure.request);
-      const served = this.#pendingRequests.get(node)?.find((item) => item.from === departure.to && item.text === text);
+    } else if (effect.kind === 'reply' && isKvRequest(effect.request)) {
+      const text = canonicalText(effect.request);
+      const served = this.#pendingRequests.get(node)?.find((item) => item.from === effect.to && item.text === text);
       if (!served) return;
       this.#pendingRequests.set(
         node,
         (this.#pendingRequests.get(node) ?? []).filter((item) => item !== served),
       );
-      this.#readReply(node, served, departure.reply as KvReply, at);
+      this.#readReply(node, served, effect.reply as KvReply, at);
     }
   }
 

@@ -3,10 +3,16 @@ import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
 import { lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
 import type { Command, Index } from '../state.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { isAppendEntries } from './logs.ts';
-import type { StepEvent } from '../../../harness/protocol/trace-formatter.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about the timing of replication and commits. Used to diagnose task 6 mistakes. */
 export interface ReplicationObservations {
@@ -54,9 +60,6 @@ const SLOW_WRITE_MS = 10;
 /** A leader's silence up to this duration is normal. */
 const HEARTBEAT_INTERVAL_MS = 50;
 
-/** A trace event in which a node emits an effect (its `departure`), such as a sent message. */
-type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
-
 /** A leader's activity during one term. */
 interface Leadership {
   readonly term: number;
@@ -79,7 +82,7 @@ export function observeReplication(traces: readonly TestTrace[]): ReplicationObs
   return readAll<ReplicationObservations>(traces, ReplicationObserver);
 }
 
-class ReplicationObserver extends TraceReader implements ReplicationObservations {
+class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationObservations {
   readonly relays: Relay[] = [];
   readonly hushes: ObservedInterval[] = [];
   readonly heldBack: ObservedInterval[] = [];
@@ -98,15 +101,17 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
   readonly #writing = new Map<NodeId, Milliseconds>();
   #nowMs: Milliseconds = 0;
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<RaftTypes>): void {
     this.#nowMs = event.at;
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state as unknown as RaftCopy);
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk as unknown as RaftDisk);
+        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
+        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
         return;
       case 'written':
-        this.#disks.set(event.node, event.disk as unknown as RaftDisk);
+        this.#disks.set(event.node, event.disk);
         if (event.at - (this.#writing.get(event.node) ?? event.at) > SLOW_WRITE_MS) this.#restartSilence(event.node);
         this.#writing.delete(event.node);
         return;
@@ -118,8 +123,6 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
         return this.#restartSilence(event.node);
       case 'step':
         return this.#readStep(event);
-      case 'leave':
-        return this.#readEffect(event);
       default:
         return;
     }
@@ -150,9 +153,8 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
     if (leadership) leadership.sentMs = this.#nowMs;
   }
 
-  #readStep(event: StepEvent): void {
-    const { node } = event;
-    const [before, after] = [event.before, event.after] as unknown as [RaftCopy, RaftCopy];
+  #readStep(event: StepEvent<RaftTypes>): void {
+    const { node, before, after } = event;
     this.#finishReply(node);
     this.#states.set(node, after);
     if (event.event.kind !== 'client' && isLateWait(before, after)) this.lateWaits.push(this.at(node));
@@ -199,7 +201,12 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
     );
   }
 
-  #recordAppends({ node, event }: StepEvent, leadership: Leadership, before: RaftCopy, after: RaftCopy): void {
+  #recordAppends(
+    { node, event }: StepEvent<RaftTypes>,
+    leadership: Leadership,
+    before: RaftCopy,
+    after: RaftCopy,
+  ): void {
     const isInLog = (command: Command): boolean => after.log.some((entry) => isEqual(entry.command, command));
     for (const [i, { command, sinceMs }] of [...leadership.unappended.entries()].reverse()) {
       if (!isInLog(command)) continue;
@@ -235,19 +242,18 @@ class ReplicationObserver extends TraceReader implements ReplicationObservations
     return termOf(state, index) === term ? index : 0;
   }
 
-  #readEffect({ node, departure }: EmitEvent): void {
-    if (departure.kind === 'persist') this.#writing.set(node, this.#nowMs);
-    if (departure.kind === 'answer') return this.#readAnswer(node, departure.request, departure.reply);
-    if (departure.kind !== 'send' || !isAppendEntries(departure.message)) return;
+  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+    if (effect.kind === 'persist') this.#writing.set(node, this.#nowMs);
+    if (effect.kind === 'answer') return this.#readAnswer(node, effect.request, effect.reply);
+    if (effect.kind !== 'send' || !isAppendEntries(effect.message)) return;
     const state = this.#states.get(node);
-    if (state && state.role !== 'leader' && departure.message.term === state.currentTerm)
-      this.strays.push(this.at(node));
+    if (state && state.role !== 'leader' && effect.message.term === state.currentTerm) this.strays.push(this.at(node));
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
     this.#recordSilence(node, leadership);
     leadership.sentMs = this.#nowMs;
-    leadership.unanswered.set(departure.to, (leadership.unanswered.get(departure.to) ?? 0) + 1);
-    this.#repliesInProgress.get(node)?.to.add(departure.to);
+    leadership.unanswered.set(effect.to, (leadership.unanswered.get(effect.to) ?? 0) + 1);
+    this.#repliesInProgress.get(node)?.to.add(effect.to);
   }
 
   #recordSilence(node: NodeId, { sentMs, unanswered }: Leadership): void {

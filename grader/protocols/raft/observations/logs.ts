@@ -3,9 +3,15 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, InstallSnapshot } from '../messages.ts';
 import { entryOf, firstDifference, lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
-import type { StepEvent } from '../../../harness/protocol/trace-formatter.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about Raft logs, used to diagnose mistakes. Each list has one item per occurrence. */
 export interface LogObservations {
@@ -98,7 +104,7 @@ export function observeLogs(traces: readonly TestTrace[]): LogObservations {
 }
 
 /** Collects observations while tracking each server's state and disk. */
-class LogObserver extends TraceReader implements LogObservations {
+class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   readonly elections: StepObservation[] = [];
   readonly answers: AppendReplyObservation[] = [];
   readonly appends: AppendObservation[] = [];
@@ -114,31 +120,29 @@ class LogObserver extends TraceReader implements LogObservations {
   /** The indices that each server has applied since its last restart. */
   readonly #applied = new Map<NodeId, ReadonlySet<Index>>();
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<RaftTypes>): void {
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state as unknown as RaftCopy);
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk as unknown as RaftDisk);
+        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
+        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
         break;
       case 'written':
-        this.#disks.set(event.node, event.disk as unknown as RaftDisk);
+        this.#disks.set(event.node, event.disk);
         break;
       case 'restart':
-        this.#states.set(event.node, event.state as unknown as RaftCopy);
+        this.#states.set(event.node, event.state);
         this.#applied.delete(event.node);
         break;
       case 'step':
         this.#readStep(event);
         break;
-      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-      case 'leave':
-        this.#readEffect(event);
-        break;
     }
   }
 
-  #readStep({ node, event, before, after, changed }: StepEvent): void {
-    const step = { ...this.at(node), before: before as unknown as RaftCopy, after: after as unknown as RaftCopy };
+  #readStep({ node, event, before, after, changed }: StepEvent<RaftTypes>): void {
+    const step = { ...this.at(node), before, after };
     this.#states.set(node, step.after);
     this.#lastSteps.set(node, event.kind);
     if (event.kind === 'durable' && isLateChange(step, changed)) this.lateChanges.push(step);
@@ -147,7 +151,9 @@ class LogObserver extends TraceReader implements LogObservations {
     if (event.kind === 'message' && isAppendEntries(event.message))
       this.appends.push(observeAppend(step, event.message, changed.includes('log')));
     if (event.kind === 'reply' && isAppendEntries(event.request) && step.before.role === 'leader') {
-      this.answers.push(observeReply(step, event as unknown as Answer<AppendEntries, AppendEntriesReply>));
+      this.answers.push(
+        observeReply(step, { from: event.from, request: event.request, reply: event.reply as AppendEntriesReply }),
+      );
     }
     if (step.after.role !== 'leader') return;
     const wasLeader = step.before.role === 'leader' && step.before.currentTerm === step.after.currentTerm;
@@ -173,29 +179,26 @@ class LogObserver extends TraceReader implements LogObservations {
     this.#applied.set(node, new Set(applied).add(index));
   }
 
-  #readEffect({ node, departure }: Extract<TraceEvent, { kind: 'leave' }>): void {
+  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     const state = this.#states.get(node);
     const disk = this.#disks.get(node);
-    if (departure.kind === 'apply') this.#readApply(node, departure.index, state);
-    if (
-      departure.kind === 'send' &&
-      isAppendEntries(departure.message) &&
-      state?.currentTerm === departure.message.term
-    ) {
+    if (effect.kind === 'apply') this.#readApply(node, effect.index, state);
+    if (effect.kind === 'send' && isAppendEntries(effect.message) && state?.currentTerm === effect.message.term) {
       this.sent.push({
         test: this.at(node).test,
-        message: departure.message,
-        fitsLog: fitsLog(departure.message, state),
+        message: effect.message,
+        fitsLog: fitsLog(effect.message, state),
         isLate: state.role !== 'leader' && this.#lastSteps.get(node) === 'durable',
       });
     }
-    if (departure.kind !== 'reply' || !isAppendEntries(departure.request) || !isRecord(departure.reply)) return;
+    if (effect.kind !== 'reply' || !isAppendEntries(effect.request)) return;
+    const reply = effect.reply as AppendEntriesReply | null | undefined;
+    if (!isRecord(reply)) return;
     // Match the reply to the latest equal message that this server has not answered.
     const position = this.appends.findLastIndex(
-      (append) => append.node === node && !append.reply && isEqual(append.message, departure.request),
+      (append) => append.node === node && !append.reply && isEqual(append.message, effect.request),
     );
     const found = this.appends[position];
-    const reply = departure.reply as unknown as AppendEntriesReply;
     if (found && disk) this.appends[position] = { ...found, reply, wasUnwritten: isUnwritten(found, reply, disk) };
   }
 }

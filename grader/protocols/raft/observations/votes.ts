@@ -1,10 +1,8 @@
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { RequestVote, RequestVoteReply } from '../messages.ts';
-import type { RaftCopy, RaftDisk } from '../accessors.ts';
-import type { TraceEvent } from '../../../harness/trace/events.ts';
+import type { RaftDisk } from '../accessors.ts';
 import type { StepObservation } from './logs.ts';
-import type { StepEvent } from '../../../harness/protocol/trace-formatter.ts';
 import {
   readAll,
   TraceReader,
@@ -12,6 +10,14 @@ import {
   type TestTrace,
   type WrongRow,
 } from '../../../harness/protocol/observations.ts';
+import {
+  emissionOf,
+  type Emission,
+  type StepEvent,
+  type TypedEffect,
+  type TypedEvent,
+} from '../../../harness/trace/typed-events.ts';
+import type { RaftTypes } from '../trace-types.ts';
 
 /**
  * Facts from traces about votes and elections, used to diagnose mistakes. PreVotes are excluded because they are not
@@ -66,7 +72,7 @@ export function observeWrongVotes(rows: readonly WrongRow[]): readonly WrongVote
 }
 
 /** Collects observations while tracking each server's disk and received votes. */
-class VoteObserver extends TraceReader implements VoteObservations {
+class VoteObserver extends TraceReader<RaftTypes> implements VoteObservations {
   readonly granted: GrantedVote[] = [];
   readonly wins: ElectionWin[] = [];
   readonly forgotten: StepObservation[] = [];
@@ -76,13 +82,15 @@ class VoteObserver extends TraceReader implements VoteObservations {
   /** Number of vote replies that each server has received since its last restart. */
   readonly #replyCounts = new Map<NodeId, number>();
 
-  read(event: TraceEvent): void {
+  read(event: TypedEvent<RaftTypes>): void {
+    const emission = emissionOf(event);
+    if (emission) return this.#readEffect(emission);
     switch (event.kind) {
       case 'begin':
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk as unknown as RaftDisk);
+        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
         break;
       case 'written':
-        this.#disks.set(event.node, event.disk as unknown as RaftDisk);
+        this.#disks.set(event.node, event.disk);
         break;
       case 'crash':
         for (const key of this.#voters.keys()) if (key.startsWith(`${event.node} `)) this.#voters.delete(key);
@@ -91,16 +99,10 @@ class VoteObserver extends TraceReader implements VoteObservations {
       case 'step':
         this.#readStep(event);
         break;
-      // A `leave` event means that a node emitted an effect (its `departure`), such as a sent message.
-      case 'leave':
-        this.#readEffect(event);
-        break;
     }
   }
 
-  #readStep({ node, event, before: from, after: to }: StepEvent): void {
-    const before = from as unknown as RaftCopy;
-    const after = to as unknown as RaftCopy;
+  #readStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
     const step = { ...this.at(node), before, after };
     if (event.kind === 'reply' && isRequestVote(event.request)) {
       this.#replyCounts.set(node, (this.#replyCounts.get(node) ?? 0) + 1);
@@ -123,9 +125,9 @@ class VoteObserver extends TraceReader implements VoteObservations {
     });
   }
 
-  #readEffect({ node, departure }: Extract<TraceEvent, { kind: 'leave' }>): void {
-    if (departure.kind !== 'reply' || !isRequestVote(departure.request) || !isGranted(departure.reply)) return;
-    const { request } = departure;
+  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+    if (effect.kind !== 'reply' || !isRequestVote(effect.request) || !isGranted(effect.reply)) return;
+    const { request } = effect;
     const disk = this.#disks.get(node);
     const isWritten =
       disk &&
