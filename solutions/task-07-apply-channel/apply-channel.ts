@@ -1,6 +1,13 @@
+// Reference solution for task 7: Apply channel.
+//
+// One background loop applies the committed entries in log order, and Raft never waits for it. The loop also keeps a
+// session per client, so a request that is in the log twice is executed only once.
+//
+// Lesson steps: 1 onCommitAdvanced, drain; 2 replyToWaiters; 3 onSteppedDown; 4 executeOnce, updateSession.
+
 import type { ApplyResult, Command, Index, LogEntry, RaftContext, RaftState, WholeParts } from '#harness';
 
-/** What a client's session remembers: the last request of it that was executed, and the result. */
+/** A client's latest executed request, and that request's result. */
 interface Session {
   readonly seq: number;
   readonly result: ApplyResult;
@@ -13,61 +20,80 @@ interface Session {
  * promise, a follower's reply to its leader waits for that promise. Raft §5.3, §8.
  */
 export function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {
+  // A second loop would execute the same entry again (Raft §5.3). The running loop will see the new commitIndex.
   if (state.own['isDraining'] === true) return;
   state.own['isDraining'] = true;
+  // Don't await the loop: a slow command would delay the reply to the leader, and so delay commits.
   void drain(state, ctx);
 }
 
-/** The one consumer: it ends when it has caught up, and the next commit starts it again. */
+/** Applies entries until lastApplied reaches commitIndex, then clears the flag. At most one call may run at a time. */
 async function drain(state: RaftState, ctx: RaftContext): Promise<void> {
   while (state.lastApplied < state.commitIndex) {
     const index = state.lastApplied + 1;
     const entry = ctx.log.entriesFrom(state, index)[0];
+    // Only for the type checker.
     if (!entry) break;
-    const result = await outcomeOf(state, index, entry.command, ctx);
-    // While the machine worked, a snapshot may have brought this server further.
+    const result = await executeOnce(state, index, entry.command, ctx);
+    // A snapshot installed during the wait already covers this entry (Raft §7). Drop the result, or lastApplied could
+    // move backwards.
     if (state.lastApplied + 1 !== index) continue;
+    // Nothing below awaits, so a snapshot always sees a lastApplied and sessions that match the state machine.
     state.lastApplied = index;
-    remember(state, entry.command, result);
+    updateSession(state, entry.command, result);
     ctx.apply(index, entry, result);
-    answer(state, index, entry, result, ctx);
+    replyToWaiters(state, index, entry, result, ctx);
   }
+  // Clear the flag at once. After an await, a new entry could be committed with no loop left to apply it.
   state.own['isDraining'] = false;
 }
 
-/** Executes the command, unless its client's session knows it: then the machine only counts the index. */
-async function outcomeOf(state: RaftState, index: Index, command: Command, ctx: RaftContext): Promise<ApplyResult> {
+/**
+ * Executes the command unless it is a duplicate or stale, and returns the result for its client. The state machine
+ * advances to `index` in either case. Doesn't change the session.
+ */
+async function executeOnce(state: RaftState, index: Index, command: Command, ctx: RaftContext): Promise<ApplyResult> {
   const { seq } = command;
   const session = sessionOf(state, command);
   if (session === undefined || seq === undefined || seq > session.seq)
     return ctx.execute(state.machine, { index, command });
+  // Executing this request now could repeat it, or overwrite a later write (Raft §8, thesis §6.3). The state machine
+  // allows no gaps between indices, so it gets a no-op instead.
   await ctx.execute(state.machine, { index, command: { op: 'noop' } });
+  // A retry gets the saved result. After a lower seq, the client has moved on, so any result will do.
   return seq === session.seq
     ? session.result
     : { ok: false, error: 'a later request of this client was executed already' };
 }
 
-/** Keys that no name of a client can turn into something else, as `__proto__` would. */
-const keyOf = (clientId: string): string => `client ${clientId}`;
+/** Returns a client's key in `state.sessions`. The prefix makes a client name such as `__proto__` harmless. */
+const sessionKey = (clientId: string): string => `client ${clientId}`;
 
+/** Returns the session of the command's client, or undefined if there is none yet or the command names no client. */
 function sessionOf(state: RaftState, { clientId }: Command): Session | undefined {
-  return clientId === undefined ? undefined : (state.sessions[keyOf(clientId)] as Session | undefined);
+  return clientId === undefined ? undefined : (state.sessions[sessionKey(clientId)] as Session | undefined);
 }
 
-function remember(state: RaftState, command: Command, result: ApplyResult): void {
+/** Saves the result of a new request in its client's session. Every server does this, so a future leader has it too. */
+function updateSession(state: RaftState, command: Command, result: ApplyResult): void {
   const { clientId, seq } = command;
   if (clientId === undefined || seq === undefined) return;
   const session = sessionOf(state, command);
-  if (session === undefined || seq > session.seq) state.sessions[keyOf(clientId)] = { seq, result } satisfies Session;
+  // A stale request must not lower the session's seq, or a retry of the latest request would run again (thesis §6.3).
+  if (session === undefined || seq > session.seq)
+    state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;
 }
 
-/** Whoever waits for this entry, by index and term, hears its result; whoever waited for another one there has lost it. */
-function answer(state: RaftState, index: Index, entry: LogEntry, result: ApplyResult, ctx: RaftContext): void {
-  const due = state.waiting.filter((waiter) => waiter.index === index);
-  if (due.length === 0) return;
+/** Replies to every client that waits for `index`, and removes those waiters so that each gets only one reply. */
+function replyToWaiters(state: RaftState, index: Index, entry: LogEntry, result: ApplyResult, ctx: RaftContext): void {
+  const waiters = state.waiting.filter((waiter) => waiter.index === index);
+  if (waiters.length === 0) return;
   state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
-  for (const { term, request } of due)
+  for (const { term, request } of waiters) {
+    // A different term means that another leader replaced the client's entry. The result then belongs to a different
+    // command, so this client must not get it (Raft §5.3: index and term together identify an entry).
     ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
+  }
 }
 
 /**
@@ -75,6 +101,7 @@ function answer(state: RaftState, index: Index, entry: LogEntry, result: ApplyRe
  * wait with `{ ok: false, error: 'unknown' }`; they may try again at another server. Raft §8.
  */
 export function onSteppedDown(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {
+  // The next leader may commit these entries or replace them, so neither success nor failure is a safe reply.
   for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);
   state.waiting = [];
 }

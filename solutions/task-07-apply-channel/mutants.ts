@@ -1,6 +1,6 @@
-/** Each common mistake of the task, planted in the reference and in accepted designs, in several ways. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
-  // Two consumers.
+  // Two apply loops run at once.
   {
     mistake: 'L7-TWO-DRAINS',
     edits: [
@@ -45,9 +45,9 @@ export const mutants = [
         replace: '  void drain(state, ctx);',
       },
       {
-        find: `    const result = await outcomeOf(state, index, entry.command, ctx);
+        find: `    const result = await executeOnce(state, index, entry.command, ctx);
 `,
-        replace: `    const result = await outcomeOf(state, index, entry.command, ctx);
+        replace: `    const result = await executeOnce(state, index, entry.command, ctx);
     state.own['isDraining'] = true;
 `,
       },
@@ -67,12 +67,12 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'for (const item of queue.splice(0, BATCH)) if (item.index === state.lastApplied + 1) apply(state, item, ctx, parts);',
-        replace: 'for (const item of queue.splice(0, BATCH)) void later(state, item, ctx, parts);',
+        find: 'for (const item of queue.splice(0, BATCH_SIZE)) if (item.index === state.lastApplied + 1) apply(state, item, ctx, parts);',
+        replace: 'for (const item of queue.splice(0, BATCH_SIZE)) void applyLater(state, item, ctx, parts);',
       },
       {
         find: 'function apply(',
-        replace: `async function later(state: RaftState, item: Item, ctx: RaftContext, parts: WholeParts): Promise<void> {
+        replace: `async function applyLater(state: RaftState, item: Item, ctx: RaftContext, parts: WholeParts): Promise<void> {
   await ctx.work();
   apply(state, item, ctx, parts);
 }
@@ -82,7 +82,7 @@ function apply(`,
     ],
   },
 
-  // Consensus waits for the machine.
+  // Raft waits for the state machine.
   {
     mistake: 'L7-BLOCKS-CONSENSUS',
     edits: [
@@ -155,8 +155,9 @@ function apply(`,
     second: true,
     edits: [
       {
-        find: '  feed(state, ctx);\n  if (!',
-        replace: '  while (channelOf(state).queue.length >= ROOM) await ctx.after(25);\n  feed(state, ctx);\n  if (!',
+        find: '  fillQueue(state, ctx);\n  if (!',
+        replace:
+          '  while (channelOf(state).queue.length >= QUEUE_CAPACITY) await ctx.after(25);\n  fillQueue(state, ctx);\n  if (!',
       },
     ],
   },
@@ -186,23 +187,23 @@ function apply(`,
     ],
   },
 
-  // A table that only some servers have, or have for a while.
+  // Sessions exist only on some servers, or get lost.
   {
     mistake: 'L7-DEDUP-LOCAL',
     edits: [
       {
-        find: '    remember(state, entry.command, result);\n',
-        replace: "    if (state.role === 'leader') remember(state, entry.command, result);\n",
+        find: '    updateSession(state, entry.command, result);\n',
+        replace: "    if (state.role === 'leader') updateSession(state, entry.command, result);\n",
       },
     ],
   },
   {
     mistake: 'L7-DEDUP-LOCAL',
     edits: [
-      { find: '    remember(state, entry.command, result);\n', replace: '' },
+      { find: '    updateSession(state, entry.command, result);\n', replace: '' },
       {
-        find: '  if (due.length === 0) return;\n',
-        replace: '  if (due.length === 0) return;\n  remember(state, entry.command, result);\n',
+        find: '  if (waiters.length === 0) return;\n',
+        replace: '  if (waiters.length === 0) return;\n  updateSession(state, entry.command, result);\n',
       },
     ],
   },
@@ -210,10 +211,10 @@ function apply(`,
     mistake: 'L7-DEDUP-LOCAL',
     edits: [
       {
-        find: '(state.sessions[keyOf(clientId)] as Session | undefined)',
-        replace: '(state.own[keyOf(clientId)] as Session | undefined)',
+        find: '(state.sessions[sessionKey(clientId)] as Session | undefined)',
+        replace: '(state.own[sessionKey(clientId)] as Session | undefined)',
       },
-      { find: 'state.sessions[keyOf(clientId)] = {', replace: 'state.own[keyOf(clientId)] = {' },
+      { find: 'state.sessions[sessionKey(clientId)] = {', replace: 'state.own[sessionKey(clientId)] = {' },
     ],
   },
   {
@@ -244,7 +245,7 @@ function apply(`,
     ],
   },
 
-  // Known only when it is proposed, if at all.
+  // Duplicates are detected only before they are appended, or never.
   {
     mistake: 'L7-DEDUP-AT-PROPOSE',
     edits: [
@@ -258,13 +259,13 @@ function apply(`,
         replace: '  return ctx.execute(state.machine, { index, command });\n',
       },
       {
-        find: '/** Keys that no name',
+        find: 'const sessionKey =',
         replace: `export function onRequest(state: RaftState, { command }: { readonly command: Command }): ApplyResult | undefined {
   const session = sessionOf(state, command);
   return session !== undefined && session.seq === command.seq ? session.result : undefined;
 }
 
-/** Keys that no name`,
+const sessionKey =`,
       },
     ],
   },
@@ -273,8 +274,8 @@ function apply(`,
     design: 'callback-push',
     edits: [
       {
-        find: '  const known = remembered(state, entry.command);\n',
-        replace: '  const known = undefined;\n',
+        find: '  const saved = savedResult(state, entry.command);\n',
+        replace: '  const saved = undefined;\n',
       },
     ],
   },
@@ -284,15 +285,15 @@ function apply(`,
     second: true,
     edits: [
       {
-        find: 'if (seq === undefined || known === undefined || seq > known.seq) {',
-        replace: 'if (seq === undefined || known === undefined || seq > 0) {',
+        find: 'if (seq === undefined || session === undefined || seq > session.seq) {',
+        replace: 'if (seq === undefined || session === undefined || seq > 0) {',
       },
       {
         find: 'export function onSteppedDown',
         replace: `export function onRequest(state: RaftState, { command }: { readonly command: Command }): ApplyResult | undefined {
   const { clientId = '', seq } = command;
-  const known = state.sessions[\`#\${clientId}\`] as Session | undefined;
-  return known && known.seq === seq ? known.result : undefined;
+  const session = state.sessions[\`#\${clientId}\`] as Session | undefined;
+  return session && session.seq === seq ? session.result : undefined;
 }
 
 export function onSteppedDown`,
@@ -322,13 +323,12 @@ export function onSteppedDown`,
     },
     edits: [
       {
-        find: `    const result = await outcomeOf(state, index, entry.command, ctx);
-    // While the machine worked, a snapshot may have brought this server further.
+        find: `    const result = await executeOnce(state, index, entry.command, ctx);
     if (state.lastApplied + 1 !== index) continue;
     state.lastApplied = index;
 `,
         replace: `    state.lastApplied = index;
-    const result = await outcomeOf(state, index, entry.command, ctx);
+    const result = await executeOnce(state, index, entry.command, ctx);
 `,
       },
     ],
@@ -338,9 +338,9 @@ export function onSteppedDown`,
     design: 'polled-queue',
     edits: [
       {
-        find: `  for (const [i, entry] of fresh.entries()) queue.push({ index: from + i, entry });
+        find: `  for (const [i, entry] of newEntries.entries()) queue.push({ index: from + i, entry });
 `,
-        replace: `  for (const [i, entry] of fresh.entries()) queue.push({ index: from + i, entry });
+        replace: `  for (const [i, entry] of newEntries.entries()) queue.push({ index: from + i, entry });
   state.lastApplied = queue.at(-1)?.index ?? state.lastApplied;
 `,
       },
@@ -377,7 +377,7 @@ export function onSteppedDown`,
     ],
   },
 
-  // Who waits for what.
+  // A waiter gets the wrong reply, or none.
   {
     mistake: 'L7-WAITER-INDEX',
     edits: [
@@ -460,11 +460,11 @@ export function onSteppedDown`,
     ],
   },
 
-  // Shared ones.
+  // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/**\n * commitIndex may', replace: 'let isDraining = false;\n\n/**\n * commitIndex may' },
+      { find: "from '#harness';", replace: "from '#harness';\n\nlet isDraining = false;" },
       {
         find: `  if (state.own['isDraining'] === true) return;
   state.own['isDraining'] = true;
@@ -494,7 +494,7 @@ export function onSteppedDown`,
     ],
   },
 
-  // L7-ZERO
+  // A seq of 0 is treated as missing.
   {
     mistake: 'L7-ZERO',
     edits: [
@@ -510,8 +510,8 @@ export function onSteppedDown`,
     second: true,
     edits: [
       {
-        find: 'if (seq === undefined || known === undefined || seq > known.seq) {',
-        replace: 'if (!seq || known === undefined || seq > known.seq) {',
+        find: 'if (seq === undefined || session === undefined || seq > session.seq) {',
+        replace: 'if (!seq || session === undefined || seq > session.seq) {',
       },
     ],
   },
@@ -524,31 +524,34 @@ export function onSteppedDown`,
     ],
   },
 
-  // Known by no name.
+  // Bugs without a named mistake.
   {
-    about: 'who waits is noted before the machine works, and hears two answers where the leader is deposed meanwhile',
+    about: 'looks up the waiters before executing, so a step-down during the wait makes it reply twice',
     edits: [
-      { find: '  const due = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
+      { find: '  const waiters = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
       {
-        find: '    const result = await outcomeOf(state, index, entry.command, ctx);\n',
+        find: '    const result = await executeOnce(state, index, entry.command, ctx);\n',
         replace:
-          '    const due = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await outcomeOf(state, index, entry.command, ctx);\n',
+          '    const waiters = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await executeOnce(state, index, entry.command, ctx);\n',
       },
-      { find: '    answer(state, index, entry, result, ctx);', replace: '    answer(state, due, entry, result, ctx);' },
       {
-        find: 'function answer(state: RaftState, index: Index, entry',
-        replace: "function answer(state: RaftState, due: RaftState['waiting'], entry",
+        find: '    replyToWaiters(state, index, entry, result, ctx);',
+        replace: '    replyToWaiters(state, waiters, entry, result, ctx);',
       },
-      { find: '(waiter) => waiter.index !== index', replace: '(waiter) => waiter.index !== due[0]?.index' },
+      {
+        find: 'function replyToWaiters(state: RaftState, index: Index, entry',
+        replace: "function replyToWaiters(state: RaftState, waiters: RaftState['waiting'], entry",
+      },
+      { find: '(waiter) => waiter.index !== index', replace: '(waiter) => waiter.index !== waiters[0]?.index' },
     ],
   },
   {
-    about: 'the list of those who wait is taken along to the machine, and all on it are answered when it is done',
+    about: 'copies the waiters before executing, and replies to the stale copy afterwards',
     design: 'async-iterator',
     edits: [
       {
-        find: '  const known = knownResult(state, command);\n',
-        replace: '  const known = knownResult(state, command);\n  const waiting = [...state.waiting];\n',
+        find: '  const saved = savedResult(state, command);\n',
+        replace: '  const saved = savedResult(state, command);\n  const waiting = [...state.waiting];\n',
       },
       {
         find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)',
@@ -557,11 +560,11 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'goes on with its entry when a snapshot has overtaken the machine',
+    about: 'finishes applying an entry that a snapshot covered during the wait',
     edits: [{ find: '    if (state.lastApplied + 1 !== index) continue;\n', replace: '' }],
   },
   {
-    about: 'ends the consumer when a snapshot has overtaken the machine, and leaves its flag set',
+    about: 'exits the loop without clearing its flag when a snapshot covers the current entry',
     edits: [
       {
         find: 'if (state.lastApplied + 1 !== index) continue;',
@@ -570,32 +573,32 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'takes the sessions once, before its loop, and so misses those of a snapshot',
+    about: 'reads state.sessions once before the loop, so it misses the sessions of an installed snapshot',
     edits: [
       {
         find: '  while (state.lastApplied < state.commitIndex) {',
         replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {',
       },
-      { find: 'await outcomeOf(state, index,', replace: 'await outcomeOf({ ...state, sessions }, index,' },
+      { find: 'await executeOnce(state, index,', replace: 'await executeOnce({ ...state, sessions }, index,' },
     ],
   },
   {
-    about: 'notes the session of an entry that a snapshot has overtaken',
+    about: 'updates the session for an entry that a snapshot covered during the wait',
     edits: [
       {
-        find: '    // While the machine worked, a',
+        find: '    if (state.lastApplied + 1 !== index)',
         replace:
-          '    if (isNew) state.sessions[keyOf(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    // While the machine worked, a',
+          '    if (isNew) state.sessions[sessionKey(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    if (state.lastApplied + 1 !== index)',
       },
       {
-        find: '    const result = await outcomeOf(',
+        find: '    const result = await executeOnce(',
         replace:
-          '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await outcomeOf(',
+          '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await executeOnce(',
       },
     ],
   },
   {
-    about: 'executes a request that falls into a gap between those that it knows',
+    about: 'executes a stale request if its seq falls in a gap between executed requests',
     edits: [
       {
         find: 'seq > session.seq) return ctx.execute',
@@ -609,7 +612,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'keeps the last few results, by numbers that are sorted as text',
+    about: 'sorts the saved results by seq as strings',
     design: 'async-iterator',
     edits: [
       {
@@ -619,7 +622,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'keeps no session for a client’s no-op',
+    about: 'saves no session for a client’s no-op',
     edits: [
       {
         find: '  if (clientId === undefined || seq === undefined) return;',
@@ -628,7 +631,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'lets the clients of committed entries wait when it steps down',
+    about: 'doesn’t reply to the waiters of committed entries when it steps down',
     edits: [
       {
         find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
@@ -638,7 +641,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'keeps the sessions of the last 32 clients',
+    about: 'keeps only the sessions of the last 32 clients',
     edits: [
       {
         find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
@@ -648,7 +651,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'puts its timer off with each commit',
+    about: 'restarts its timer on every commit',
     design: 'polled-queue',
     edits: [
       {
@@ -676,7 +679,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'keeps 100 sessions at most',
+    about: 'keeps at most 100 sessions',
     edits: [
       {
         find: '  if (clientId === undefined || seq === undefined) return;',
@@ -686,7 +689,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'stops at the commitIndex that woke it, and wakes only when commitIndex moves again',
+    about: 'stops at the commitIndex that started the loop, and restarts only when commitIndex changes',
     edits: [
       {
         find: "  if (state.own['isDraining'] === true) return;",

@@ -1,13 +1,14 @@
-import type { ApplyResult, Command, Index, LogEntry, RaftContext, RaftState } from '#harness';
+// An async iterator yields the committed entries, and one loop applies them. A session keeps its client's last few
+// results.
 
-/** Committed entries come out of an async iterator; one loop takes them. Each client's last few results are kept. */
+import type { ApplyResult, Command, Index, LogEntry, RaftContext, RaftState } from '#harness';
 
 const RESULTS_KEPT = 3;
 
 interface Session {
   /** The highest seq that was executed. */
   last: number;
-  /** Its results, the oldest first. */
+  /** The latest results, oldest first. */
   results: { readonly seq: number; readonly result: ApplyResult }[];
 }
 
@@ -23,12 +24,12 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext): void {
 }
 
 async function consume(state: RaftState, ctx: RaftContext): Promise<void> {
-  for await (const item of committed(state, ctx)) await apply(state, item, ctx);
+  for await (const item of committedEntries(state, ctx)) await apply(state, item, ctx);
   state.own['consumer'] = 'idle';
 }
 
-// An iterator of a loop that waits between its turns.
-async function* committed(state: RaftState, ctx: RaftContext): AsyncGenerator<Item> {
+/** Yields the next entry to apply, until lastApplied reaches commitIndex. */
+async function* committedEntries(state: RaftState, ctx: RaftContext): AsyncGenerator<Item> {
   while (state.lastApplied < state.commitIndex) {
     const index = state.lastApplied + 1;
     const [entry] = ctx.log.entriesFrom(state, index);
@@ -39,29 +40,29 @@ async function* committed(state: RaftState, ctx: RaftContext): AsyncGenerator<It
 
 async function apply(state: RaftState, { index, entry }: Item, ctx: RaftContext): Promise<void> {
   const { command, term } = entry;
-  const known = knownResult(state, command);
-  const result = await ctx.execute(state.machine, { index, command: known ? { op: 'noop' } : command });
-  // A snapshot that came meanwhile has brought this server further, and the entry with it.
+  const saved = savedResult(state, command);
+  const result = await ctx.execute(state.machine, { index, command: saved ? { op: 'noop' } : command });
+  // A snapshot installed during the wait already covers this entry.
   if (state.lastApplied !== index - 1) return;
-  if (!known) keep(state, command, result);
+  if (!saved) saveResult(state, command, result);
   state.lastApplied = index;
-  ctx.apply(index, entry, known ?? result);
+  ctx.apply(index, entry, saved ?? result);
   for (const waiter of state.waiting)
-    if (waiter.index === index && waiter.term === term) ctx.reply(known ?? result, waiter.request);
+    if (waiter.index === index && waiter.term === term) ctx.reply(saved ?? result, waiter.request);
   for (const waiter of state.waiting)
     if (waiter.index === index && waiter.term !== term) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
   state.waiting = state.waiting.filter((waiter) => waiter.index > index);
 }
 
-function knownResult({ sessions }: RaftState, { clientId, seq }: Command): ApplyResult | undefined {
+function savedResult({ sessions }: RaftState, { clientId, seq }: Command): ApplyResult | undefined {
   if (clientId === undefined || seq === undefined) return undefined;
   const session = sessions[`of ${clientId}`] as Session | undefined;
   if (!session || seq > session.last) return undefined;
-  const kept = session.results.find((one) => one.seq === seq);
+  const kept = session.results.find((candidate) => candidate.seq === seq);
   return kept?.result ?? { ok: false, error: 'forgotten' };
 }
 
-function keep(state: RaftState, { clientId, seq }: Command, result: ApplyResult): void {
+function saveResult(state: RaftState, { clientId, seq }: Command, result: ApplyResult): void {
   if (clientId === undefined || seq === undefined) return;
   const key = `of ${clientId}`;
   const { results } = (state.sessions[key] as Session | undefined) ?? { results: [] };

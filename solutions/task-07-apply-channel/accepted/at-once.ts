@@ -1,6 +1,7 @@
-import type { ApplyResult, Command, RaftContext, RaftState, WholeParts } from '#harness';
+// Calls the state machine synchronously, so there is no loop to wait for and no queue. It executes a whole batch and
+// updates the sessions first, then advances lastApplied once.
 
-/** The machine is called directly and is never behind: nothing waits, and there is no queue. The sessions are counted first, and lastApplied moves once a batch. */
+import type { ApplyResult, Command, RaftContext, RaftState, WholeParts } from '#harness';
 
 interface Session {
   readonly seq: number;
@@ -17,7 +18,7 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: Whol
     const result = results[i] as ApplyResult;
     ctx.apply(index, entry, result);
     for (const waiter of state.waiting) {
-      // Within its term, nobody replaces a leader's entries.
+      // A leader's entries are never replaced during its own term.
       if (waiter.index === index)
         ctx.reply(waiter.term === state.currentTerm ? result : { ok: false, error: 'unknown' }, waiter.request);
     }
@@ -27,14 +28,16 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: Whol
 
 function apply(state: RaftState, index: number, command: Command, { machine }: WholeParts): ApplyResult {
   const { clientId = '', seq } = command;
-  const known = Object.hasOwn(state.sessions, `#${clientId}`) ? (state.sessions[`#${clientId}`] as Session) : undefined;
-  if (seq === undefined || known === undefined || seq > known.seq) {
+  const session = Object.hasOwn(state.sessions, `#${clientId}`)
+    ? (state.sessions[`#${clientId}`] as Session)
+    : undefined;
+  if (seq === undefined || session === undefined || seq > session.seq) {
     const result = machine.applyCommand(state.machine, { index, command });
     if (seq !== undefined) state.sessions[`#${clientId}`] = { seq, result } satisfies Session;
     return result;
   }
   machine.applyCommand(state.machine, { index, command: { op: 'noop' } });
-  return seq < known.seq ? { ok: false, error: 'stale' } : known.result;
+  return seq < session.seq ? { ok: false, error: 'stale' } : session.result;
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {

@@ -1,3 +1,6 @@
+// Pushes each committed index to a callback. The callbacks run under a lock, so only one applies an entry at a time.
+// The leader replies to a retry from the session, without appending it.
+
 import type {
   ApplyResult,
   ClientCommand,
@@ -8,11 +11,6 @@ import type {
   RaftState,
   WholeParts,
 } from '#harness';
-
-/**
- * Commits are pushed one by one to a callback that runs under a mutex, which makes it the one
- * consumer. A retry whose result is known is answered without the log.
- */
 
 interface Session {
   readonly seq: number;
@@ -32,15 +30,15 @@ async function onCommitted(state: RaftState, index: Index, ctx: RaftContext): Pr
   if (index !== state.lastApplied + 1) return;
   const entry = ctx.log.entriesFrom(state, index)[0];
   if (!entry) return;
-  const known = remembered(state, entry.command);
+  const saved = savedResult(state, entry.command);
   const executed = await ctx.execute(state.machine, {
     index,
-    command: known === undefined ? entry.command : { op: 'noop' },
+    command: saved === undefined ? entry.command : { op: 'noop' },
   });
-  // A snapshot that came meanwhile has brought this server further, and the entry with it.
+  // A snapshot installed during the wait already covers this entry.
   if (state.lastApplied !== index - 1) return;
-  const result = known ?? executed;
-  if (known === undefined) remember(state, entry.command, result);
+  const result = saved ?? executed;
+  if (saved === undefined) saveResult(state, entry.command, result);
   state.lastApplied++;
   ctx.apply(index, entry, result);
   reply(state, index, entry, result, ctx);
@@ -54,22 +52,22 @@ function reply(state: RaftState, index: Index, { term }: LogEntry, result: Apply
   }
 }
 
-const mapOf = ({ sessions }: RaftState): ReadonlyMap<string, Session> =>
+const sessionsByClient = ({ sessions }: RaftState): ReadonlyMap<string, Session> =>
   (sessions as Sessions)['clients'] ?? new Map<string, Session>();
 
-function remembered(state: RaftState, { clientId, seq }: Command): ApplyResult | undefined {
-  const session = clientId === undefined ? undefined : mapOf(state).get(clientId);
-  // Nobody waits for a request that is over: any result will do.
+function savedResult(state: RaftState, { clientId, seq }: Command): ApplyResult | undefined {
+  const session = clientId === undefined ? undefined : sessionsByClient(state).get(clientId);
+  // After a lower seq, the client has moved on, so any result will do.
   return session === undefined || seq === undefined || seq > session.seq ? undefined : session.result;
 }
 
-function remember(state: RaftState, { clientId, seq }: Command, result: ApplyResult): void {
+function saveResult(state: RaftState, { clientId, seq }: Command, result: ApplyResult): void {
   if (clientId !== undefined && seq !== undefined)
-    (state.sessions as Sessions)['clients'] = new Map(mapOf(state)).set(clientId, { seq, result });
+    (state.sessions as Sessions)['clients'] = new Map(sessionsByClient(state)).set(clientId, { seq, result });
 }
 
 export function onRequest(state: RaftState, { command }: ClientCommand): ApplyResult | undefined {
-  return remembered(state, command);
+  return savedResult(state, command);
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
