@@ -1,14 +1,14 @@
-/** Each common mistake of the task, planted in the reference and in the accepted designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L9-NEVER',
     edits: [
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.lastApplied >= 0 || ctx.id === '') return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
       },
     ],
@@ -18,7 +18,7 @@ export const mutants = [
     edits: [
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) < snapshotThreshold) return;
   state.snapshot = takeSnapshot(state, ctx);
@@ -32,10 +32,10 @@ export const mutants = [
     edits: [
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.snapshot !== null || state.lastApplied < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
       },
     ],
@@ -46,13 +46,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  discardThrough(state, state.lastApplied - KEPT);
+        find: `  discardThrough(state, state.lastApplied - TRAILING_ENTRIES);
 `,
         replace: '',
       },
       {
-        find: 'state.lastApplied - state.lastDiscardedIndex < TAKEN_AT',
-        replace: 'state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) < TAKEN_AT',
+        find: 'state.lastApplied - state.lastDiscardedIndex < SNAPSHOT_THRESHOLD',
+        replace: 'state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) < SNAPSHOT_THRESHOLD',
       },
     ],
   },
@@ -62,8 +62,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (state.lastApplied < state.lastDiscardedIndex + paceOf(ctx.id)) return;',
-        replace: `  if (state.role !== 'leader' || state.lastApplied < state.lastDiscardedIndex + paceOf(ctx.id)) return;`,
+        find: '  if (state.lastApplied < state.lastDiscardedIndex + thresholdOf(ctx.id)) return;',
+        replace: `  if (state.role !== 'leader' || state.lastApplied < state.lastDiscardedIndex + thresholdOf(ctx.id)) return;`,
       },
     ],
   },
@@ -73,10 +73,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  cut(state, ctx);
+        find: `  discardCovered(state, ctx);
   state.own['isWritingSnapshot'] = false;
   await`,
-        replace: `  cut(state, ctx);
+        replace: `  discardCovered(state, ctx);
   await`,
       },
     ],
@@ -130,7 +130,7 @@ export const mutants = [
     mistake: 'L9-OFFSET',
     edits: [
       {
-        find: '  if (prevLogIndex >= known) return message;',
+        find: '  if (prevLogIndex >= lastDiscarded) return message;',
         replace: '  if (prevLogIndex >= 0) return message;',
       },
     ],
@@ -148,8 +148,8 @@ export const mutants = [
     mistake: 'L9-OFFSET',
     edits: [
       {
-        find: 'entries: entries.slice(known - prevLogIndex) };',
-        replace: 'entries: entries.slice(known - prevLogIndex - 1) };',
+        find: 'entries: entries.slice(lastDiscarded - prevLogIndex) };',
+        replace: 'entries: entries.slice(lastDiscarded - prevLogIndex - 1) };',
       },
     ],
   },
@@ -173,8 +173,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '    const place = index - state.lastDiscardedIndex - 1;',
-        replace: '    const place = index - 1;',
+        find: '    const position = index - state.lastDiscardedIndex - 1;',
+        replace: '    const position = index - 1;',
       },
     ],
   },
@@ -367,14 +367,14 @@ export const mutants = [
       },
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.own['busy'] === true || state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
   state.own['busy'] = true;
   const { data } = takeSnapshot(state, ctx);
   await ctx.persist();
   state.own['busy'] = false;
-  replacePrefix(state, { ...takeSnapshot(state, ctx), data }, ctx);
+  saveSnapshot(state, { ...takeSnapshot(state, ctx), data }, ctx);
 `,
       },
     ],
@@ -388,14 +388,14 @@ export const mutants = [
       },
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.own['busy'] === true || state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
   state.own['busy'] = true;
   const { lastIncludedIndex, lastIncludedTerm } = takeSnapshot(state, ctx);
   await ctx.after(2);
   state.own['busy'] = false;
-  replacePrefix(state, { ...takeSnapshot(state, ctx), lastIncludedIndex, lastIncludedTerm }, ctx);
+  saveSnapshot(state, { ...takeSnapshot(state, ctx), lastIncludedIndex, lastIncludedTerm }, ctx);
 `,
       },
     ],
@@ -404,8 +404,8 @@ export const mutants = [
     mistake: 'L9-CAPTURE-RACE',
     edits: [
       {
-        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as never',
-        replace: '({ machine: state.machine, sessions: state.sessions }) as never',
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as Plain',
+        replace: '({ machine: state.machine, sessions: state.sessions }) as Plain',
       },
     ],
   },
@@ -417,12 +417,12 @@ export const mutants = [
       {
         find: `  state.snapshot = takeSnapshot(state, ctx);
   await ctx.persist();
-  cut(state, ctx);`,
+  discardCovered(state, ctx);`,
         replace: `  const contents = takeSnapshot(state, ctx).data;
   await ctx.persist();
-  const label = state.lastApplied;
-  state.snapshot = { lastIncludedIndex: label, lastIncludedTerm: ctx.log.termAt(state, label) ?? 0, data: contents };
-  cut(state, ctx);`,
+  const index = state.lastApplied;
+  state.snapshot = { lastIncludedIndex: index, lastIncludedTerm: ctx.log.termAt(state, index) ?? 0, data: contents };
+  discardCovered(state, ctx);`,
       },
     ],
   },
@@ -456,8 +456,8 @@ export const mutants = [
     mistake: 'L9-NO-SESSIONS',
     edits: [
       {
-        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as never',
-        replace: 'structuredClone({ machine: state.machine, sessions: {} }) as never',
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions }) as Plain',
+        replace: 'structuredClone({ machine: state.machine, sessions: {} }) as Plain',
       },
     ],
   },
@@ -465,11 +465,11 @@ export const mutants = [
     mistake: 'L9-NO-SESSIONS',
     edits: [
       {
-        find: `  const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as Contents;
+        find: `  const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;
   state.machine = machine;
   state.sessions = sessions;
 `,
-        replace: `  const { machine } = structuredClone(state.snapshot.data) as unknown as Contents;
+        replace: `  const { machine } = structuredClone(state.snapshot.data) as unknown as SnapshotData;
   state.machine = machine;
 `,
       },
@@ -481,8 +481,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'data: write({ machine: state.machine, sessions: state.sessions }) };',
-        replace: 'data: write({ machine: state.machine, sessions: {} }) };',
+        find: 'data: serialise({ machine: state.machine, sessions: state.sessions }) };',
+        replace: 'data: serialise({ machine: state.machine, sessions: {} }) };',
       },
     ],
   },
@@ -492,8 +492,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'data: asText({ machine, sessions }) };',
-        replace: 'data: asText({ machine }) };',
+        find: 'data: serialise({ machine, sessions }) };',
+        replace: 'data: serialise({ machine }) };',
       },
       {
         find: '  const { lastApplied, machine, sessions } = state;',
@@ -599,8 +599,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as Contents;',
-        replace: 'const { machine, sessions } = state.snapshot.data as unknown as Contents;',
+        find: 'const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;',
+        replace: 'const { machine, sessions } = state.snapshot.data as unknown as SnapshotData;',
       },
     ],
   },
@@ -647,14 +647,14 @@ export const mutants = [
     edits: [
       {
         find: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 `,
         replace: `  if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
   const snapshot = takeSnapshot(state, ctx);
   state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);
   state.lastDiscardedIndex = snapshot.lastIncludedIndex;
   void ctx.persist();
-  replacePrefix(state, snapshot, ctx);
+  saveSnapshot(state, snapshot, ctx);
 `,
       },
     ],
@@ -666,10 +666,10 @@ export const mutants = [
     edits: [
       {
         find: `  state.snapshot = takeSnapshot(state);
-  discardThrough(state, state.lastApplied - KEPT);
+  discardThrough(state, state.lastApplied - TRAILING_ENTRIES);
   void ctx.persist();`,
         replace: `  const snapshot = takeSnapshot(state);
-  discardThrough(state, state.lastApplied - KEPT);
+  discardThrough(state, state.lastApplied - TRAILING_ENTRIES);
   void ctx.persist();
   state.snapshot = snapshot;
   void ctx.persist();`,
@@ -693,7 +693,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'waits for the write of the later term in a reply, and leads on meanwhile',
+    about: 'stays leader until the higher term from a reply is persisted',
     edits: [
       {
         find: '    adoptTerm(state, reply.term);\n    void ctx.persist();',
@@ -703,7 +703,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'finds a snapshot new before it waits for the write of a later term, and installs it afterwards',
+    about: 'checks that a snapshot is new before awaiting the write of a higher term, and installs it afterwards',
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       {
@@ -721,32 +721,32 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    about: 'compares a reply’s term before a write, and adopts it afterwards',
     edits: [
       { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
       { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
     ],
   },
   {
-    about: 'compares the term of a snapshot before a write, and adopts it afterwards',
+    about: 'compares an InstallSnapshot’s term before a write, and adopts it afterwards',
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
     ],
   },
   {
-    about: 'sets matchIndex to what it has worked out before a write',
+    about: 'sets matchIndex to a value that it computed before a write',
     design: 'cut-later',
     edits: [
       { find: 'state.matchIndex[from] = match;', replace: 'await ctx.persist(); state.matchIndex[from] = match;' },
     ],
   },
   {
-    about: 'cuts the log at its own snapshot after the write, though a later one was installed meanwhile',
+    about: 'compacts to its own snapshot after the write, although a newer snapshot was installed meanwhile',
     design: 'two-writes',
     edits: [
       {
-        find: '  await ctx.persist();\n  cut(state, ctx);',
+        find: '  await ctx.persist();\n  discardCovered(state, ctx);',
         replace:
           '  const index = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(index - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = index;',
       },
@@ -762,7 +762,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'restores a copy of the machine, and the very sessions that are in the snapshot',
+    about: 'copies the state machine on restore, but shares the sessions with the snapshot',
     design: 'two-writes',
     edits: [
       {
@@ -772,7 +772,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'restores a snapshot only after a write, and takes an older one for new meanwhile',
+    about: 'restores a snapshot only after a write, and treats an older snapshot as new meanwhile',
     design: 'trailing-entries',
     edits: [
       {
@@ -784,7 +784,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes the refusal of a snapshot of an earlier term for a confirmation',
+    about: 'treats the rejection of an earlier term’s InstallSnapshot as an acknowledgement',
     edits: [
       {
         find: "state.role !== 'leader' || request.term !== state.currentTerm",
@@ -793,23 +793,28 @@ export const mutants = [
     ],
   },
   {
-    about: 'cuts the log where its own snapshot ends, though the leader’s has come during the write',
+    about: 'compacts to its own snapshot’s index, although the leader’s snapshot arrived during the write',
     design: 'two-writes',
     edits: [
       {
-        find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  cut(state, ctx);',
+        find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  discardCovered(state, ctx);',
         replace:
           '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;',
       },
     ],
   },
   {
-    about: 'sends entries though it doesn’t know the term of the one before them',
+    about: 'sends entries although it doesn’t know their prevLogTerm',
     design: 'cut-later',
-    edits: [{ find: ' && log.termAt(state, prev) !== undefined;\n  if (hasAll', replace: ';\n  if (hasAll' }],
+    edits: [
+      {
+        find: ' && log.termAt(state, prevLogIndex) !== undefined;\n  if (canSendEntries',
+        replace: ';\n  if (canSendEntries',
+      },
+    ],
   },
   {
-    about: 'compares its entry with the leader’s term, and not with that of the snapshot',
+    about: 'compares its entry’s term with the leader’s term instead of lastIncludedTerm',
     edits: [
       {
         find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
@@ -818,7 +823,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes snapshots in chunks, and forgets its vote with each of them',
+    about: 'clears votedFor on every chunk of a snapshot',
     design: 'chunks',
     edits: [
       {
@@ -828,7 +833,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a message for the peer is made once for each snapshot',
+    about: 'caches the term of an InstallSnapshot per snapshot, so it sends a stale term',
     edits: [
       {
         find: "  return { type: 'InstallSnapshot', term: state.currentTerm,",
@@ -838,24 +843,24 @@ export const mutants = [
     ],
   },
   {
-    about: 'restoring drops the clients that wait',
+    about: 'drops the waiting clients when it restores a snapshot',
     edits: [
       { find: '  state.sessions = sessions;\n', replace: '  state.sessions = sessions;\n  state.waiting = [];\n' },
     ],
   },
   {
-    about: 'takes no snapshot again after one that the leader’s has overtaken',
+    about: 'never compacts again after the leader’s snapshot has superseded its own',
     design: 'two-writes',
     edits: [
       {
-        find: "  await ctx.persist();\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
+        find: "  await ctx.persist();\n  discardCovered(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
         replace:
-          "  const { lastIncludedIndex } = state.snapshot;\n  await ctx.persist();\n  if (state.snapshot.lastIncludedIndex > lastIncludedIndex) return;\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
+          "  const { lastIncludedIndex } = state.snapshot;\n  await ctx.persist();\n  if (state.snapshot.lastIncludedIndex > lastIncludedIndex) return;\n  discardCovered(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
       },
     ],
   },
   {
-    about: 'its text keeps Maps, and no Sets',
+    about: 'serialises Maps but not Sets',
     design: 'serialised-text',
     edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
   },
@@ -864,16 +869,16 @@ export const mutants = [
     edits: [{ find: 'sessions: state.sessions }', replace: 'sessions: JSON.parse(JSON.stringify(state.sessions)) }' }],
   },
   {
-    about: 'a candidate never compacts its log',
+    about: 'never compacts its log as a candidate',
     edits: [
       {
-        find: '  replacePrefix(state, takeS',
-        replace: "  if (state.role === 'candidate') return;\n  replacePrefix(state, takeS",
+        find: '  saveSnapshot(state, takeS',
+        replace: "  if (state.role === 'candidate') return;\n  saveSnapshot(state, takeS",
       },
     ],
   },
   {
-    about: 'entriesFrom returns 64 entries at most',
+    about: 'returns at most 64 entries from entriesFrom',
     edits: [
       {
         find: 'state.log.slice(index - state.lastDiscardedIndex - 1);',

@@ -1,3 +1,12 @@
+// Reference solution for task 9: Snapshots.
+//
+// Each server replaces its applied entries with a snapshot of the state that they produced. `log` hides the discarded
+// entries from the other tasks: the entry at `index` is at position `index - lastDiscardedIndex - 1` of `state.log`.
+// A follower that needs a discarded entry gets the leader's snapshot instead.
+//
+// Lesson steps: 1 log; 2 takeSnapshot, restore; 3 compact, saveSnapshot; 4 trim;
+// 5 makeInstallSnapshot, onInstallSnapshotReply; 6 onInstallSnapshot.
+
 import {
   snapshotThreshold,
   type Answer,
@@ -7,14 +16,15 @@ import {
   type LogAccess,
   type Machine,
   type NodeId,
+  type Plain,
   type RaftContext,
   type RaftState,
   type Snapshot,
   type Term,
 } from '#harness';
 
-/** What a snapshot's data is made of. */
-interface Contents {
+/** The state that applied entries build. Without the sessions, a retry would run twice after a restore (Raft §8). */
+interface SnapshotData {
   readonly machine: Machine;
   readonly sessions: Record<string, unknown>;
 }
@@ -33,11 +43,13 @@ export const log: LogAccess = {
    * if the snapshot ends there (0 at index 0). Undefined if there is no such entry, or if its term is lost.
    */
   termAt(state, index) {
+    // The AppendEntries for the next entry needs this term as its prevLogTerm (Raft §7, Fig. 12).
     if (index === state.lastDiscardedIndex) return state.snapshot?.lastIncludedTerm ?? 0;
     return state.log[index - state.lastDiscardedIndex - 1]?.term;
   },
   /** A new array with the entries from `index` on; empty if `index` was cut off or is beyond the end. */
   entriesFrom(state, index) {
+    // A discarded index has a negative position, which `slice` would count from the end.
     return index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1);
   },
   /** Adds entries at the end. */
@@ -57,9 +69,11 @@ export const log: LogAccess = {
  */
 export function takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot {
   return {
+    // Not commitIndex: a server that restores the snapshot would skip the entries that aren't applied yet (Raft §7).
     lastIncludedIndex: state.lastApplied,
     lastIncludedTerm: ctx.log.termAt(state, state.lastApplied) ?? 0,
-    data: structuredClone({ machine: state.machine, sessions: state.sessions }) as never,
+    // Copy the state, or later commands would change the snapshot.
+    data: structuredClone({ machine: state.machine, sessions: state.sessions }) as Plain,
   };
 }
 
@@ -70,14 +84,18 @@ export function takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot {
  */
 export function compact(state: RaftState, ctx: RaftContext): void {
   if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  replacePrefix(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 }
 
-/** The snapshot takes the place of all entries that it includes; one write brings both to disk. */
-function replacePrefix(state: RaftState, snapshot: Snapshot, ctx: RaftContext): void {
+/** Makes `snapshot` the current snapshot, discards the entries that it covers, and persists both changes. */
+function saveSnapshot(state: RaftState, snapshot: Snapshot, ctx: RaftContext): void {
+  // This comes first, because entriesFrom needs the old lastDiscardedIndex.
   state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);
   state.lastDiscardedIndex = snapshot.lastIncludedIndex;
   state.snapshot = snapshot;
+  // One write stores both, so a crash can't leave the shorter log without its snapshot (Raft §7).
+  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
+  // In other runtimes, not awaiting a write can lose data.
   void ctx.persist();
 }
 
@@ -88,10 +106,12 @@ function replacePrefix(state: RaftState, snapshot: Snapshot, ctx: RaftContext): 
  */
 export function restore(state: RaftState, _ctx: RaftContext): void {
   if (state.snapshot === null) return;
-  const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as Contents;
+  // Copy the data, or later commands would change the snapshot.
+  const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;
   state.machine = machine;
   state.sessions = sessions;
   state.lastApplied = state.snapshot.lastIncludedIndex;
+  // A snapshot covers only committed entries, and commitIndex must never decrease.
   state.commitIndex = Math.max(state.commitIndex, state.snapshot.lastIncludedIndex);
 }
 
@@ -101,6 +121,7 @@ export function restore(state: RaftState, _ctx: RaftContext): void {
  */
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const nextIndex = state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1;
+  // If the log still has the follower's next entry, an AppendEntries is enough (Raft §7).
   if (state.snapshot === null || nextIndex > state.lastDiscardedIndex) return undefined;
   return {
     type: 'InstallSnapshot',
@@ -118,14 +139,16 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
  * is committed, so the leader has the same. Raft §7.
  */
 export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntries {
-  const known = state.lastDiscardedIndex;
+  const lastDiscarded = state.lastDiscardedIndex;
   const { prevLogIndex, entries } = message;
-  if (prevLogIndex >= known) return message;
+  if (prevLogIndex >= lastDiscarded) return message;
+  // The entry at prevLogIndex is discarded, so the consistency check would reject this valid message. Discarded
+  // entries are committed and match the leader's, so the check can start at lastDiscardedIndex (Raft §5.3, §7).
   return {
     ...message,
-    prevLogIndex: known,
-    prevLogTerm: ctx.log.termAt(state, known) ?? 0,
-    entries: entries.slice(known - prevLogIndex),
+    prevLogIndex: lastDiscarded,
+    prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,
+    entries: entries.slice(lastDiscarded - prevLogIndex),
   };
 }
 
@@ -134,17 +157,22 @@ export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext)
  * the reply leaves. Raft §5.1, §7, Fig. 13 (receiver implementation).
  */
 export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {
+  // Reject a stale leader. The term in the reply makes it step down (Raft Fig. 13, receiver 1).
   if (message.term < state.currentTerm) return { term: state.currentTerm };
+  // The sender is the leader of this term or a later one, so even a candidate follows it (Raft §5.2).
   state.role = 'follower';
   if (message.term > state.currentTerm) {
     adoptTerm(state, message.term);
     void ctx.persist();
   }
   const { lastIncludedIndex, lastIncludedTerm, data } = message;
+  // Skip a stale snapshot: this server already has its entries, and restoring could roll back the state machine.
   if (lastIncludedIndex > state.commitIndex) {
-    // An entry with the same index and term: what follows it may be acknowledged, and stays.
+    // If the log has the snapshot's last entry, keep the later entries: the leader may have counted them towards a
+    // commit. Otherwise the log is too short or conflicts, so delete it all (Raft Fig. 13, receiver 6 and 7).
     if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];
-    replacePrefix(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);
+    // The reply waits for this write, because the leader will count the covered entries as stored.
+    saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);
     restore(state, ctx);
   }
   return { term: state.currentTerm };
@@ -159,16 +187,20 @@ export function onInstallSnapshotReply(
   { from, request, reply }: Answer<InstallSnapshot, InstallSnapshotReply>,
   ctx: RaftContext,
 ): void {
+  // A higher term means that this server's leadership is over (Raft §5.1).
   if (reply.term > state.currentTerm) {
     adoptTerm(state, reply.term);
     void ctx.persist();
     return;
   }
+  // A reply to a request of an earlier term may be a rejection, and must not raise matchIndex (Raft §5.1).
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
+  // Use the request's index, because state.snapshot may be newer by now. A late reply must not lower either value.
   state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
   state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1);
 }
 
+/** Moves to a higher term as a follower that hasn't voted in it. The caller must persist. */
 function adoptTerm(state: RaftState, term: Term): void {
   state.currentTerm = term;
   state.votedFor = null;

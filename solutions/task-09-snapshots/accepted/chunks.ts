@@ -1,3 +1,6 @@
+// The snapshot is a string that the leader sends in chunks, one at a time. The leader finishes a transfer even if it
+// has taken a newer snapshot since. Transfer progress is volatile, so a transfer starts again after a crash.
+
 import {
   snapshotThreshold,
   type Answer,
@@ -12,42 +15,36 @@ import {
   type Term,
 } from '#harness';
 
-/*
- * Another correct design: a snapshot is a text that is sent in chunks, one after the other. The leader
- * goes on sending the snapshot that it began with, though it may have taken another one since. What
- * it has sent and what has arrived is volatile: after a crash, a transfer begins anew.
- */
+const CHUNK_LENGTH = 260;
 
-const CHUNK = 260;
-
-/** At the leader, for a peer: what is being sent, and from where on the peer needs it. */
+/** The snapshot that the leader is sending to a peer, and the offset of the next chunk. */
 interface Transfer {
   readonly term: Term;
   readonly snapshot: Snapshot;
   readonly offset: number;
 }
 
-/** At the follower: what has arrived, without a gap, of one snapshot of one leader. */
-interface Arrived {
+/** The contiguous prefix of a snapshot that the follower has received. `of` identifies the transfer. */
+interface PartialSnapshot {
   readonly of: string;
   readonly text: string;
 }
 
-const asText = (value: unknown): string =>
+const serialise = (value: unknown): string =>
   JSON.stringify(value, (_key, item: unknown) => {
     if (item instanceof Set) return { isSet: true, items: [...item] };
     return item instanceof Map ? { isMap: true, items: [...item] } : item;
   });
 
-const fromText = (text: string): unknown =>
+const deserialise = (text: string): unknown =>
   JSON.parse(text, (_key, item: unknown) => {
-    const found = item as {
+    const tagged = item as {
       readonly isMap?: boolean;
       readonly isSet?: boolean;
       readonly items?: [unknown, unknown][];
     } | null;
-    if (found?.isSet) return new Set(found.items);
-    return found?.isMap ? new Map(found.items) : item;
+    if (tagged?.isSet) return new Set(tagged.items);
+    return tagged?.isMap ? new Map(tagged.items) : item;
   });
 
 export const log: LogAccess = {
@@ -67,16 +64,16 @@ export function takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot {
   return {
     lastIncludedIndex: lastApplied,
     lastIncludedTerm: ctx.log.termAt(state, lastApplied) ?? 0,
-    data: asText({ machine, sessions }),
+    data: serialise({ machine, sessions }),
   };
 }
 
 export function compact(state: RaftState, ctx: RaftContext): void {
   if (state.lastApplied - state.lastDiscardedIndex < snapshotThreshold) return;
-  put(state, takeSnapshot(state, ctx), ctx);
+  saveSnapshot(state, takeSnapshot(state, ctx), ctx);
 }
 
-function put(state: RaftState, snapshot: Snapshot, ctx: RaftContext): void {
+function saveSnapshot(state: RaftState, snapshot: Snapshot, ctx: RaftContext): void {
   state.log = ctx.log.entriesFrom(state, snapshot.lastIncludedIndex + 1);
   state.lastDiscardedIndex = snapshot.lastIncludedIndex;
   state.snapshot = snapshot;
@@ -85,7 +82,7 @@ function put(state: RaftState, snapshot: Snapshot, ctx: RaftContext): void {
 
 export function restore(state: RaftState): void {
   if (state.snapshot === null) return;
-  Object.assign(state, fromText(state.snapshot.data as string));
+  Object.assign(state, deserialise(state.snapshot.data as string));
   state.lastApplied = state.snapshot.lastIncludedIndex;
   state.commitIndex = Math.max(state.commitIndex, state.snapshot.lastIncludedIndex);
 }
@@ -93,11 +90,11 @@ export function restore(state: RaftState): void {
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const nextIndex = state.nextIndex[peer] ?? 1;
   if (state.snapshot === null || nextIndex > state.lastDiscardedIndex) return undefined;
-  const begun = state.own[`to ${peer}`] as Transfer | undefined;
-  const goesOn = begun?.term === state.currentTerm && begun.snapshot.lastIncludedIndex >= nextIndex;
-  const { snapshot, offset } = goesOn ? begun : { snapshot: state.snapshot, offset: 0 };
+  const transfer = state.own[`to ${peer}`] as Transfer | undefined;
+  const canResume = transfer?.term === state.currentTerm && transfer.snapshot.lastIncludedIndex >= nextIndex;
+  const { snapshot, offset } = canResume ? transfer : { snapshot: state.snapshot, offset: 0 };
   state.own[`to ${peer}`] = { term: state.currentTerm, snapshot, offset } satisfies Transfer;
-  const data = (snapshot.data as string).slice(offset, offset + CHUNK);
+  const data = (snapshot.data as string).slice(offset, offset + CHUNK_LENGTH);
   const done = offset + data.length === (snapshot.data as string).length;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
   return {
@@ -133,24 +130,24 @@ export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ct
   }
   const { lastIncludedIndex, lastIncludedTerm, offset, done } = message;
   const chunk = message.data as string;
-  // All of it is here already, in whatever form.
+  // This server already has everything that the snapshot covers.
   if (lastIncludedIndex <= state.commitIndex) return { term: state.currentTerm, nextOffset: offset + chunk.length };
-  const text = arrivedWith(state, message);
+  const text = receiveChunk(state, message);
   if (!done || text.length !== offset + chunk.length) return { term: state.currentTerm, nextOffset: text.length };
   delete state.own['arrived'];
   if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];
-  put(state, { lastIncludedIndex, lastIncludedTerm, data: text }, ctx);
+  saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data: text }, ctx);
   restore(state);
   return { term: state.currentTerm, nextOffset: text.length };
 }
 
-/** What has arrived of this snapshot, with this chunk if it fits to the end. */
-function arrivedWith(state: RaftState, { term, leaderId, lastIncludedIndex, offset, data }: InstallSnapshot): string {
+/** Appends the chunk if it continues the received prefix of its snapshot, and returns that prefix. */
+function receiveChunk(state: RaftState, { term, leaderId, lastIncludedIndex, offset, data }: InstallSnapshot): string {
   const of = `${term} ${leaderId} ${lastIncludedIndex}`;
-  const arrived = state.own['arrived'] as Arrived | undefined;
-  const before = arrived?.of === of ? arrived.text : '';
-  const text = offset === before.length ? before + (data as string) : before;
-  state.own['arrived'] = { of, text } satisfies Arrived;
+  const arrived = state.own['arrived'] as PartialSnapshot | undefined;
+  const prefix = arrived?.of === of ? arrived.text : '';
+  const text = offset === prefix.length ? prefix + (data as string) : prefix;
+  state.own['arrived'] = { of, text } satisfies PartialSnapshot;
   return text;
 }
 

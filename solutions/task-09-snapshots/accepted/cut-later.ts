@@ -1,3 +1,6 @@
+// Takes a snapshot in one event, and discards entries in a later event, once that snapshot is on disk. The log keeps
+// the last few entries that the snapshot covers. The snapshot's data is a Map.
+
 import {
   snapshotThreshold,
   type Answer,
@@ -14,8 +17,8 @@ import {
   type Term,
 } from '#harness';
 
-/** So many applied entries stay in the log, for followers that are only a little behind. */
-const KEPT = 3;
+/** The number of applied entries that stay in the log, for followers that are only slightly behind. */
+const TRAILING_ENTRIES = 3;
 
 export const log: LogAccess = {
   lastIndex: (state) => state.lastDiscardedIndex + state.log.length,
@@ -44,16 +47,16 @@ export function takeSnapshot(state: RaftState, _ctx: RaftContext): Snapshot {
   return { lastIncludedIndex: state.lastApplied, lastIncludedTerm: log.termAt(state, state.lastApplied) ?? 0, data };
 }
 
-/** Two steps, each worked out from what is there: a snapshot when one is due, and a shorter log when that snapshot is on disk. */
+/** Takes a snapshot if one is due. Independently, discards entries that the snapshot on disk covers. */
 export function compact(state: RaftState, ctx: RaftContext): void {
   const before = [state.snapshot, state.lastDiscardedIndex];
   if (state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) >= snapshotThreshold)
     state.snapshot = takeSnapshot(state, ctx);
-  const onDisk = (ctx.disk['snapshot'] as Snapshot | null | undefined)?.lastIncludedIndex ?? 0;
-  const cut = onDisk - KEPT;
-  if (cut > state.lastDiscardedIndex) {
-    state.log = log.entriesFrom(state, cut + 1);
-    state.lastDiscardedIndex = cut;
+  const persistedIndex = (ctx.disk['snapshot'] as Snapshot | null | undefined)?.lastIncludedIndex ?? 0;
+  const discardIndex = persistedIndex - TRAILING_ENTRIES;
+  if (discardIndex > state.lastDiscardedIndex) {
+    state.log = log.entriesFrom(state, discardIndex + 1);
+    state.lastDiscardedIndex = discardIndex;
   }
   if (before[0] !== state.snapshot || before[1] !== state.lastDiscardedIndex) void ctx.persist();
 }
@@ -68,9 +71,9 @@ export function restore(state: RaftState, _ctx: RaftContext): void {
 }
 
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
-  const prev = (state.nextIndex[peer] ?? 1) - 1;
-  const hasAll = prev >= state.lastDiscardedIndex && log.termAt(state, prev) !== undefined;
-  if (hasAll || !state.snapshot) return undefined;
+  const prevLogIndex = (state.nextIndex[peer] ?? 1) - 1;
+  const canSendEntries = prevLogIndex >= state.lastDiscardedIndex && log.termAt(state, prevLogIndex) !== undefined;
+  if (canSendEntries || !state.snapshot) return undefined;
   return {
     type: 'InstallSnapshot',
     term: state.currentTerm,
@@ -81,7 +84,7 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
   };
 }
 
-/** A message that begins where this log has nothing to compare begins at the snapshot's end instead. */
+/** If the term at prevLogIndex was discarded, makes the message start after the snapshot's last entry. */
 export function trim(state: RaftState, message: AppendEntries, _ctx: RaftContext): AppendEntries {
   const { snapshot, lastDiscardedIndex } = state;
   const isComparable =
@@ -96,7 +99,7 @@ export function trim(state: RaftState, message: AppendEntries, _ctx: RaftContext
   };
 }
 
-function adopt(state: RaftState, term: Term): void {
+function becomeFollower(state: RaftState, term: Term): void {
   if (term > state.currentTerm) {
     state.currentTerm = term;
     state.votedFor = null;
@@ -112,13 +115,13 @@ export async function onInstallSnapshot(
 ): Promise<InstallSnapshotReply> {
   const { term, lastIncludedIndex, lastIncludedTerm, data } = message;
   if (term < state.currentTerm) return { term: state.currentTerm };
-  adopt(state, term);
+  becomeFollower(state, term);
   if (lastIncludedIndex > state.commitIndex) {
-    const rest =
+    const suffix =
       log.termAt(state, lastIncludedIndex) === lastIncludedTerm ? log.entriesFrom(state, lastIncludedIndex + 1) : [];
     state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };
     state.lastDiscardedIndex = lastIncludedIndex;
-    state.log = rest;
+    state.log = suffix;
     restore(state, ctx);
   }
   await ctx.persist();
@@ -131,7 +134,7 @@ export async function onInstallSnapshotReply(
   ctx: RaftContext,
 ): Promise<void> {
   if (reply.term > state.currentTerm) {
-    adopt(state, reply.term);
+    becomeFollower(state, reply.term);
     await ctx.persist();
   } else if (state.role === 'leader' && request.term === state.currentTerm) {
     const match = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);

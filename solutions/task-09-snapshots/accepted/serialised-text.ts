@@ -1,3 +1,6 @@
+// The snapshot's data is JSON text, with Maps and Sets as tagged arrays. Each server has its own snapshot threshold.
+// A follower restores any snapshot above its lastApplied, even if its commitIndex is higher.
+
 import type {
   Answer,
   AppendEntries,
@@ -11,23 +14,17 @@ import type {
   Term,
 } from '#harness';
 
-/*
- * Another correct design: a snapshot's data is a text, with Maps and Sets as lists that say what they
- * are; each server takes its snapshots at a pace of its own; and a snapshot is restored whenever the
- * machine is behind it, also where more is committed.
- */
-
-function write(value: unknown): string {
+function serialise(value: unknown): string {
   return JSON.stringify(value, (_key, item: unknown) => {
     if (item instanceof Map) return { $map: [...item] };
     if (item instanceof Set) return { $set: [...item] };
     if (typeof item !== 'object' || item === null || Array.isArray(item)) return item;
-    // Equal objects give equal texts, in whichever order their fields were written.
+    // Sort the fields, so that equal objects give equal text.
     return Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)));
   });
 }
 
-function read(text: string): unknown {
+function deserialise(text: string): unknown {
   return JSON.parse(text, (_key, item: unknown) => {
     const { $map, $set } = (item ?? {}) as { readonly $map?: [unknown, unknown][]; readonly $set?: unknown[] };
     if ($map) return new Map($map);
@@ -35,7 +32,7 @@ function read(text: string): unknown {
   });
 }
 
-/** The log as an object that knows where it begins. */
+/** Implements `LogAccess` as a class. */
 class OffsetLog {
   lastIndex(state: RaftState): number {
     return state.lastDiscardedIndex + state.log.length;
@@ -47,8 +44,8 @@ class OffsetLog {
   }
 
   entriesFrom(state: RaftState, index: number): LogEntry[] {
-    const place = index - state.lastDiscardedIndex - 1;
-    return place < 0 ? [] : state.log.slice(place);
+    const position = index - state.lastDiscardedIndex - 1;
+    return position < 0 ? [] : state.log.slice(position);
   }
 
   append(state: RaftState, ...entries: readonly LogEntry[]): void {
@@ -67,28 +64,28 @@ export function takeSnapshot(state: RaftState): Snapshot {
   return {
     lastIncludedIndex: state.lastApplied,
     lastIncludedTerm,
-    data: write({ machine: state.machine, sessions: state.sessions }),
+    data: serialise({ machine: state.machine, sessions: state.sessions }),
   };
 }
 
-/** S1 after 6 entries, S2 after each one, S3 after 2, and so on. */
-const paceOf = (id: NodeId): number => (id === 'S1' ? 6 : Math.max(1, Number(id.slice(1)) - 1));
+/** S1 takes a snapshot every 6 entries, S2 after every entry, S3 every 2 entries, and so on. */
+const thresholdOf = (id: NodeId): number => (id === 'S1' ? 6 : Math.max(1, Number(id.slice(1)) - 1));
 
 export function compact(state: RaftState, ctx: RaftContext): void {
-  if (state.lastApplied < state.lastDiscardedIndex + paceOf(ctx.id)) return;
+  if (state.lastApplied < state.lastDiscardedIndex + thresholdOf(ctx.id)) return;
   install(state, takeSnapshot(state));
   void ctx.persist();
 }
 
 function install(state: RaftState, snapshot: Snapshot): void {
-  const isSame = log.termAt(state, snapshot.lastIncludedIndex) === snapshot.lastIncludedTerm;
-  const kept = isSame ? log.entriesFrom(state, snapshot.lastIncludedIndex + 1) : [];
+  const hasMatchingEntry = log.termAt(state, snapshot.lastIncludedIndex) === snapshot.lastIncludedTerm;
+  const kept = hasMatchingEntry ? log.entriesFrom(state, snapshot.lastIncludedIndex + 1) : [];
   Object.assign(state, { snapshot, log: kept, lastDiscardedIndex: snapshot.lastIncludedIndex });
 }
 
 export function restore(state: RaftState): void {
   if (!state.snapshot) return;
-  const { machine, sessions } = read(state.snapshot.data as string) as Pick<RaftState, 'machine' | 'sessions'>;
+  const { machine, sessions } = deserialise(state.snapshot.data as string) as Pick<RaftState, 'machine' | 'sessions'>;
   const index = state.snapshot.lastIncludedIndex;
   Object.assign(state, { machine, sessions, lastApplied: index, commitIndex: Math.max(index, state.commitIndex) });
 }
@@ -143,9 +140,9 @@ export function onInstallSnapshotReply(
   if (state.role !== 'leader' || request.term !== reply.term || request.term !== state.currentTerm) return;
   if (!state.snapshot || typeof request.data !== 'string')
     throw new Error('a reply to a snapshot that this server never made');
-  const held = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
-  state.matchIndex = { ...state.matchIndex, [from]: held };
-  state.nextIndex = { ...state.nextIndex, [from]: Math.max(state.nextIndex[from] ?? 0, held + 1) };
+  const matchIndex = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
+  state.matchIndex = { ...state.matchIndex, [from]: matchIndex };
+  state.nextIndex = { ...state.nextIndex, [from]: Math.max(state.nextIndex[from] ?? 0, matchIndex + 1) };
 }
 
 function becomeFollower(state: RaftState, term: Term): void {

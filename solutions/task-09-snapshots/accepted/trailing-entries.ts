@@ -1,3 +1,7 @@
+// The log keeps a few entries that the snapshot covers, so a follower that is slightly behind needs no snapshot. The
+// term of the last discarded entry is then unknown, so an AppendEntries must start one entry later. If a follower's log
+// has a snapshot's last entry, the follower commits and applies its own entries instead of restoring.
+
 import type {
   Answer,
   AppendEntries,
@@ -12,23 +16,16 @@ import type {
   Term,
 } from '#harness';
 
-/*
- * Another correct design: a few applied entries stay behind the snapshot, so that a server that
- * is only a little late gets entries and no snapshot. The term of the last entry that was cut off
- * is then not known any more, and AppendEntries has to begin one later. A snapshot whose last entry
- * is in the log anyway is not restored: its entries are committed, and are applied as always.
- */
+const SNAPSHOT_THRESHOLD = 9;
+const TRAILING_ENTRIES = 3;
 
-const TAKEN_AT = 9;
-const KEPT = 3;
-
-interface Contents {
+interface SnapshotData {
   readonly machine: RaftState['machine'];
   readonly sessions: RaftState['sessions'];
 }
 
-/** First index whose term is known: the entry itself may have been cut off. */
-function firstKnown({ lastDiscardedIndex, snapshot }: RaftState): Index {
+/** Returns the lowest index whose term is known. That entry itself may be discarded. */
+function firstIndexWithTerm({ lastDiscardedIndex, snapshot }: RaftState): Index {
   return (snapshot?.lastIncludedIndex ?? 0) === lastDiscardedIndex ? lastDiscardedIndex : lastDiscardedIndex + 1;
 }
 
@@ -52,9 +49,9 @@ export function takeSnapshot(state: RaftState): Snapshot {
 }
 
 export function compact(state: RaftState, ctx: RaftContext): void {
-  if (state.lastApplied - state.lastDiscardedIndex < TAKEN_AT) return;
+  if (state.lastApplied - state.lastDiscardedIndex < SNAPSHOT_THRESHOLD) return;
   state.snapshot = takeSnapshot(state);
-  discardThrough(state, state.lastApplied - KEPT);
+  discardThrough(state, state.lastApplied - TRAILING_ENTRIES);
   void ctx.persist();
 }
 
@@ -66,14 +63,14 @@ function discardThrough(state: RaftState, index: Index): void {
 export function restore(state: RaftState): void {
   const { snapshot } = state;
   if (!snapshot) return;
-  Object.assign(state, structuredClone(snapshot.data) as unknown as Contents);
+  Object.assign(state, structuredClone(snapshot.data) as unknown as SnapshotData);
   state.lastApplied = snapshot.lastIncludedIndex;
   state.commitIndex = Math.max(state.commitIndex, state.lastApplied);
 }
 
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const prevLogIndex = (state.nextIndex[peer] ?? log.lastIndex(state) + 1) - 1;
-  if (!state.snapshot || prevLogIndex >= firstKnown(state)) return undefined;
+  if (!state.snapshot || prevLogIndex >= firstIndexWithTerm(state)) return undefined;
   const { lastIncludedIndex, lastIncludedTerm, data } = state.snapshot;
   return {
     type: 'InstallSnapshot',
@@ -88,7 +85,7 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
 }
 
 export function trim(state: RaftState, message: AppendEntries): AppendEntries {
-  const first = firstKnown(state);
+  const first = firstIndexWithTerm(state);
   if (message.prevLogIndex >= first) return message;
   const entries = message.entries.slice(first - message.prevLogIndex);
   return { ...message, prevLogIndex: first, prevLogTerm: log.termAt(state, first) ?? 0, entries };
@@ -97,7 +94,7 @@ export function trim(state: RaftState, message: AppendEntries): AppendEntries {
 export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {
   const { term, lastIncludedIndex, lastIncludedTerm, data } = message;
   if (term < state.currentTerm) return { term: state.currentTerm };
-  let isChanged = follow(state, term);
+  let mustPersist = becomeFollower(state, term);
   if (log.termAt(state, lastIncludedIndex) === lastIncludedTerm) {
     state.commitIndex = Math.max(state.commitIndex, lastIncludedIndex);
   } else if (lastIncludedIndex > state.commitIndex) {
@@ -105,9 +102,9 @@ export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ct
     state.log = [];
     state.lastDiscardedIndex = lastIncludedIndex;
     restore(state);
-    isChanged = true;
+    mustPersist = true;
   }
-  if (isChanged) void ctx.persist();
+  if (mustPersist) void ctx.persist();
   return { term };
 }
 
@@ -118,7 +115,7 @@ export function onInstallSnapshotReply(
 ): void {
   const { from, request, reply } = answer;
   if (reply.term > state.currentTerm) {
-    follow(state, reply.term);
+    becomeFollower(state, reply.term);
     void ctx.persist();
   } else if (state.role === 'leader' && request.term === state.currentTerm) {
     const matchIndex = Math.max(request.lastIncludedIndex, state.matchIndex[from] ?? 0);
@@ -127,8 +124,8 @@ export function onInstallSnapshotReply(
   }
 }
 
-/** True when the term is a later one. */
-function follow(state: RaftState, term: Term): boolean {
+/** Follows the leader of `term`. Returns whether currentTerm changed. */
+function becomeFollower(state: RaftState, term: Term): boolean {
   state.role = 'follower';
   if (term === state.currentTerm) return false;
   state.currentTerm = term;

@@ -1,3 +1,7 @@
+// Persists the snapshot first, and the shorter log in a second write. The server keeps applying entries and handling
+// messages meanwhile. A crash between the writes leaves redundant entries, which a restart or the next snapshot
+// discards.
+
 import {
   snapshotThreshold,
   type Answer,
@@ -10,12 +14,6 @@ import {
   type RaftState,
   type Snapshot,
 } from '#harness';
-
-/*
- * Another correct design: a snapshot is written first, and the log is cut when that is on disk, in a
- * second write. Meanwhile entries are applied and messages handled. A crash between the two leaves
- * more in the log than is needed; a restart, or the next snapshot, makes up for it.
- */
 
 export const log: LogAccess = {
   lastIndex: (state) => state.lastDiscardedIndex + state.log.length,
@@ -45,28 +43,28 @@ export async function compact(state: RaftState, ctx: RaftContext): Promise<void>
   const isDue = state.lastApplied - state.lastDiscardedIndex >= snapshotThreshold;
   if (!isDue || state.own['isWritingSnapshot'] === true) return;
   state.own['isWritingSnapshot'] = true;
-  // Label and contents are of the same moment; what is applied while this is written comes after it.
+  // The index and the data are read together. Entries applied during the write are not part of this snapshot.
   state.snapshot = takeSnapshot(state, ctx);
   await ctx.persist();
-  cut(state, ctx);
+  discardCovered(state, ctx);
   state.own['isWritingSnapshot'] = false;
   await ctx.persist();
 }
 
-/** Cuts the log where the snapshot ends; a log that does not agree with the snapshot goes altogether. */
-function cut(state: RaftState, ctx: RaftContext): void {
+/** Discards the entries that the snapshot covers, or the whole log if it doesn't match the snapshot. */
+function discardCovered(state: RaftState, ctx: RaftContext): void {
   const { snapshot } = state;
   if (!snapshot || snapshot.lastIncludedIndex <= state.lastDiscardedIndex) return;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-  const agrees =
+  const hasMatchingEntry =
     ctx.log.termAt(state, lastIncludedIndex) === lastIncludedTerm && lastIncludedIndex <= ctx.log.lastIndex(state);
-  state.log = agrees ? ctx.log.entriesFrom(state, lastIncludedIndex + 1) : [];
+  state.log = hasMatchingEntry ? ctx.log.entriesFrom(state, lastIncludedIndex + 1) : [];
   state.lastDiscardedIndex = lastIncludedIndex;
 }
 
 export function restore(state: RaftState, ctx: RaftContext): void {
   if (state.snapshot === null) return;
-  cut(state, ctx);
+  discardCovered(state, ctx);
   const [machine, sessions] = structuredClone(state.snapshot.data) as unknown as [
     RaftState['machine'],
     RaftState['sessions'],
@@ -79,9 +77,9 @@ export function restore(state: RaftState, ctx: RaftContext): void {
 
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const { snapshot, lastDiscardedIndex, currentTerm } = state;
-  const needs = state.nextIndex[peer] ?? 1;
-  // Between the two writes the log may begin earlier than the snapshot ends; then entries will do.
-  if (snapshot === null || needs > lastDiscardedIndex + (snapshot.lastIncludedIndex === lastDiscardedIndex ? 0 : 1))
+  const nextIndex = state.nextIndex[peer] ?? 1;
+  // Between the two writes, the log still has entries that the snapshot covers. The leader can send those instead.
+  if (snapshot === null || nextIndex > lastDiscardedIndex + (snapshot.lastIncludedIndex === lastDiscardedIndex ? 0 : 1))
     return undefined;
   return { type: 'InstallSnapshot', term: currentTerm, leaderId: ctx.id, offset: 0, done: true, ...snapshot };
 }
@@ -89,8 +87,8 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
 export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntries {
   const { lastDiscardedIndex, snapshot } = state;
   if (message.prevLogIndex >= lastDiscardedIndex) {
-    const isKnown = ctx.log.termAt(state, message.prevLogIndex) !== undefined;
-    if (isKnown || message.prevLogIndex > lastDiscardedIndex) return message;
+    const isTermKnown = ctx.log.termAt(state, message.prevLogIndex) !== undefined;
+    if (isTermKnown || message.prevLogIndex > lastDiscardedIndex) return message;
   }
   const first = snapshot?.lastIncludedIndex === lastDiscardedIndex ? lastDiscardedIndex : lastDiscardedIndex + 1;
   return {
@@ -107,8 +105,8 @@ export async function onInstallSnapshot(
   ctx: RaftContext,
 ): Promise<InstallSnapshotReply> {
   if (message.term < state.currentTerm) return { term: state.currentTerm };
-  const isLater = message.term > state.currentTerm;
-  if (isLater) {
+  const hasHigherTerm = message.term > state.currentTerm;
+  if (hasHigherTerm) {
     state.currentTerm = message.term;
     state.votedFor = null;
   }
@@ -116,12 +114,12 @@ export async function onInstallSnapshot(
   const { lastIncludedIndex, lastIncludedTerm, data } = message;
   const isNew = lastIncludedIndex > state.commitIndex && lastIncludedIndex > (state.snapshot?.lastIncludedIndex ?? 0);
   if (isNew) {
-    // At once, or what arrives during the write would see a snapshot and a log that don't go together.
+    // Restore before the write, or other handlers would see a snapshot that doesn't match the log.
     state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };
     restore(state, ctx);
   }
-  // Also where nothing is new: a copy of this message may still be at its write.
-  if (isNew || isLater || state.snapshot !== null) await ctx.persist();
+  // Wait even if nothing is new: the write for a duplicate of this message may still be in progress.
+  if (isNew || hasHigherTerm || state.snapshot !== null) await ctx.persist();
   return { term: state.currentTerm };
 }
 
