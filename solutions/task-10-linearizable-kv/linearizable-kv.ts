@@ -1,3 +1,11 @@
+// Reference solution for task 10: Linearizable KV under partitions.
+//
+// Every operation goes through the log, including reads, and takes effect when its entry is committed. The client
+// retries with the same sequence number, so the sessions execute its operation at most once. Servers and clients report
+// a failure only if the operation can never take effect.
+//
+// Lesson steps: 1 specify; 2 onRequest; 3 toReply; 4 perform.
+
 import {
   RpcTimeout,
   type ClientState,
@@ -16,6 +24,15 @@ import {
   type WholeParts,
 } from '#harness';
 
+/** Definite: the server isn't the leader and did nothing. Maelstrom calls this code temporarily-unavailable. */
+const NOT_LEADER = 11;
+/** Indefinite: the command may or may not take effect. Maelstrom calls this code crash. */
+const OUTCOME_UNKNOWN = 13;
+/** Definite: a read or cas found no such key. Maelstrom calls this code key-does-not-exist. */
+const KEY_MISSING = 20;
+/** Definite: a cas found a value other than `from`. Maelstrom calls this code precondition-failed. */
+const VALUE_DIFFERS = 22;
+
 // At the server.
 
 /**
@@ -29,11 +46,12 @@ export async function onRequest(
   ctx: StoreContext,
   _parts: WholeParts,
 ): Promise<KvReply | undefined> {
-  // Reads too: where its entry lies in the log, a read sees all that was committed before it.
+  // Propose reads too. A partitioned leader's own state may be stale, but it can't commit an entry (Raft §8).
   await ctx.propose(request, commandOf(request));
   return undefined;
 }
 
+/** Converts a request into a state machine command. `clientId` and `seq` let the sessions detect a retry. */
 function commandOf(request: KvRequest): Command {
   const { key, clientId, seq } = request;
   switch (request.type) {
@@ -51,74 +69,84 @@ function commandOf(request: KvRequest): Command {
  * not taken effect and never will. Raft §8.
  */
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  if (outcome.ok) return success(request, outcome.value);
+  if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
       return {
         type: 'error',
-        code: 11,
+        code: NOT_LEADER,
         text: 'another server leads',
         ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
       };
     case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      // The next leader may still commit the entry, so a definite error would be wrong (Raft §8).
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The machine's own words: a cas that didn't find what it wants. Nothing else can be refused there, unless its time is over.
-      if (request.type !== 'cas') return { type: 'error', code: 13, text: outcome.error };
-      return { type: 'error', code: outcome.error === 'no such key' ? 20 : 22, text: outcome.error };
+      // The state machine returned an error. A read or write fails only if the request is stale, and an indefinite
+      // error is always safe.
+      if (request.type !== 'cas') return { type: 'error', code: OUTCOME_UNKNOWN, text: outcome.error };
+      return {
+        type: 'error',
+        code: outcome.error === 'no such key' ? KEY_MISSING : VALUE_DIFFERS,
+        text: outcome.error,
+      };
   }
 }
 
-function success({ type }: KvRequest, value: Plain): KvReply {
+/** Returns the reply for a command that succeeded. The state machine reads a missing key as `null`. */
+function successReply({ type }: KvRequest, value: Plain): KvReply {
   if (type !== 'read') return { type: `${type}_ok` };
-  return value === null ? { type: 'error', code: 20, text: 'no such key' } : { type: 'read_ok', value };
+  return value === null ? { type: 'error', code: KEY_MISSING, text: 'no such key' } : { type: 'read_ok', value };
 }
 
 // At the client.
 
-/** So long it waits for an answer before it asks again, so long between two questions, and so often it asks. */
-const attemptMs = 250;
-const pauseMs = 30;
-const attemptsMax = 12;
+const ATTEMPT_TIMEOUT_MS = 250;
+const RETRY_PAUSE_MS = 30;
+const MAX_ATTEMPTS = 12;
 
 /**
  * Performs a client's operation from beginning to end; `ctx.peers` are the servers. Returns how it ended: `fail`
  * only if it has not taken effect and never will, `info` if nobody knows. Raft §8, thesis §6.3.
  */
 export async function perform(state: ClientState, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
-  // One number for all attempts: whoever executes one of them knows the others.
+  // Every attempt has the same seq, so the servers execute the operation at most once (Raft §8, thesis §6.3).
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
-  let turn = state.seq;
-  for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const server = state.leaderId ?? (ctx.peers[turn++ % ctx.peers.length] as NodeId);
-    const reply = await ask(server, request, ctx);
-    if (reply && isResult(reply)) {
+  // Following a hint doesn't move this cursor. Otherwise a stale hint could keep leading back to an unreachable server.
+  let peerCursor = state.seq;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const server = state.leaderId ?? (ctx.peers[peerCursor++ % ctx.peers.length] as NodeId);
+    const reply = await sendAttempt(server, request, ctx);
+    if (reply && wasExecuted(reply)) {
       state.leaderId = server;
       return { type: 'ok', result: reply };
     }
-    // What one attempt has left open, no refusal of another one settles.
     const error = reply as KvError | undefined;
-    if (error?.code !== 11) mayTakeEffect = true;
+    // An attempt that timed out or got an indefinite error may still commit, even if a retry is rejected (Raft §8).
+    // So this flag is never cleared.
+    if (error?.code !== NOT_LEADER) mayTakeEffect = true;
+    // Follow the hint, if any. After a timeout, forget the leader: that server may never reply again.
     state.leaderId = error?.leaderId ?? null;
-    if (error) await ctx.after(pauseMs);
+    // Errors arrive quickly. Without a pause, the client could use up its attempts during one election.
+    if (error) await ctx.after(RETRY_PAUSE_MS);
   }
-  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };
+  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };
 }
 
-/** The reply; undefined where none came in time. */
-async function ask(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
+/** Sends the request to one server. Returns its reply, or undefined after a timeout. */
+async function sendAttempt(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
   try {
-    return (await ctx.rpc(server, request, attemptMs)) as KvReply;
+    return (await ctx.rpc(server, request, ATTEMPT_TIMEOUT_MS)) as KvReply;
   } catch (error) {
     if (error instanceof RpcTimeout) return undefined;
     throw error;
   }
 }
 
-/** Errors 20 and 22 say what the store held: the operation was executed. */
-function isResult(reply: KvReply): boolean {
-  return reply.type !== 'error' || reply.code === 20 || reply.code === 22;
+/** Whether the reply is the operation's result. KEY_MISSING and VALUE_DIFFERS are results: they describe the key. */
+function wasExecuted(reply: KvReply): boolean {
+  return reply.type !== 'error' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS;
 }
 
 // The register that the store promises to be.
@@ -128,26 +156,27 @@ function isResult(reply: KvReply): boolean {
  * the client is told. `value` is undefined if there is no such key. A pure function. Herlihy & Wing 1990, §2.
  */
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
+  // Compare with undefined to detect a missing key: 0, false and '' are ordinary values.
   switch (operation.type) {
     case 'read':
-      return { value, result: value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value } };
+      return { value, result: value === undefined ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value } };
     case 'write':
       return { value: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (value === undefined) return { value, result: { type: 'error', code: 20 } };
-      if (!isSame(value, operation.from)) return { value, result: { type: 'error', code: 22 } };
+      if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };
+      if (!isDeepEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };
       return { value: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** Whether two values are written alike in JSON, but for the order of an object's fields. */
-function isSame(a: Plain, b: Plain): boolean {
+/** Whether two JSON values are equal at every depth. The order of an object's fields doesn't matter. */
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [
-    Readonly<Record<string, Plain>>,
-    Readonly<Record<string, Plain>>,
-  ];
-  const names = Object.keys(some);
-  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
-  return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  const aFields = a as Record<string, Plain>;
+  const bFields = b as Record<string, Plain>;
+  const names = Object.keys(aFields);
+  if (names.length !== Object.keys(bFields).length) return false;
+  // Without hasOwn, a field named `__proto__` would be compared with the prototype of `b`.
+  return names.every((name) => Object.hasOwn(bFields, name) && isDeepEqual(aFields[name], bFields[name]));
 }

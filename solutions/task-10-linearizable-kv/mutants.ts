@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in the accepted designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L10-LOCAL-READ',
@@ -11,13 +11,14 @@ export const mutants = [
     },
     edits: [
       {
-        find: `  // Reads too: where its entry lies in the log, a read sees all that was committed before it.
-`,
-        replace: `  if (request.type === 'read') {
+        find: `Promise<KvReply | undefined> {
+  await ctx.propose(`,
+        replace: `Promise<KvReply | undefined> {
+  if (request.type === 'read') {
     ctx.reply(toReply(request, ctx.query(_state, commandOf(request))));
     return;
   }
-`,
+  await ctx.propose(`,
       },
     ],
   },
@@ -25,13 +26,12 @@ export const mutants = [
     mistake: 'L10-LOCAL-READ',
     edits: [
       {
-        find: `  // Reads too: where its entry lies in the log, a read sees all that was committed before it.
-`,
+        find: '  await ctx.propose(',
         replace: `  if (request.type === 'read' && _state.role === 'leader') {
     ctx.reply(toReply(request, ctx.query(_state, commandOf(request))));
     return;
   }
-`,
+  await ctx.propose(`,
       },
     ],
   },
@@ -41,7 +41,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const isConfirmed = await isFollowed(state, ctx, parts);',
+        find: 'const isConfirmed = await confirmLeadership(state, ctx, parts);',
         replace: `const isConfirmed = state.role === 'leader' && parts.noop?.canServeRead(state, ctx) === true;`,
       },
     ],
@@ -65,7 +65,7 @@ export const mutants = [
       { find: `    case 'not-leader':\n`, replace: `    case 'not-leader':\n    case 'unknown':\n` },
       {
         find: `    case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
 `,
         replace: '',
       },
@@ -76,7 +76,7 @@ export const mutants = [
     edits: [
       {
         find: `    case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
 `,
         replace: '',
       },
@@ -86,39 +86,51 @@ export const mutants = [
     mistake: 'L10-DEFINITE-FAIL',
     design: 'forwarding',
     second: true,
-    edits: [{ find: 'code: 0, text: `${leaderId} was asked', replace: 'code: 11, text: `${leaderId} was asked' }],
+    edits: [
+      { find: 'code: 0, text: `${leaderId} was asked', replace: 'code: NOT_LEADER, text: `${leaderId} was asked' },
+    ],
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
     design: 'forwarding',
     second: true,
-    edits: [{ find: 'reply !== undefined && isResult(reply) ? reply', replace: 'reply !== undefined ? reply' }],
+    edits: [{ find: 'reply !== undefined && wasExecuted(reply) ? reply', replace: 'reply !== undefined ? reply' }],
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
     design: 'never-fails',
     second: true,
-    edits: [{ find: `return { type: 'error', code: NOBODY_KNOWS };`, replace: `return { type: 'error', code: 14 };` }],
+    edits: [
+      { find: `return { type: 'error', code: OUTCOME_UNKNOWN };`, replace: `return { type: 'error', code: 14 };` },
+    ],
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
     design: 'event-client',
     second: true,
     edits: [
-      { find: `code: 13, text: 'leadership was lost while`, replace: `code: 11, text: 'leadership was lost while` },
+      {
+        find: `code: OUTCOME_UNKNOWN, text: 'leadership was lost while`,
+        replace: `code: NOT_LEADER, text: 'leadership was lost while`,
+      },
     ],
-  },
-  {
-    mistake: 'L10-DEFINITE-RETRY',
-    edits: [{ find: 'if (error?.code !== 11) mayTakeEffect = true;', replace: 'mayTakeEffect = error?.code !== 11;' }],
   },
   {
     mistake: 'L10-DEFINITE-RETRY',
     edits: [
       {
-        find: 'if (error?.code !== 11) mayTakeEffect = true;',
-        replace: `if (error?.code !== 11) mayTakeEffect = true;
-    else if (attempt > 1) return { type: 'fail', code: 11 };`,
+        find: 'if (error?.code !== NOT_LEADER) mayTakeEffect = true;',
+        replace: 'mayTakeEffect = error?.code !== NOT_LEADER;',
+      },
+    ],
+  },
+  {
+    mistake: 'L10-DEFINITE-RETRY',
+    edits: [
+      {
+        find: 'if (error?.code !== NOT_LEADER) mayTakeEffect = true;',
+        replace: `if (error?.code !== NOT_LEADER) mayTakeEffect = true;
+    else if (attempt > 1) return { type: 'fail', code: NOT_LEADER };`,
       },
     ],
   },
@@ -128,8 +140,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'if (reply.code !== 11) underWay.mayTakeEffect = true;',
-        replace: 'underWay.mayTakeEffect = reply.code !== 11;',
+        find: 'if (reply.code !== NOT_LEADER) pending.mayTakeEffect = true;',
+        replace: 'pending.mayTakeEffect = reply.code !== NOT_LEADER;',
       },
     ],
   },
@@ -137,15 +149,15 @@ export const mutants = [
     mistake: 'L10-DEFINITE-RETRY',
     design: 'forwarding',
     second: true,
-    edits: [{ find: 'isOpen ||= !isRefused;', replace: 'isOpen = !isRefused;' }],
+    edits: [{ find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = !isRejected;' }],
   },
   {
     mistake: 'L10-RETRY-TWICE',
     edits: [
       { find: 'seq: ++state.seq };\n  let mayTakeEffect', replace: 'seq: state.seq + 1 };\n  let mayTakeEffect' },
       {
-        find: 'const reply = await ask(server, request, ctx);',
-        replace: 'const reply = await ask(server, { ...request, seq: ++state.seq }, ctx);',
+        find: 'const reply = await sendAttempt(server, request, ctx);',
+        replace: 'const reply = await sendAttempt(server, { ...request, seq: ++state.seq }, ctx);',
       },
     ],
   },
@@ -168,12 +180,12 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '{ ...underWay.request, attempt: ++underWay.attempt }',
-        replace: '{ ...underWay.request, seq: state.seq++, attempt: ++underWay.attempt }',
+        find: '{ ...pending.request, attempt: ++pending.attempt }',
+        replace: '{ ...pending.request, seq: state.seq++, attempt: ++pending.attempt }',
       },
       {
-        find: 'if (!underWay || request.seq !== underWay.request.seq) return;',
-        replace: 'if (!underWay || request.seq < underWay.request.seq) return;',
+        find: 'if (!pending || request.seq !== pending.request.seq) return;',
+        replace: 'if (!pending || request.seq < pending.request.seq) return;',
       },
     ],
   },
@@ -244,7 +256,7 @@ export const mutants = [
   {
     mistake: 'L10-LEASE-SKEW',
     design: 'lease-reads',
-    edits: [{ find: 'untilMs: fromMs + leaseMs', replace: 'untilMs: ctx.now() + leaseMs' }],
+    edits: [{ find: 'untilMs: sentAtMs + LEASE_MS', replace: 'untilMs: ctx.now() + LEASE_MS' }],
   },
   {
     mistake: 'L10-LEASE-SKEW',
@@ -272,8 +284,8 @@ export const mutants = [
     mistake: 'L10-CLIENT-DROPS-INFO',
     edits: [
       {
-        find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };`,
-        replace: `return { type: 'fail', code: mayTakeEffect ? 0 : 11 };`,
+        find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };`,
+        replace: `return { type: 'fail', code: mayTakeEffect ? 0 : NOT_LEADER };`,
       },
     ],
   },
@@ -281,9 +293,9 @@ export const mutants = [
     mistake: 'L10-CLIENT-DROPS-INFO',
     edits: [
       {
-        find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };`,
-        replace: `if (operation.type === 'read') return { type: 'fail', code: 11 };
-  return mayTakeEffect ? { type: 'ok', result: specify(operation.type === 'cas' ? operation.from : undefined, operation).result } : { type: 'fail', code: 11 };`,
+        find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };`,
+        replace: `if (operation.type === 'read') return { type: 'fail', code: NOT_LEADER };
+  return mayTakeEffect ? { type: 'ok', result: specify(operation.type === 'cas' ? operation.from : undefined, operation).result } : { type: 'fail', code: NOT_LEADER };`,
       },
     ],
   },
@@ -292,7 +304,7 @@ export const mutants = [
     design: 'event-client',
     second: true,
     edits: [
-      { find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;', replace: '    state.leaderId = null;' },
+      { find: '    pending.mayTakeEffect = true;\n    state.leaderId = null;', replace: '    state.leaderId = null;' },
     ],
   },
   {
@@ -305,10 +317,12 @@ export const mutants = [
     mistake: 'L10-CLIENT-DROPS-INFO',
     design: 'forwarding',
     second: true,
-    edits: [{ find: 'isOpen ||= !isRefused;', replace: 'isOpen ||= reply !== undefined && !isRefused;' }],
+    edits: [
+      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect ||= reply !== undefined && !isRejected;' },
+    ],
   },
   {
-    about: 'a client goes on asking a leader that doesn’t answer',
+    about: 'the client keeps retrying a leader that doesn’t reply',
     edits: [
       {
         find: 'state.leaderId = error?.leaderId ?? null;',
@@ -317,34 +331,37 @@ export const mutants = [
     ],
   },
   {
-    about: 'a client goes on asking a leader that doesn’t answer',
+    about: 'the client keeps retrying a leader that doesn’t reply',
     design: 'event-client',
     edits: [
       {
-        find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;',
-        replace: '    underWay.mayTakeEffect = true;',
+        find: '    pending.mayTakeEffect = true;\n    state.leaderId = null;',
+        replace: '    pending.mayTakeEffect = true;',
       },
     ],
   },
   {
-    about: 'a client turns to another server only where it was refused',
+    about: 'the client tries another server after an error, but not after a timeout',
     design: 'forwarding',
     edits: [
-      { find: "state.own['place'] = place + 1;", replace: "if (reply !== undefined) state.own['place'] = place + 1;" },
+      {
+        find: "state.own['place'] = peerCursor + 1;",
+        replace: "if (reply !== undefined) state.own['place'] = peerCursor + 1;",
+      },
     ],
   },
   {
-    about: 'a new leader serves reads before it has committed anything of its own term',
+    about: 'a new leader serves reads before it has committed an entry of its own term',
     design: 'read-index',
     edits: [{ find: 'parts.noop?.canServeRead(state, ctx) !== true', replace: "state.role !== 'leader'" }],
   },
   {
-    about: 'a new leader serves reads before it has committed anything of its own term',
+    about: 'a new leader serves reads before it has committed an entry of its own term',
     design: 'lease-reads',
     edits: [{ find: 'parts.noop?.canServeRead(state, ctx) === true', replace: "state.role === 'leader'" }],
   },
   {
-    about: 'a read looks into the machine before that has applied what was committed',
+    about: 'serves a read before the state machine has applied the committed entries',
     design: 'lease-reads',
     edits: [
       { find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' },
@@ -352,24 +369,22 @@ export const mutants = [
     ],
   },
   {
-    about: 'a deposed leader holds the next round of its reads, and sends its entries in another leader’s term',
+    about: 'a former leader starts another confirmation round, and sends its entries in the new leader’s term',
     design: 'read-index',
     edits: [{ find: "  if (state.role !== 'leader') return Promise.resolve(false);\n", replace: '' }],
   },
   {
-    about: 'rounds are compared as texts, so the ninth confirms a read that needs the tenth',
+    about: 'compares rounds as strings, so round 9 confirms a read that needs round 10',
     design: 'read-index',
     edits: [{ find: '(read) => read.round <= round', replace: '(read) => String(read.round) <= String(round)' }],
   },
   {
-    about: 'takes a late reply to an earlier operation for that of the one under way',
+    about: 'treats a late reply to an earlier operation as the reply to the pending operation',
     design: 'event-client',
-    edits: [
-      { find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay) return;' },
-    ],
+    edits: [{ find: 'if (!pending || request.seq !== pending.request.seq) return;', replace: 'if (!pending) return;' }],
   },
   {
-    about: 'waits between a reply and the end of its operation, and so ends it twice',
+    about: 'awaits between a reply and the end of its operation, so it finishes the operation twice',
     design: 'event-client',
     edits: [
       { find: 'export function onReply(', replace: 'export async function onReply(' },
@@ -378,14 +393,14 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes a new number when it hears that the outcome is unknown',
+    about: 'retries with a new seq after an indefinite error',
     design: 'event-client',
     edits: [
-      { find: 'const pauseMs = 20;', replace: 'const pauseMs = 100;' },
+      { find: 'const RETRY_PAUSE_MS = 20;', replace: 'const RETRY_PAUSE_MS = 100;' },
       {
-        find: '  if (reply.code !== 11) underWay.mayTakeEffect = true;',
+        find: '  if (reply.code !== NOT_LEADER) pending.mayTakeEffect = true;',
         replace:
-          '  if (reply.code !== 11) Object.assign(underWay, { mayTakeEffect: true, request: { ...underWay.request, seq: ++state.seq } });',
+          '  if (reply.code !== NOT_LEADER) Object.assign(pending, { mayTakeEffect: true, request: { ...pending.request, seq: ++state.seq } });',
       },
     ],
   },
@@ -395,10 +410,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return reply !== undefined && isResult(reply) ? reply :',
-        replace: "return reply === undefined ? { type: 'error', code: 11 } : isResult(reply) ? reply :",
+        find: 'return reply !== undefined && wasExecuted(reply) ? reply :',
+        replace: "return reply === undefined ? { type: 'error', code: NOT_LEADER } : wasExecuted(reply) ? reply :",
       },
-      { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
+      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
     ],
   },
   {
@@ -406,23 +421,23 @@ export const mutants = [
     design: 'forwarding',
     second: true,
     edits: [
-      { find: 'reply !== undefined && isResult(reply) ? reply', replace: 'reply !== undefined ? reply' },
-      { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
+      { find: 'reply !== undefined && wasExecuted(reply) ? reply', replace: 'reply !== undefined ? reply' },
+      { find: 'mayTakeEffect ||= !isRejected;', replace: 'mayTakeEffect = true;' },
     ],
   },
   {
-    about: 'confirms a write of the value that its own machine holds without the log',
+    about: 'acknowledges a write without the log if its own state machine already has that value',
     edits: [
       { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
       {
-        find: '  // Reads too: where',
+        find: '  await ctx.propose(',
         replace:
-          "  const here = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && here.ok && here.value === request.value) return { type: 'write_ok' };\n  // Reads too: where",
+          "  const local = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && local.ok && local.value === request.value) return { type: 'write_ok' };\n  await ctx.propose(",
       },
     ],
   },
   {
-    about: 'asks the next server after a timeout, and follows every hint',
+    about: 'picks the server after the one that timed out, so a stale hint makes it loop',
     edits: [
       {
         find: '    state.leaderId = error?.leaderId ?? null;',
@@ -432,11 +447,11 @@ export const mutants = [
     ],
   },
   {
-    about: 'refuses the empty key',
+    about: 'rejects the empty key',
     edits: [
       {
         find: '  await ctx.propose(',
-        replace: "  if (!request.key) return { type: 'error', code: 20 };\n  await ctx.propose(",
+        replace: "  if (!request.key) return { type: 'error', code: KEY_MISSING };\n  await ctx.propose(",
       },
     ],
   },

@@ -1,3 +1,5 @@
+// The client uses ctx.send and timers instead of await. It keeps the pending operation in state.own.
+
 import {
   type Answer,
   type ClientState,
@@ -15,6 +17,11 @@ import {
   type StoreContext,
   type WholeParts,
 } from '#harness';
+
+const NOT_LEADER = 11;
+const OUTCOME_UNKNOWN = 13;
+const KEY_MISSING = 20;
+const VALUE_DIFFERS = 22;
 
 export async function onRequest(
   _state: RaftState,
@@ -38,38 +45,36 @@ function commandOf(request: KvRequest): Command {
 }
 
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  if (outcome.ok) return success(request, outcome.value);
+  if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
       return {
         type: 'error',
-        code: 11,
+        code: NOT_LEADER,
         text: 'another server leads',
         ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
       };
     case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The machine's own words: a cas that didn't find what it wants. Nothing else can be refused there, unless its time is over.
-      return { type: 'error', code: request.type === 'cas' ? 22 : 13, text: outcome.error };
+      // The state machine returned an error: a cas didn't match, or the request was stale.
+      return { type: 'error', code: request.type === 'cas' ? VALUE_DIFFERS : OUTCOME_UNKNOWN, text: outcome.error };
   }
 }
 
-function success({ type }: KvRequest, value: Plain): KvReply {
+function successReply({ type }: KvRequest, value: Plain): KvReply {
   if (type !== 'read') return { type: `${type}_ok` };
-  return value === null ? { type: 'error', code: 20, text: 'no such key' } : { type: 'read_ok', value };
+  return value === null ? { type: 'error', code: KEY_MISSING, text: 'no such key' } : { type: 'read_ok', value };
 }
 
-// At the client: no promise, but a note of what is under way.
+const ATTEMPT_TIMEOUT_MS = 200;
+const RETRY_PAUSE_MS = 20;
+const MAX_ATTEMPTS = 15;
 
-const attemptMs = 200;
-const pauseMs = 20;
-const attemptsMax = 15;
-
-/** Attempts are told apart: an answer may come twice, or when the next attempt has been made. */
+/** Attempts are numbered, because a reply may arrive twice or after the next attempt has started. */
 type Attempt = KvRequest & { readonly attempt: number };
 
-interface UnderWay {
+interface PendingOperation {
   readonly request: KvRequest;
   readonly caller: RequestId;
   attempt: number;
@@ -83,47 +88,47 @@ export function perform(state: ClientState, operation: KvOperation, ctx: Context
     caller: ctx.request as RequestId,
     attempt: 0,
     mayTakeEffect: false,
-  } satisfies UnderWay;
-  tryNext(state, ctx);
+  } satisfies PendingOperation;
+  startNextAttempt(state, ctx);
 }
 
-function tryNext(state: ClientState, ctx: Context): void {
-  const underWay = state.own['underWay'] as UnderWay;
-  if (underWay.attempt === attemptsMax)
-    return finish(state, underWay.mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 }, ctx);
+function startNextAttempt(state: ClientState, ctx: Context): void {
+  const pending = state.own['underWay'] as PendingOperation;
+  if (pending.attempt === MAX_ATTEMPTS)
+    return finish(state, pending.mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER }, ctx);
   const server = state.leaderId ?? (ctx.peers[Math.floor(ctx.random() * ctx.peers.length)] as NodeId);
-  const attempt: Attempt = { ...underWay.request, attempt: ++underWay.attempt };
+  const attempt: Attempt = { ...pending.request, attempt: ++pending.attempt };
   ctx.send(server, attempt);
-  ctx.setTimer('attempt', attemptMs);
+  ctx.setTimer('attempt', ATTEMPT_TIMEOUT_MS);
 }
 
 export function onReply(state: ClientState, { from, request, reply }: Answer<KvRequest, KvReply>, ctx: Context): void {
-  const underWay = state.own['underWay'] as UnderWay | null;
-  if (!underWay || request.seq !== underWay.request.seq) return;
-  if (reply.type !== 'error' || reply.code === 20 || reply.code === 22) {
+  const pending = state.own['underWay'] as PendingOperation | null;
+  if (!pending || request.seq !== pending.request.seq) return;
+  if (reply.type !== 'error' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS) {
     state.leaderId = from;
     return finish(state, { type: 'ok', result: reply }, ctx);
   }
-  // Whether an earlier attempt was refused is no news: it is in doubt already, or it was refused before.
-  if ((request as Attempt).attempt !== underWay.attempt) return;
-  if (reply.code !== 11) underWay.mayTakeEffect = true;
+  // Ignore an error for an earlier attempt: its timeout or its first error has already been counted.
+  if ((request as Attempt).attempt !== pending.attempt) return;
+  if (reply.code !== NOT_LEADER) pending.mayTakeEffect = true;
   state.leaderId = reply.leaderId ?? null;
   ctx.cancelTimer('attempt');
-  ctx.setTimer('pause', pauseMs);
+  ctx.setTimer('pause', RETRY_PAUSE_MS);
 }
 
 export function onTimer(state: ClientState, name: string, ctx: Context): void {
-  const underWay = state.own['underWay'] as UnderWay | null;
-  if (!underWay) return;
+  const pending = state.own['underWay'] as PendingOperation | null;
+  if (!pending) return;
   if (name === 'attempt') {
-    underWay.mayTakeEffect = true;
+    pending.mayTakeEffect = true;
     state.leaderId = null;
   }
-  tryNext(state, ctx);
+  startNextAttempt(state, ctx);
 }
 
 function finish(state: ClientState, outcome: KvOutcome, ctx: Context): void {
-  const { caller } = state.own['underWay'] as UnderWay;
+  const { caller } = state.own['underWay'] as PendingOperation;
   state.own['underWay'] = null;
   ctx.cancelTimer('attempt');
   ctx.cancelTimer('pause');
@@ -133,24 +138,24 @@ function finish(state: ClientState, outcome: KvOutcome, ctx: Context): void {
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
   switch (operation.type) {
     case 'read':
-      return { value, result: value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value } };
+      return { value, result: value === undefined ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value } };
     case 'write':
       return { value: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (value === undefined) return { value, result: { type: 'error', code: 20 } };
-      if (!isSame(value, operation.from)) return { value, result: { type: 'error', code: 22 } };
+      if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };
+      if (!isDeepEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };
       return { value: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** Whether two values are written alike in JSON, but for the order of an object's fields. */
-function isSame(a: Plain, b: Plain): boolean {
+/** Whether two JSON values are equal. The order of an object's fields doesn't matter. */
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [
+  const [aFields, bFields] = [a, b] as unknown as readonly [
     Readonly<Record<string, Plain>>,
     Readonly<Record<string, Plain>>,
   ];
-  const names = Object.keys(some);
-  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
-  return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
+  const names = Object.keys(aFields);
+  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(bFields).length) return false;
+  return names.every((name) => Object.hasOwn(bFields, name) && isDeepEqual(aFields[name], bFields[name]));
 }

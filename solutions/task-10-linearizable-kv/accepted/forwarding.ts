@@ -1,3 +1,5 @@
+// A follower forwards each request to the leader. The client keeps using one server as long as it gets results from it.
+
 import {
   RpcTimeout,
   type ClientState,
@@ -15,12 +17,15 @@ import {
   type WholeParts,
 } from '#harness';
 
-// At the server: whoever is asked sees to it that the leader hears of it.
+const NOT_LEADER = 11;
+const OUTCOME_UNKNOWN = 13;
+const KEY_MISSING = 20;
+const VALUE_DIFFERS = 22;
 
-/** So long a server waits for the leader's answer to what it has handed on. */
-const forwardMs = 300;
+/** How long a server waits for the leader's reply to a forwarded request. */
+const FORWARD_TIMEOUT_MS = 300;
 
-/** A request that has come by way of another server; it goes no further. */
+/** A request is forwarded at most once. */
 type Forwarded = KvRequest & { readonly isForwarded?: true };
 
 export async function onRequest(
@@ -36,16 +41,19 @@ export async function onRequest(
   return undefined;
 }
 
-/** Between servers a message may come twice: the first copy is refused, perhaps, and the second one isn't. So nothing but a result is certain. */
+/**
+ * Returns the leader's result, or else an indefinite error. The network may duplicate a forwarded request, so the
+ * leader may reject one copy and execute the other.
+ */
 async function forward(request: KvRequest, leaderId: NodeId, ctx: StoreContext): Promise<KvReply> {
-  const handedOn: Forwarded = { ...request, isForwarded: true };
-  const reply = await answerOf(ctx.rpc(leaderId, handedOn, forwardMs));
-  return reply !== undefined && isResult(reply)
+  const forwarded: Forwarded = { ...request, isForwarded: true };
+  const reply = await replyOrTimeout(ctx.rpc(leaderId, forwarded, FORWARD_TIMEOUT_MS));
+  return reply !== undefined && wasExecuted(reply)
     ? reply
     : { type: 'error', code: 0, text: `${leaderId} was asked and gave no result` };
 }
 
-async function answerOf(reply: Promise<unknown>): Promise<KvReply | undefined> {
+async function replyOrTimeout(reply: Promise<unknown>): Promise<KvReply | undefined> {
   try {
     return (await reply) as KvReply;
   } catch (error) {
@@ -67,74 +75,74 @@ function commandOf(request: KvRequest): Command {
 }
 
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  if (outcome.ok) return success(request, outcome.value);
+  if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
       return {
         type: 'error',
-        code: 11,
+        code: NOT_LEADER,
         text: 'another server leads',
         ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
       };
     case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The machine's own words: a cas that didn't find what it wants. Nothing else can be refused there, unless its time is over.
-      return { type: 'error', code: request.type === 'cas' ? 22 : 13, text: outcome.error };
+      // The state machine returned an error: a cas didn't match, or the request was stale.
+      return { type: 'error', code: request.type === 'cas' ? VALUE_DIFFERS : OUTCOME_UNKNOWN, text: outcome.error };
   }
 }
 
-function success({ type }: KvRequest, value: Plain): KvReply {
+function successReply({ type }: KvRequest, value: Plain): KvReply {
   if (type !== 'read') return { type: `${type}_ok` };
-  return value === null ? { type: 'error', code: 20, text: 'no such key' } : { type: 'read_ok', value };
+  return value === null ? { type: 'error', code: KEY_MISSING, text: 'no such key' } : { type: 'read_ok', value };
 }
 
-// At the client: it keeps to one server for as long as that gives results.
-
-const attemptMs = 500;
-const pauseMs = 25;
-const attemptsMax = 10;
+const ATTEMPT_TIMEOUT_MS = 500;
+const RETRY_PAUSE_MS = 25;
+const MAX_ATTEMPTS = 10;
 
 export async function perform(state: ClientState, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
-  let isOpen = false;
-  for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const place = (state.own['place'] as number | undefined) ?? 0;
-    const reply = await answerOf(ctx.rpc(ctx.peers[place % ctx.peers.length] as NodeId, request, attemptMs));
-    if (reply !== undefined && isResult(reply)) return { type: 'ok', result: reply };
-    const isRefused = reply?.type === 'error' && reply.code === 11;
-    isOpen ||= !isRefused;
-    state.own['place'] = place + 1;
-    await ctx.after(pauseMs);
+  let mayTakeEffect = false;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const peerCursor = (state.own['place'] as number | undefined) ?? 0;
+    const reply = await replyOrTimeout(
+      ctx.rpc(ctx.peers[peerCursor % ctx.peers.length] as NodeId, request, ATTEMPT_TIMEOUT_MS),
+    );
+    if (reply !== undefined && wasExecuted(reply)) return { type: 'ok', result: reply };
+    const isRejected = reply?.type === 'error' && reply.code === NOT_LEADER;
+    mayTakeEffect ||= !isRejected;
+    state.own['place'] = peerCursor + 1;
+    await ctx.after(RETRY_PAUSE_MS);
   }
-  return isOpen ? { type: 'info' } : { type: 'fail', code: 11 };
+  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };
 }
 
-function isResult(reply: KvReply): boolean {
-  return reply.type !== 'error' || reply.code === 20 || reply.code === 22;
+function wasExecuted(reply: KvReply): boolean {
+  return reply.type !== 'error' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS;
 }
 
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
   switch (operation.type) {
     case 'read':
-      return { value, result: value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value } };
+      return { value, result: value === undefined ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value } };
     case 'write':
       return { value: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (value === undefined) return { value, result: { type: 'error', code: 20 } };
-      if (!isSame(value, operation.from)) return { value, result: { type: 'error', code: 22 } };
+      if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };
+      if (!isDeepEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };
       return { value: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** Whether two values are written alike in JSON, but for the order of an object's fields. */
-function isSame(a: Plain, b: Plain): boolean {
+/** Whether two JSON values are equal. The order of an object's fields doesn't matter. */
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [
+  const [aFields, bFields] = [a, b] as unknown as readonly [
     Readonly<Record<string, Plain>>,
     Readonly<Record<string, Plain>>,
   ];
-  const names = Object.keys(some);
-  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
-  return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
+  const names = Object.keys(aFields);
+  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(bFields).length) return false;
+  return names.every((name) => Object.hasOwn(bFields, name) && isDeepEqual(aFields[name], bFields[name]));
 }

@@ -1,3 +1,5 @@
+// A leader that a majority has recently confirmed holds a lease, and serves reads without the log (thesis §6.4.1).
+
 import {
   clockDriftMax,
   nextMessageFor,
@@ -23,15 +25,18 @@ import {
   type WholeParts,
 } from '#harness';
 
-// At the server: a leader that was followed a moment ago serves reads by itself (thesis §6.4.1).
+const NOT_LEADER = 11;
+const OUTCOME_UNKNOWN = 13;
+const KEY_MISSING = 20;
+const VALUE_DIFFERS = 22;
 
-/** Patience with one peer in a round. */
-const roundMs = 150;
+/** How long a confirmation round waits for each peer. */
+const ROUND_TIMEOUT_MS = 150;
 
-/** So long nobody else is elected once a majority has heard this leader, on the slowest leader's clock against the fastest voter's. */
-const leaseMs = Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax);
+/** How long no other leader can be elected after a majority hears from this one, allowing for the worst clock drift. */
+const LEASE_MS = Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax);
 
-/** Until when, on this server's clock, nobody else can lead. */
+/** No other server can become leader before `untilMs` on this server's clock. */
 interface Lease {
   readonly term: Term;
   readonly untilMs: Milliseconds;
@@ -44,15 +49,20 @@ export async function onRequest(
   parts: WholeParts,
 ): Promise<KvReply | undefined> {
   if (request.type === 'read' && parts.noop?.canServeRead(state, ctx) === true)
-    return readAt(state, request, ctx, parts);
+    return readWithLease(state, request, ctx, parts);
   await ctx.propose(request, commandOf(request));
   return undefined;
 }
 
-async function readAt(state: RaftState, request: KvRequest, ctx: StoreContext, parts: WholeParts): Promise<KvReply> {
+async function readWithLease(
+  state: RaftState,
+  request: KvRequest,
+  ctx: StoreContext,
+  parts: WholeParts,
+): Promise<KvReply> {
   const index = state.commitIndex;
   if (!holdsLease(state, ctx) && !(await renewLease(state, ctx, parts)))
-    return { type: 'error', code: 11, text: 'no majority follows' };
+    return { type: 'error', code: NOT_LEADER, text: 'no majority follows' };
   while (state.lastApplied < index) await ctx.after(2);
   return toReply(request, ctx.query(state, { op: 'get', key: request.key }));
 }
@@ -64,39 +74,39 @@ function holdsLease(state: RaftState, ctx: StoreContext): boolean {
 
 async function renewLease(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
   const term = state.currentTerm;
-  // From the moment of sending: those who answer have heard of this leader after it.
-  const fromMs = ctx.now();
-  if (!(await isFollowed(state, ctx, parts))) return false;
-  state.own['lease'] = { term, untilMs: fromMs + leaseMs } satisfies Lease;
+  // Start the lease when the messages are sent: every follower that replies hears from this leader after that.
+  const sentAtMs = ctx.now();
+  if (!(await confirmLeadership(state, ctx, parts))) return false;
+  state.own['lease'] = { term, untilMs: sentAtMs + LEASE_MS } satisfies Lease;
   return true;
 }
 
-/** Who has just heard of a leader, or doesn't know whether it has, lets nobody else be elected. Thesis §4.2.3. */
+/** Denies votes for one election timeout after this server starts or hears from a leader. Thesis §4.2.3. */
 export function admitsVote(state: RaftState, _message: RequestVote, ctx: StoreContext): boolean {
   return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;
 }
 
-/** Whether a majority, this server included, answers messages that are sent now as those of its leader. */
-function isFollowed(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
+/** Sends every peer a message now. Resolves to whether a majority, including this server, still follows this leader. */
+function confirmLeadership(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
   const term = state.currentTerm;
   const majority = Math.floor((ctx.peers.length + 1) / 2) + 1;
   let followers = 1;
-  let open = ctx.peers.length;
+  let outstanding = ctx.peers.length;
   return new Promise((resolve) => {
     if (followers >= majority) resolve(true);
     for (const peer of ctx.peers) {
-      void follows(state, peer, term, ctx, parts).then((isFollower) => {
-        open--;
+      void confirmWithPeer(state, peer, term, ctx, parts).then((isFollower) => {
+        outstanding--;
         if (isFollower) followers++;
         if (followers >= majority) resolve(true);
-        else if (open === 0) resolve(false);
+        else if (outstanding === 0) resolve(false);
       });
     }
   });
 }
 
-/** Whether `peer` answers in this term. What else its answer says is part 6's affair. */
-async function follows(
+/** Whether `peer` replies in this term. Also passes the reply to task 6's handler. */
+async function confirmWithPeer(
   state: RaftState,
   peer: NodeId,
   term: Term,
@@ -105,7 +115,7 @@ async function follows(
 ): Promise<boolean> {
   const request = nextMessageFor(state, peer, ctx, parts);
   try {
-    const reply = await ctx.rpc(peer, request, roundMs);
+    const reply = await ctx.rpc(peer, request, ROUND_TIMEOUT_MS);
     await parts.live.onReplicated(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
     return reply.term === term && state.currentTerm === term && state.role === 'leader';
   } catch (error) {
@@ -127,96 +137,95 @@ function commandOf(request: KvRequest): Command {
 }
 
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  if (outcome.ok) return success(request, outcome.value);
+  if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
       return {
         type: 'error',
-        code: 11,
+        code: NOT_LEADER,
         text: 'another server leads',
         ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
       };
     case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The machine's own words: a cas that didn't find what it wants. Nothing else can be refused there, unless its time is over.
-      return { type: 'error', code: request.type === 'cas' ? 22 : 13, text: outcome.error };
+      // The state machine returned an error: a cas didn't match, or the request was stale.
+      return { type: 'error', code: request.type === 'cas' ? VALUE_DIFFERS : OUTCOME_UNKNOWN, text: outcome.error };
   }
 }
 
-function success({ type }: KvRequest, value: Plain): KvReply {
+function successReply({ type }: KvRequest, value: Plain): KvReply {
   if (type !== 'read') return { type: `${type}_ok` };
-  return value === null ? { type: 'error', code: 20, text: 'no such key' } : { type: 'read_ok', value };
+  return value === null ? { type: 'error', code: KEY_MISSING, text: 'no such key' } : { type: 'read_ok', value };
 }
 
 // At the client.
 
-/** So long it waits for an answer before it asks again, so long between two questions, and so often it asks. */
-const attemptMs = 250;
-const pauseMs = 30;
-const attemptsMax = 12;
+const ATTEMPT_TIMEOUT_MS = 250;
+const RETRY_PAUSE_MS = 30;
+const MAX_ATTEMPTS = 12;
 
 /**
- * A client's operation, from its beginning to its end: `ctx.peers` are the servers. Returns how it ended. `fail`
- * is only for what has not taken effect and never will; what nobody knows is `info`. Raft §8, thesis §6.3.
+ * Performs one operation, with retries. Returns `fail` only if the operation can never take effect, and `info` if
+ * its outcome is unknown. Raft §8, thesis §6.3.
  */
 export async function perform(state: ClientState, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
-  // One number for all attempts: whoever executes one of them knows the others.
+  // Every attempt has the same seq, so the servers execute the operation at most once.
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
-  let turn = state.seq;
-  for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const server = state.leaderId ?? (ctx.peers[turn++ % ctx.peers.length] as NodeId);
-    const reply = await ask(server, request, ctx);
-    if (reply && isResult(reply)) {
+  let peerCursor = state.seq;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const server = state.leaderId ?? (ctx.peers[peerCursor++ % ctx.peers.length] as NodeId);
+    const reply = await sendAttempt(server, request, ctx);
+    if (reply && wasExecuted(reply)) {
       state.leaderId = server;
       return { type: 'ok', result: reply };
     }
-    // What one attempt has left open, no refusal of another one settles.
+    // A timed-out attempt may still commit, even if a retry is rejected.
     const error = reply as KvError | undefined;
-    if (error?.code !== 11) mayTakeEffect = true;
+    if (error?.code !== NOT_LEADER) mayTakeEffect = true;
     state.leaderId = error?.leaderId ?? null;
-    if (error) await ctx.after(pauseMs);
+    if (error) await ctx.after(RETRY_PAUSE_MS);
   }
-  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };
+  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };
 }
 
-/** The reply; undefined where none came in time. */
-async function ask(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
+/** Returns the server's reply, or undefined after a timeout. */
+async function sendAttempt(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
   try {
-    return (await ctx.rpc(server, request, attemptMs)) as KvReply;
+    return (await ctx.rpc(server, request, ATTEMPT_TIMEOUT_MS)) as KvReply;
   } catch (error) {
     if (error instanceof RpcTimeout) return undefined;
     throw error;
   }
 }
 
-/** Errors 20 and 22 say what the store held: the operation was executed. */
-function isResult(reply: KvReply): boolean {
-  return reply.type !== 'error' || reply.code === 20 || reply.code === 22;
+/** Whether the reply is the operation's result. KEY_MISSING and VALUE_DIFFERS are results: they describe the key. */
+function wasExecuted(reply: KvReply): boolean {
+  return reply.type !== 'error' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS;
 }
 
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
   switch (operation.type) {
     case 'read':
-      return { value, result: value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value } };
+      return { value, result: value === undefined ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value } };
     case 'write':
       return { value: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (value === undefined) return { value, result: { type: 'error', code: 20 } };
-      if (!isSame(value, operation.from)) return { value, result: { type: 'error', code: 22 } };
+      if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };
+      if (!isDeepEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };
       return { value: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** Whether two values are written alike in JSON, but for the order of an object's fields. */
-function isSame(a: Plain, b: Plain): boolean {
+/** Whether two JSON values are equal. The order of an object's fields doesn't matter. */
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [
+  const [aFields, bFields] = [a, b] as unknown as readonly [
     Readonly<Record<string, Plain>>,
     Readonly<Record<string, Plain>>,
   ];
-  const names = Object.keys(some);
-  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
-  return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
+  const names = Object.keys(aFields);
+  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(bFields).length) return false;
+  return names.every((name) => Object.hasOwn(bFields, name) && isDeepEqual(aFields[name], bFields[name]));
 }

@@ -1,3 +1,6 @@
+// The client never reports `fail`: an operation either has a result or an unknown outcome. The servers use custom
+// error codes for a request without a result.
+
 import {
   RpcTimeout,
   type ClientState,
@@ -15,7 +18,8 @@ import {
   type WholeParts,
 } from '#harness';
 
-// A client that calls nothing failed: an operation has a result, or nobody knows.
+const KEY_MISSING = 20;
+const VALUE_DIFFERS = 22;
 
 export async function onRequest(
   _state: RaftState,
@@ -23,10 +27,10 @@ export async function onRequest(
   ctx: StoreContext,
   _parts: WholeParts,
 ): Promise<undefined> {
-  await ctx.propose({ clientId, seq, ...operation }, { ...inTheLog(operation), clientId, seq });
+  await ctx.propose({ clientId, seq, ...operation }, { ...commandOf(operation), clientId, seq });
 }
 
-function inTheLog(operation: KvOperation): Command {
+function commandOf(operation: KvOperation): Command {
   const { type, key } = operation;
   if (type === 'read') return { op: 'get', key };
   return type === 'write'
@@ -34,31 +38,31 @@ function inTheLog(operation: KvOperation): Command {
     : { op: 'cas', key, expected: operation.from, value: operation.to };
 }
 
-/** Errors of this store's own: from 1000 on nothing is definite. */
-const NOT_HERE = 1001;
-const NOBODY_KNOWS = 1002;
+/** Custom error codes start at 1000, and are always indefinite. */
+const NOT_LEADER = 1001;
+const OUTCOME_UNKNOWN = 1002;
 
 export function toReply({ type }: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) {
     if (type === 'read')
-      return outcome.value === null ? { type: 'error', code: 20 } : { type: 'read_ok', value: outcome.value };
+      return outcome.value === null ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value: outcome.value };
     return { type: `${type}_ok` };
   }
-  if ('leaderId' in outcome) return { type: 'error', code: NOT_HERE, leaderId: outcome.leaderId };
-  if (outcome.error === 'unknown' || type !== 'cas') return { type: 'error', code: NOBODY_KNOWS };
-  return { type: 'error', code: 22 };
+  if ('leaderId' in outcome) return { type: 'error', code: NOT_LEADER, leaderId: outcome.leaderId };
+  if (outcome.error === 'unknown' || type !== 'cas') return { type: 'error', code: OUTCOME_UNKNOWN };
+  return { type: 'error', code: VALUE_DIFFERS };
 }
 
-/** So long one operation may take. */
-const patienceMs = 2500;
+/** How long the client keeps retrying one operation. */
+const OPERATION_TIMEOUT_MS = 2500;
 
 export async function perform(state: ClientState, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
   state.seq += 1;
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: state.seq };
-  const untilMs = ctx.now() + patienceMs;
-  // All servers in turn, beginning anywhere.
-  for (let place = Math.floor(ctx.random() * ctx.peers.length); ctx.now() < untilMs; place++) {
-    const reply = await ctx.rpc(ctx.peers[place % ctx.peers.length] as NodeId, request, 180).catch(unlessTimeout);
+  const deadlineMs = ctx.now() + OPERATION_TIMEOUT_MS;
+  // Try the servers in turn, starting at a random one.
+  for (let peerCursor = Math.floor(ctx.random() * ctx.peers.length); ctx.now() < deadlineMs; peerCursor++) {
+    const reply = await ctx.rpc(ctx.peers[peerCursor % ctx.peers.length] as NodeId, request, 180).catch(ignoreTimeout);
     const result = reply as KvReply | undefined;
     if (result && (result.type !== 'error' || result.code < 1000)) return { type: 'ok', result };
     await ctx.after(10);
@@ -66,26 +70,26 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   return { type: 'info' };
 }
 
-function unlessTimeout(error: unknown): undefined {
+function ignoreTimeout(error: unknown): undefined {
   if (!(error instanceof RpcTimeout)) throw error;
 }
 
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
   const isMissing = value === undefined;
   if (operation.type === 'write') return { value: operation.value, result: { type: 'write_ok' } };
-  if (isMissing) return { value, result: { type: 'error', code: 20, text: 'nothing there' } };
+  if (isMissing) return { value, result: { type: 'error', code: KEY_MISSING, text: 'nothing there' } };
   if (operation.type === 'read') return { value, result: { type: 'read_ok', value } };
-  return textOf(value) === textOf(operation.from)
+  return canonicalJson(value) === canonicalJson(operation.from)
     ? { value: operation.to, result: { type: 'cas_ok' } }
-    : { value, result: { type: 'error', code: 22 } };
+    : { value, result: { type: 'error', code: VALUE_DIFFERS } };
 }
 
-/** JSON with the fields of objects in order. */
-function textOf(value: Plain): string {
+/** Returns JSON with the fields of each object sorted. */
+function canonicalJson(value: Plain): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(textOf).join()}]`;
+  if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(canonicalJson).join()}]`;
   const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(
-    ([name, item]) => `${JSON.stringify(name)}:${textOf(item)}`,
+    ([name, item]) => `${JSON.stringify(name)}:${canonicalJson(item)}`,
   );
   return `{${fields.sort().join()}}`;
 }

@@ -1,3 +1,6 @@
+// Writes go through the log. Reads use a read index, and concurrent reads share one round of messages that confirms
+// the leader (thesis §6.4).
+
 import {
   nextMessageFor,
   RpcTimeout,
@@ -21,12 +24,15 @@ import {
   type WholeParts,
 } from '#harness';
 
-// At the server: writes go through the log; reads that come together share a round of messages (thesis §6.4).
+const NOT_LEADER = 11;
+const OUTCOME_UNKNOWN = 13;
+const KEY_MISSING = 20;
+const VALUE_DIFFERS = 22;
 
-/** Patience with one peer in a round. */
-const roundMs = 150;
+/** How long a confirmation round waits for each peer. */
+const ROUND_TIMEOUT_MS = 150;
 
-/** A read that waits for a round to begin and end: whoever is followed then has led when the read came. */
+/** A read that waits for `round`, the first confirmation round that starts after the read arrived. */
 interface WaitingRead {
   readonly request: KvRequest;
   readonly caller: RequestId;
@@ -34,7 +40,7 @@ interface WaitingRead {
   readonly round: number;
 }
 
-/** Rounds are counted, so that it is plain which one a read needs. */
+/** Rounds are numbered, so that each read can name the round that it needs. */
 interface Rounds {
   begun: number;
   isUnderWay: boolean;
@@ -57,60 +63,60 @@ export async function onRequest(
     return;
   }
   const rounds = roundsOf(state);
-  // One that is under way may have been answered before this read was here.
+  // A round in progress doesn't count: its replies may have been sent before this read arrived.
   const round = rounds.begun + 1;
   rounds.reads = [...rounds.reads, { request, caller, index: state.commitIndex, round }];
-  if (!rounds.isUnderWay) void holdRound(state, ctx, parts);
+  if (!rounds.isUnderWay) void runRound(state, ctx, parts);
 }
 
-async function holdRound(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<void> {
+async function runRound(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<void> {
   const rounds = roundsOf(state);
   rounds.isUnderWay = true;
   const round = ++rounds.begun;
-  const isConfirmed = await isFollowed(state, ctx, parts);
+  const isConfirmed = await confirmLeadership(state, ctx, parts);
   rounds.isUnderWay = false;
-  const due = rounds.reads.filter((read) => read.round <= round);
+  const readyReads = rounds.reads.filter((read) => read.round <= round);
   rounds.reads = rounds.reads.filter((read) => read.round > round);
-  if (rounds.reads.length > 0) void holdRound(state, ctx, parts);
-  for (const read of due) void answer(state, read, isConfirmed, ctx);
+  if (rounds.reads.length > 0) void runRound(state, ctx, parts);
+  for (const read of readyReads) void replyToRead(state, read, isConfirmed, ctx);
 }
 
-async function answer(
+async function replyToRead(
   state: RaftState,
   { request, caller, index }: WaitingRead,
   isConfirmed: boolean,
   ctx: StoreContext,
 ): Promise<void> {
-  // A read that was not carried out has no effect, and so it has failed for certain.
+  // A read that isn't served has no effect, so a definite error is safe.
   if (!isConfirmed)
-    return ctx.reply({ type: 'error', code: 11, text: 'no majority follows' } satisfies KvReply, caller);
+    return ctx.reply({ type: 'error', code: NOT_LEADER, text: 'no majority follows' } satisfies KvReply, caller);
   while (state.lastApplied < index) await ctx.after(2);
   ctx.reply(toReply(request, ctx.query(state, { op: 'get', key: request.key })), caller);
 }
 
-/** Whether a majority, this server included, answers messages that are sent now as those of its leader. */
-function isFollowed(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
-  // It may have been deposed during the round before, and must not send entries in another leader's term.
+/** Sends every peer a message now. Resolves to whether a majority, including this server, still follows this leader. */
+function confirmLeadership(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
+  // This server may have stepped down during the previous round, and must not send entries in another leader's term.
   if (state.role !== 'leader') return Promise.resolve(false);
   const term = state.currentTerm;
   const majority = Math.floor((ctx.peers.length + 1) / 2) + 1;
   let followers = 1;
-  let open = ctx.peers.length;
+  let outstanding = ctx.peers.length;
   return new Promise((resolve) => {
     if (followers >= majority) resolve(true);
     for (const peer of ctx.peers) {
-      void follows(state, peer, term, ctx, parts).then((isFollower) => {
-        open--;
+      void confirmWithPeer(state, peer, term, ctx, parts).then((isFollower) => {
+        outstanding--;
         if (isFollower) followers++;
         if (followers >= majority) resolve(true);
-        else if (open === 0) resolve(false);
+        else if (outstanding === 0) resolve(false);
       });
     }
   });
 }
 
-/** Whether `peer` answers in this term. What else its answer says is part 6's affair. */
-async function follows(
+/** Whether `peer` replies in this term. Also passes the reply to task 6's handler. */
+async function confirmWithPeer(
   state: RaftState,
   peer: NodeId,
   term: Term,
@@ -119,7 +125,7 @@ async function follows(
 ): Promise<boolean> {
   const request = nextMessageFor(state, peer, ctx, parts);
   try {
-    const reply = await ctx.rpc(peer, request, roundMs);
+    const reply = await ctx.rpc(peer, request, ROUND_TIMEOUT_MS);
     await parts.live.onReplicated(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
     return reply.term === term && state.currentTerm === term && state.role === 'leader';
   } catch (error) {
@@ -141,98 +147,97 @@ function commandOf(request: KvRequest): Command {
 }
 
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  if (outcome.ok) return success(request, outcome.value);
+  if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
       return {
         type: 'error',
-        code: 11,
+        code: NOT_LEADER,
         text: 'another server leads',
         ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
       };
     case 'unknown':
-      return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
+      return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The machine's own words: a cas that didn't find what it wants. Nothing else can be refused there, unless its time is over.
-      return { type: 'error', code: request.type === 'cas' ? 22 : 13, text: outcome.error };
+      // The state machine returned an error: a cas didn't match, or the request was stale.
+      return { type: 'error', code: request.type === 'cas' ? VALUE_DIFFERS : OUTCOME_UNKNOWN, text: outcome.error };
   }
 }
 
-function success({ type }: KvRequest, value: Plain): KvReply {
+function successReply({ type }: KvRequest, value: Plain): KvReply {
   if (type !== 'read') return { type: `${type}_ok` };
-  return value === null ? { type: 'error', code: 20, text: 'no such key' } : { type: 'read_ok', value };
+  return value === null ? { type: 'error', code: KEY_MISSING, text: 'no such key' } : { type: 'read_ok', value };
 }
 
 // At the client.
 
-/** So long it waits for an answer before it asks again, so long between two questions, and so often it asks. */
-const attemptMs = 250;
-const pauseMs = 30;
-const attemptsMax = 12;
+const ATTEMPT_TIMEOUT_MS = 250;
+const RETRY_PAUSE_MS = 30;
+const MAX_ATTEMPTS = 12;
 
 /**
- * A client's operation, from its beginning to its end: `ctx.peers` are the servers. Returns how it ended. `fail`
- * is only for what has not taken effect and never will; what nobody knows is `info`. Raft §8, thesis §6.3.
+ * Performs one operation, with retries. Returns `fail` only if the operation can never take effect, and `info` if
+ * its outcome is unknown. Raft §8, thesis §6.3.
  */
 export async function perform(state: ClientState, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
-  // One number for all attempts: whoever executes one of them knows the others.
+  // Every attempt has the same seq, so the servers execute the operation at most once.
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
-  let turn = state.seq;
-  // Whom it knows as the leader, it asks for the whole operation. What it hears meanwhile is for the next one.
-  const known = state.leaderId;
-  for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const server = known ?? (ctx.peers[turn++ % ctx.peers.length] as NodeId);
-    const reply = await ask(server, request, ctx);
-    if (reply && isResult(reply)) {
+  let peerCursor = state.seq;
+  // Use the known leader for all attempts of this operation. A hint only affects the next operation.
+  const knownLeader = state.leaderId;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const server = knownLeader ?? (ctx.peers[peerCursor++ % ctx.peers.length] as NodeId);
+    const reply = await sendAttempt(server, request, ctx);
+    if (reply && wasExecuted(reply)) {
       state.leaderId = server;
       return { type: 'ok', result: reply };
     }
-    // What one attempt has left open, no refusal of another one settles.
+    // A timed-out attempt may still commit, even if a retry is rejected.
     const error = reply as KvError | undefined;
-    if (error?.code !== 11) mayTakeEffect = true;
+    if (error?.code !== NOT_LEADER) mayTakeEffect = true;
     state.leaderId = error?.leaderId ?? null;
-    if (error) await ctx.after(pauseMs);
+    if (error) await ctx.after(RETRY_PAUSE_MS);
   }
-  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };
+  return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };
 }
 
-/** The reply; undefined where none came in time. */
-async function ask(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
+/** Returns the server's reply, or undefined after a timeout. */
+async function sendAttempt(server: NodeId, request: KvRequest, ctx: Context): Promise<KvReply | undefined> {
   try {
-    return (await ctx.rpc(server, request, attemptMs)) as KvReply;
+    return (await ctx.rpc(server, request, ATTEMPT_TIMEOUT_MS)) as KvReply;
   } catch (error) {
     if (error instanceof RpcTimeout) return undefined;
     throw error;
   }
 }
 
-/** Errors 20 and 22 say what the store held: the operation was executed. */
-function isResult(reply: KvReply): boolean {
-  return reply.type !== 'error' || reply.code === 20 || reply.code === 22;
+/** Whether the reply is the operation's result. KEY_MISSING and VALUE_DIFFERS are results: they describe the key. */
+function wasExecuted(reply: KvReply): boolean {
+  return reply.type !== 'error' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS;
 }
 
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
   switch (operation.type) {
     case 'read':
-      return { value, result: value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value } };
+      return { value, result: value === undefined ? { type: 'error', code: KEY_MISSING } : { type: 'read_ok', value } };
     case 'write':
       return { value: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (value === undefined) return { value, result: { type: 'error', code: 20 } };
-      if (!isSame(value, operation.from)) return { value, result: { type: 'error', code: 22 } };
+      if (value === undefined) return { value, result: { type: 'error', code: KEY_MISSING } };
+      if (!isDeepEqual(value, operation.from)) return { value, result: { type: 'error', code: VALUE_DIFFERS } };
       return { value: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** Whether two values are written alike in JSON, but for the order of an object's fields. */
-function isSame(a: Plain, b: Plain): boolean {
+/** Whether two JSON values are equal. The order of an object's fields doesn't matter. */
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [
+  const [aFields, bFields] = [a, b] as unknown as readonly [
     Readonly<Record<string, Plain>>,
     Readonly<Record<string, Plain>>,
   ];
-  const names = Object.keys(some);
-  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
-  return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
+  const names = Object.keys(aFields);
+  if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(bFields).length) return false;
+  return names.every((name) => Object.hasOwn(bFields, name) && isDeepEqual(aFields[name], bFields[name]));
 }
