@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L12-OWN-VALUE
   {
@@ -35,7 +35,7 @@ export const mutants = [
       {
         find: '  let highest: Ballot | null = null;\n',
         replace:
-          '  if (2 * promises.filter((one) => one.acceptedN !== null).length <= ctx.peers.length) return state.proposal?.v;\n  let highest: Ballot | null = null;\n',
+          '  if (2 * promises.filter((promise) => promise.acceptedN !== null).length <= ctx.peers.length) return state.proposal?.v;\n  let highest: Ballot | null = null;\n',
       },
     ],
   },
@@ -67,8 +67,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return top === undefined ? state.proposal?.v : top.v;',
-        replace: 'return told.length < promises.length ? state.proposal?.v : top?.v;',
+        find: 'return highest === undefined ? state.proposal?.v : highest.v;',
+        replace: 'return votes.length < promises.length ? state.proposal?.v : highest?.v;',
       },
     ],
   },
@@ -76,21 +76,11 @@ export const mutants = [
   // L12-NOT-HIGHEST
   {
     mistake: 'L12-NOT-HIGHEST',
-    edits: [
-      {
-        find: 'if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;',
-        replace: 'if (acceptedN === null || highest !== null) continue;',
-      },
-    ],
+    edits: [{ find: ' && ctx.compare(acceptedN, highest) <= 0', replace: '' }],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
-    edits: [
-      {
-        find: 'if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;',
-        replace: 'if (acceptedN === null) continue;',
-      },
-    ],
+    edits: [{ find: 'if (highest !== null && ctx.compare(acceptedN, highest) <= 0) continue;', replace: '' }],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
@@ -146,8 +136,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'told.find((one) => told.every((other) => ctx.compare(one.n, other.n) >= 0));',
-        replace: 'told.findLast((one) => told.some((other) => ctx.compare(one.n, other.n) >= 0));',
+        find: 'votes.find((vote) => votes.every((other) => ctx.compare(vote.n, other.n) >= 0));',
+        replace: 'votes.findLast((vote) => votes.some((other) => ctx.compare(vote.n, other.n) >= 0));',
       },
     ],
   },
@@ -250,7 +240,7 @@ export const mutants = [
     second: true,
     edits: [
       { find: 'state.promised = state.acceptedN = n;', replace: 'state.acceptedN = n;' },
-      { find: '  const answer: Accepted | Nack', replace: '  state.promised = n;\n  const answer: Accepted | Nack' },
+      { find: '  const reply: Accepted | Nack', replace: '  state.promised = n;\n  const reply: Accepted | Nack' },
     ],
   },
 
@@ -259,8 +249,9 @@ export const mutants = [
     mistake: 'L12-SAME-VALUE',
     edits: [
       {
-        find: '  // To accept is to promise, too: nothing lower may take the place of this.\n',
-        replace: "  if (state.acceptedN !== null && state.acceptedV === v) return { type: 'accepted', n, v };\n",
+        find: '  state.promised = n;',
+        replace: `  if (state.acceptedN !== null && state.acceptedV === v) return { type: 'accepted', n, v };
+  state.promised = n;`,
       },
     ],
   },
@@ -304,13 +295,13 @@ export const mutants = [
     edits: [
       {
         find: `  const votes = state.votes as Record<NodeId, Ballot>;
-  const known = votes[from];
-  if (known !== undefined && ctx.compare(known, n) >= 0) return;
+  const previousVote = votes[from];
+  if (previousVote !== undefined && ctx.compare(previousVote, n) >= 0) return;
   votes[from] = n;
-  const holders = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);`,
+  const matchingVotes = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);`,
         replace: `  const votes = state.votes as Record<NodeId, Plain>;
   votes[from] = v;
-  const holders = Object.values(votes).filter((value) => value === v);`,
+  const matchingVotes = Object.values(votes).filter((value) => value === v);`,
       },
     ],
   },
@@ -330,7 +321,7 @@ export const mutants = [
     edits: [
       {
         find: 'let tally = tallies.find(({ n }) => ctx.compare(n, vote.n) === 0);',
-        replace: 'let tally = tallies.find((one) => JSON.stringify(one.v) === JSON.stringify(vote.v));',
+        replace: 'let tally = tallies.find((candidate) => JSON.stringify(candidate.v) === JSON.stringify(vote.v));',
       },
       { find: '  readonly n: Ballot;\n  by', replace: '  readonly n: Ballot;\n  readonly v: Plain;\n  by' },
       { find: 'tally = { n: vote.n, by: [] };', replace: 'tally = { n: vote.n, v: vote.v, by: [] };' },
@@ -354,8 +345,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const known = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];',
-        replace: 'const known = tallies.flatMap((tally) => tally.by);',
+        find: 'const previousVoters = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];',
+        replace: 'const previousVoters = tallies.flatMap((tally) => tally.by);',
       },
     ],
   },
@@ -365,7 +356,7 @@ export const mutants = [
       {
         find: '  const v = chooseValue(state, promises, ctx);\n',
         replace: `  const v = chooseValue(state, promises, ctx);
-  if (promises.every((one) => one.acceptedN !== null && one.acceptedV === v)) {
+  if (promises.every((promise) => promise.acceptedN !== null && promise.acceptedV === v)) {
     state.chosen = { v };
     ctx.decide(v);
     return;
@@ -381,8 +372,8 @@ export const mutants = [
     edits: [
       {
         find: '  for (const { from } of promises) ctx.send',
-        replace: `  const holders = promises.filter((one) => one.acceptedN !== null && JSON.stringify(one.acceptedV) === JSON.stringify(v));
-  if (2 * holders.length > ctx.peers.length) {
+        replace: `  const matchingVotes = promises.filter((promise) => promise.acceptedN !== null && JSON.stringify(promise.acceptedV) === JSON.stringify(v));
+  if (2 * matchingVotes.length > ctx.peers.length) {
     state.chosen = { v };
     ctx.decide(v);
   }
@@ -406,7 +397,7 @@ export const mutants = [
   {
     mistake: 'L12-FALSY',
     edits: [
-      { find: 'if (acceptedN === null || (highest', replace: 'if (!acceptedV || (highest' },
+      { find: 'if (acceptedN === null)', replace: 'if (!acceptedV)' },
       { find: 'ctx.compare(acceptedN, highest) <= 0)', replace: 'ctx.compare(acceptedN as Ballot, highest) <= 0)' },
     ],
   },
@@ -435,8 +426,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '(one.acceptedN !== null && isAbove(one.acceptedN',
-        replace: '(one.acceptedN !== null && one.acceptedV !== null && isAbove(one.acceptedN',
+        find: '(promise.acceptedN !== null && isAbove(promise.acceptedN',
+        replace: '(promise.acceptedN !== null && promise.acceptedV !== null && isAbove(promise.acceptedN',
       },
     ],
   },
@@ -452,13 +443,13 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: '/**\n * The acceptor `from`',
-        replace: 'const tallies = new Map<string, Set<NodeId>>();\n\n/**\n * The acceptor `from`',
+        find: "from '#harness';",
+        replace: "from '#harness';\n\nconst tallies = new Map<string, Set<NodeId>>();",
       },
       {
-        find: '  const holders = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);',
+        find: '  const matchingVotes = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);',
         replace:
-          '  const key = `${ctx.id} ${JSON.stringify(n)}`;\n  const holders = [...(tallies.get(key) ?? []), from];\n  tallies.set(key, new Set(holders));',
+          '  const key = `${ctx.id} ${JSON.stringify(n)}`;\n  const matchingVotes = [...(tallies.get(key) ?? []), from];\n  tallies.set(key, new Set(matchingVotes));',
       },
     ],
   },
@@ -489,16 +480,16 @@ export const mutants = [
     ],
   },
 
-  // Known by no name.
+  // Bugs without a named mistake.
   {
-    about: 'votes for a ballot are forgotten when one for another ballot comes',
+    about: 'forgets the votes for one ballot when a vote for another ballot arrives',
     design: 'asked-by-rpc',
     edits: [
       { find: '[...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }]', replace: '[{ n, by }]' },
     ],
   },
   {
-    about: 'the value is chosen under one ballot, and asked for under the one that has begun meanwhile',
+    about: 'chooses the value for one ballot, but sends it under a ballot that started during a write',
     edits: [
       {
         find: 'export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {',
@@ -512,7 +503,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'compares the ballots, then waits for its turn, and accepts whatever it has promised since',
+    about: 'checks the ballot before waiting for a lock, and ignores promises made during the wait',
     edits: [
       { find: '): Accepted | Nack | undefined {', replace: '): Promise<Accepted> | Nack {' },
       { find: '  state.promised = n;', replace: '  return ctx.runExclusive(async () => {\n  state.promised = n;' },
@@ -523,7 +514,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'asks again after a second, under the ballot that it has by then',
+    about: 'resends its value after a second, under the ballot that is current by then',
     edits: [
       {
         find: "{ type: 'accept', n: state.ballot, v });\n",
@@ -533,7 +524,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'reports the chosen value again with every later vote',
+    about: 'reports the chosen value again on every later vote',
     edits: [{ find: 'if (state.chosen !== null) return;', replace: '' }],
   },
   {
@@ -546,7 +537,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'keeps the old value if the new one has the same text',
+    about: 'keeps the old value if the new value converts to the same string',
     edits: [
       { find: 'state.acceptedV = v;', replace: 'if (String(state.acceptedV) !== String(v)) state.acceptedV = v;' },
     ],

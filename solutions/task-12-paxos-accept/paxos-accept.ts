@@ -1,3 +1,11 @@
+// Reference solution for task 12: Paxos: accept and accepted.
+//
+// A value may already be chosen under a lower ballot, so the proposer adopts the value of the highest ballot that its
+// promises report. An acceptor votes for that value unless it has promised a higher ballot. The value is chosen when a
+// majority has voted for it under one ballot.
+//
+// Lesson steps: 1 chooseValue; 2 startAccept; 3 onAccept; 4 onAccepted.
+
 import type {
   Accept,
   Accepted,
@@ -17,9 +25,13 @@ import type {
  */
 export function chooseValue(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain {
   let highest: Ballot | null = null;
+  // The proposer's own value survives only if no promise reports a vote.
   let value = state.proposal?.v;
   for (const { acceptedN, acceptedV } of promises) {
-    if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;
+    // Check the ballot, not the value: 0, '', false and null are valid values.
+    if (acceptedN === null) continue;
+    // If a value is already chosen, the highest ballot has it. A lower one may not (Paxos Made Simple §2.2, P2c).
+    if (highest !== null && ctx.compare(acceptedN, highest) <= 0) continue;
     highest = acceptedN;
     value = acceptedV;
   }
@@ -31,8 +43,10 @@ export function chooseValue(state: ProposerState, promises: readonly Promised[],
  * under it; when one accepts, `onAccepted` is called. Paxos Made Simple §2.2.
  */
 export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {
+  // Only for the type checker.
   if (state.ballot === null) return;
   const v = chooseValue(state, promises, ctx);
+  // Every acceptor gets the same value: chooseValue relies on each ballot having only one (Paxos Made Simple §2.2).
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'accept', n: state.ballot, v });
 }
 
@@ -41,12 +55,18 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
  * before the answer leaves; return undefined to give no answer. Paxos Made Simple §2.2 (P1a), §2.5.
  */
 export function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosContext): Accepted | Nack | undefined {
+  // The proposer of the promised ballot wouldn't know about this vote, and could get a different value chosen
+  // (Paxos Made Simple §2.2, P1a). An equal ballot is fine: it is the one that this acceptor promised.
   if (state.promised !== null && ctx.compare(n, state.promised) < 0)
     return { type: 'nack', n, promised: state.promised };
-  // To accept is to promise, too: nothing lower may take the place of this.
+  // This acceptor may have missed the prepare. Raise its promise, or a delayed request with a lower ballot could
+  // overwrite the vote (Paxos Made Simple §2.2).
   state.promised = n;
   state.acceptedN = n;
   state.acceptedV = v;
+  // Persist before replying, or a crash could erase a vote that a proposer has counted (Paxos Made Simple §2.5).
+  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
+  // In other runtimes, not awaiting a write can lose data.
   void ctx.persist();
   return { type: 'accepted', n, v };
 }
@@ -60,14 +80,19 @@ export function onAccepted(
   { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
   ctx: PaxosContext,
 ): void {
+  // Report the chosen value only once.
   if (state.chosen !== null) return;
-  // An acceptor's later vote takes the place of its earlier one, which was of a lower ballot.
+  // The highest ballot that each acceptor has voted for. The lesson ignores every ballot except state.ballot; this code
+  // also counts late votes for earlier ballots, which is optional.
   const votes = state.votes as Record<NodeId, Ballot>;
-  const known = votes[from];
-  if (known !== undefined && ctx.compare(known, n) >= 0) return;
+  const previousVote = votes[from];
+  // A late vote must not replace a newer one, or the current ballot could lose its majority.
+  if (previousVote !== undefined && ctx.compare(previousVote, n) >= 0) return;
   votes[from] = n;
-  const holders = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);
-  if (holders.length <= ctx.peers.length / 2) return;
+  // Votes from different ballots don't add up, even for the same value: a later ballot could still choose another value
+  // (Paxos Made Simple §2.2, §2.3).
+  const matchingVotes = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);
+  if (matchingVotes.length <= ctx.peers.length / 2) return;
   state.chosen = { v };
   ctx.decide(v);
 }

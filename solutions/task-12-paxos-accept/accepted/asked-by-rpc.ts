@@ -1,3 +1,6 @@
+// The proposer sends accept requests with ctx.rpc, and passes each vote to `onAccepted` itself. Acceptors send no
+// nacks, so the proposer learns of a higher ballot only in its next attempt.
+
 import type {
   Accept,
   Accepted,
@@ -11,10 +14,6 @@ import type {
   ProposerState,
 } from '#harness';
 
-/**
- * Another correct design: acceptors are asked by RPC, and each branch counts its own answer. A refusal is
- * left to the next attempt, which will be told of the higher ballot.
- */
 export async function startAccept(
   state: ProposerState,
   promises: readonly Promised[],
@@ -45,14 +44,17 @@ export async function onAccept(
   const { promised } = state;
   const mayAccept = promised === null || ctx.compare(promised, n) <= 0;
   if (!mayAccept) return undefined;
-  // A second copy of the same request: the first one has its answer, or gets it when the write is done.
+  // Ignore a duplicate request. The first copy has its reply, or gets it when the write finishes.
   if (state.acceptedN !== null && ctx.compare(state.acceptedN, n) === 0) return undefined;
   Object.assign(state, { promised: n, acceptedN: n, acceptedV: v });
   await ctx.persist();
   return { type: 'accepted', n, v };
 }
 
-/** For each ballot, who has accepted it. Ballots may be objects, so they lie in a list; its order must not tell in which order votes came. */
+/**
+ * Keeps the voters of each ballot. The tallies are an array, because a ballot may be an object. They are sorted, so
+ * that the state doesn't depend on the order in which votes arrive.
+ */
 export function onAccepted(
   state: ProposerState,
   { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
@@ -60,8 +62,8 @@ export function onAccepted(
 ): void {
   if (state.chosen !== null) return;
   const tallies = (state.votes['tallies'] ?? []) as readonly { readonly n: Ballot; readonly by: readonly NodeId[] }[];
-  const known = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];
-  const by = [...new Set([...known, from])].sort();
+  const previousVoters = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];
+  const by = [...new Set([...previousVoters, from])].sort();
   state.votes['tallies'] = [...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }].sort((a, b) =>
     ctx.compare(a.n, b.n),
   );

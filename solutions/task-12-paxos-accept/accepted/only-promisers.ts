@@ -1,3 +1,6 @@
+// The proposer sends accept requests only to the acceptors that promised, as in the paper. It keeps a tally for every
+// ballot. Acceptors send no nacks.
+
 import type {
   Accept,
   Accepted,
@@ -16,10 +19,6 @@ interface Tally {
   by: NodeId[];
 }
 
-/**
- * Another correct design: only those who have promised are asked to accept, as the paper has it; votes are
- * kept by ballot, all of them; and an acceptor that refuses stays silent.
- */
 export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {
   const { ballot } = state;
   if (ballot === null) return;
@@ -28,11 +27,14 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
 }
 
 export function chooseValue(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain {
-  const best = promises.reduce<Promised | undefined>(
-    (found, one) => (one.acceptedN !== null && isAbove(one.acceptedN, found?.acceptedN ?? null, ctx) ? one : found),
+  const highest = promises.reduce<Promised | undefined>(
+    (highestSoFar, promise) =>
+      promise.acceptedN !== null && isAbove(promise.acceptedN, highestSoFar?.acceptedN ?? null, ctx)
+        ? promise
+        : highestSoFar,
     undefined,
   );
-  return best === undefined ? (state.proposal as { readonly v: Plain }).v : best.acceptedV;
+  return highest === undefined ? (state.proposal as { readonly v: Plain }).v : highest.acceptedV;
 }
 
 function isAbove(n: Ballot, other: Ballot | null, ctx: PaxosContext): boolean {
@@ -41,12 +43,12 @@ function isAbove(n: Ballot, other: Ballot | null, ctx: PaxosContext): boolean {
 
 export function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosContext): undefined {
   if (state.promised !== null && isAbove(state.promised, n, ctx)) return undefined;
-  const isKnown = state.acceptedN !== null && ctx.compare(state.acceptedN, n) === 0;
+  const isDuplicate = state.acceptedN !== null && ctx.compare(state.acceptedN, n) === 0;
   state.promised = state.acceptedN = n;
   state.acceptedV = v;
-  if (!isKnown) void ctx.persist();
-  const answer: Accepted | Nack = { type: 'accepted', n, v };
-  ctx.reply(answer);
+  if (!isDuplicate) void ctx.persist();
+  const reply: Accepted | Nack = { type: 'accepted', n, v };
+  ctx.reply(reply);
   return undefined;
 }
 

@@ -1,3 +1,6 @@
+// The proposer counts only the votes for its current ballot, so it stores just the voters' names. `startAccept` stores
+// the number of acceptors in state.own. An acceptor replies from a callback when its write finishes.
+
 import type {
   Accept,
   Accepted,
@@ -11,15 +14,10 @@ import type {
   ProposerState,
 } from '#harness';
 
-/**
- * Another correct design: a proposer counts acceptances of its ballot under way and of no other, by value
- * of nothing but the acceptors' names; acceptors answer when their write is done. The count relies on what
- * `startAccept` has noted in `own`.
- */
 export const chooseValue = (state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain => {
-  const told = promises.flatMap(({ acceptedN: n, acceptedV: v }) => (n === null ? [] : [{ n, v }]));
-  const top = told.find((one) => told.every((other) => ctx.compare(one.n, other.n) >= 0));
-  return top === undefined ? state.proposal?.v : top.v;
+  const votes = promises.flatMap(({ acceptedN: n, acceptedV: v }) => (n === null ? [] : [{ n, v }]));
+  const highest = votes.find((vote) => votes.every((other) => ctx.compare(vote.n, other.n) >= 0));
+  return highest === undefined ? state.proposal?.v : highest.v;
 };
 
 export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {
