@@ -52,7 +52,7 @@ const BUGS = {
     'const candidate = quorumMatch(view);',
     'const candidate = quorumMatch(view);\n  for (const seen = []; ; ) seen.push({ ...view });',
   ],
-  'a retry storm': ['task-11-paxos-prepare', '100 + Math.floor(ctx.random() * 200)', '1'],
+  'a retry storm': ['task-11-paxos-prepare', 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', '1'],
 } as const;
 
 /** Returns a command that grades a task of the solved workbook with one of `BUGS`. */

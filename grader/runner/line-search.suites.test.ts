@@ -158,7 +158,7 @@ test('allows a linear scan of a large input', async () => {
 
 test('explains a retry storm by its ballots', async () => {
   const reference = readFileSync(join(root, 'solutions/task-11-paxos-prepare/paxos-prepare.ts'), 'utf8');
-  const impatient = reference.replace('100 + Math.floor(ctx.random() * 200)', '1');
+  const impatient = reference.replace('RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', '1');
   const { failure } = await gradeCode('task-11-paxos-prepare', impatient, {
     wanted: (name) => name.startsWith('agrees through'),
   });

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L11-COLLIDE
   {
@@ -9,8 +9,8 @@ export const mutants = [
     mistake: 'L11-COLLIDE',
     edits: [
       {
-        find: '  // Before anybody hears of this ballot it is on disk: after a crash the next one will be above it.\n  void ctx.persist();\n',
-        replace: '',
+        find: '  void ctx.persist();\n  for (const acceptor',
+        replace: '  for (const acceptor',
       },
     ],
   },
@@ -22,10 +22,11 @@ export const mutants = [
     mistake: 'L11-COLLIDE',
     edits: [
       {
-        find: '  void ctx.persist();\n  for (const acceptor of ctx.peers)',
-        replace: '  for (const acceptor of ctx.peers)',
+        find: `  void ctx.persist();
+  for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });`,
+        replace: `  for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
+  void ctx.persist();`,
       },
-      { find: '  retryLater(ctx);\n}\n\n/** Two', replace: '  void ctx.persist();\n  retryLater(ctx);\n}\n\n/** Two' },
     ],
   },
   {
@@ -36,8 +37,8 @@ export const mutants = [
         replace: '  void ctx.persist();\n  state.lastBallot = n;\n  state.ballot = n;',
       },
       {
-        find: '  // Before anybody hears of this ballot it is on disk: after a crash the next one will be above it.\n  void ctx.persist();\n',
-        replace: '',
+        find: '  void ctx.persist();\n  for (const acceptor',
+        replace: '  for (const acceptor',
       },
     ],
   },
@@ -48,9 +49,9 @@ export const mutants = [
     edits: [
       {
         find: `  const own = Number(id.slice(1));
-  const known = highest === null ? 0 : Number(highest);
-  const inThisHundred = known - (known % STEP) + own;
-  return inThisHundred > known ? inThisHundred : inThisHundred + STEP;`,
+  const highestKnown = highest === null ? 0 : Number(highest);
+  const inSameRound = highestKnown - (highestKnown % ROUND_SIZE) + own;
+  return inSameRound > highestKnown ? inSameRound : inSameRound + ROUND_SIZE;`,
         replace: '  return Number(highest ?? 0) + 1;',
       },
     ],
@@ -59,13 +60,20 @@ export const mutants = [
     mistake: 'L11-COLLIDE',
     design: 'whole-numbers',
     second: true,
-    edits: [{ find: 'const STEP = 100;', replace: 'const STEP = 10;' }],
+    edits: [{ find: 'const ROUND_SIZE = 100;', replace: 'const ROUND_SIZE = 10;' }],
   },
   {
     mistake: 'L11-COLLIDE',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: '  await ctx.persist();\n  // While', replace: '  await ctx.after(0);\n  // While' }],
+    edits: [
+      {
+        find: `await ctx.persist();
+  if (state.ballot`,
+        replace: `await ctx.after(0);
+  if (state.ballot`,
+      },
+    ],
   },
   {
     mistake: 'L11-COLLIDE',
@@ -79,9 +87,9 @@ export const mutants = [
     mistake: 'L11-COMPARE',
     edits: [
       {
-        find: '  if (one.round !== other.round) return one.round - other.round;\n  return one.id < other.id ? -1 : one.id > other.id ? 1 : 0;',
+        find: '  if (left.round !== right.round) return left.round - right.round;\n  if (left.id < right.id) return -1;\n  if (left.id > right.id) return 1;\n  return 0;',
         replace:
-          '  const [x, y] = [`${one.round}.${one.id}`, `${other.round}.${other.id}`];\n  return x < y ? -1 : x > y ? 1 : 0;',
+          '  const [x, y] = [`${left.round}.${left.id}`, `${right.round}.${right.id}`];\n  return x < y ? -1 : x > y ? 1 : 0;',
       },
     ],
   },
@@ -89,8 +97,8 @@ export const mutants = [
     mistake: 'L11-COMPARE',
     edits: [
       {
-        find: '  if (one.round !== other.round) return one.round - other.round;\n  return one.id < other.id ? -1 : one.id > other.id ? 1 : 0;',
-        replace: '  return one.round - other.round;',
+        find: '  if (left.round !== right.round) return left.round - right.round;\n  if (left.id < right.id) return -1;\n  if (left.id > right.id) return 1;\n  return 0;',
+        replace: '  return left.round - right.round;',
       },
     ],
   },
@@ -104,8 +112,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: '  if (one.round !== other.round) return one.round - other.round;\n  return one.id < other.id ? -1 : one.id > other.id ? 1 : 0;',
-        replace: '  return one > other ? 1 : one < other ? -1 : 0;',
+        find: '  if (left.round !== right.round) return left.round - right.round;\n  if (left.id < right.id) return -1;\n  if (left.id > right.id) return 1;\n  return 0;',
+        replace: '  return left > right ? 1 : left < right ? -1 : 0;',
       },
     ],
   },
@@ -133,8 +141,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (one.round === other.round) return one.id === other.id ? 0 : one.id > other.id ? 1 : -1;\n  return one.round > other.round ? 1 : -1;',
-        replace: '  if (one.id !== other.id) return one.id > other.id ? 1 : -1;\n  return one.round - other.round;',
+        find: '  if (left.round === right.round) return left.id === right.id ? 0 : left.id > right.id ? 1 : -1;\n  return left.round > right.round ? 1 : -1;',
+        replace: '  if (left.id !== right.id) return left.id > right.id ? 1 : -1;\n  return left.round - right.round;',
       },
     ],
   },
@@ -245,20 +253,18 @@ export const mutants = [
     },
     edits: [
       {
-        find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };",
-        replace:
-          "  const before = state.promised;\n  state.promised = n;\n  if (before !== null && order < 0) return { type: 'nack', n, promised: before };",
+        find: `compareBallots(n, state.promised);
+    if (order < 0) return { type: 'nack', n, promised: state.promised };`,
+        replace: `compareBallots(n, state.promised);
+    const previous = state.promised;
+    state.promised = n;
+    if (order < 0) return { type: 'nack', n, promised: previous };`,
       },
     ],
   },
   {
     mistake: 'L11-TOCTOU',
-    edits: [
-      {
-        find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };\n",
-        replace: '',
-      },
-    ],
+    edits: [{ find: "if (order < 0) return { type: 'nack', n, promised: state.promised };", replace: '' }],
   },
   {
     mistake: 'L11-TOCTOU',
@@ -316,8 +322,10 @@ export const mutants = [
     },
     edits: [
       {
-        find: "return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };",
-        replace: "return { type: 'promise', n, acceptedN: null, acceptedV: null };",
+        find: `void ctx.persist();
+  return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };`,
+        replace: `void ctx.persist();
+  return { type: 'promise', n, acceptedN: null, acceptedV: null };`,
       },
     ],
   },
@@ -382,9 +390,12 @@ export const mutants = [
   {
     mistake: 'L11-COUNT',
     edits: [
-      { find: '  if (promises[from] || Object.keys(promises).length === majority) return undefined;\n', replace: '' },
       {
-        find: '  const all = Object.values(promises);\n  return all.length === majority ? all : undefined;',
+        find: '  if (Object.keys(promises).length === majority) return undefined;\n  if (promises[from]) return undefined;\n',
+        replace: '',
+      },
+      {
+        find: '  const collected = Object.values(promises);\n  return collected.length === majority ? collected : undefined;',
         replace:
           "  const count = (Number(state.own['count']) || 0) + 1;\n  state.own['count'] = count;\n  return count === majority ? Object.values(promises) : undefined;",
       },
@@ -401,8 +412,10 @@ export const mutants = [
     },
     edits: [
       {
-        find: '  if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;\n',
-        replace: '  if (ballot === null) return undefined;\n',
+        find: `+ 1;
+  if (ballot === null || compareBallots(reply.n, ballot) !== 0)`,
+        replace: `+ 1;
+  if (ballot === null)`,
       },
     ],
   },
@@ -420,8 +433,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const isEnough = (count: number): boolean => 2 * count > ctx.peers.length;',
-        replace: 'const isEnough = (count: number): boolean => 2 * count >= ctx.peers.length - 1;',
+        find: 'const isMajority = (count: number): boolean => 2 * count > ctx.peers.length;',
+        replace: 'const isMajority = (count: number): boolean => 2 * count >= ctx.peers.length - 1;',
       },
     ],
   },
@@ -454,9 +467,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (!isCurrent || from in state.promises) return undefined;\n  const before = Object.keys(state.promises).length;',
+        find: '  if (!isCurrent || from in state.promises) return undefined;\n  const previousCount = Object.keys(state.promises).length;',
         replace:
-          "  if (!isCurrent) return undefined;\n  const before = (state.own['heard'] as string[]).length;\n  (state.own['heard'] as string[]).push(from);",
+          "  if (!isCurrent) return undefined;\n  const previousCount = (state.own['heard'] as string[]).length;\n  (state.own['heard'] as string[]).push(from);",
       },
       { find: 'ballot: n, promises: {} });', replace: "ballot: n, promises: {} });\n  state.own['heard'] = [];" },
       { find: '  const isCurrent =', replace: "  state.own['heard'] ??= [];\n  const isCurrent =" },
@@ -467,11 +480,8 @@ export const mutants = [
   {
     mistake: 'L11-TWICE',
     edits: [
-      {
-        find: 'if (promises[from] || Object.keys(promises).length === majority) return',
-        replace: 'if (promises[from]) return',
-      },
-      { find: 'all.length === majority ? all', replace: 'all.length >= majority ? all' },
+      { find: '  if (Object.keys(promises).length === majority) return undefined;\n', replace: '' },
+      { find: 'collected.length === majority', replace: 'collected.length >= majority' },
     ],
   },
   {
@@ -487,7 +497,12 @@ export const mutants = [
     mistake: 'L11-TWICE',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: 'return isEnough(before + 1) && !isEnough(before) ?', replace: 'return isEnough(before + 1) ?' }],
+    edits: [
+      {
+        find: 'return isMajority(previousCount + 1) && !isMajority(previousCount) ?',
+        replace: 'return isMajority(previousCount + 1) ?',
+      },
+    ],
   },
   {
     mistake: 'L11-TWICE',
@@ -510,7 +525,10 @@ export const mutants = [
   {
     mistake: 'L11-TWICE',
     edits: [
-      { find: '  if (promises[from] || Object.keys(promises).length === majority) return undefined;\n', replace: '' },
+      {
+        find: '  if (Object.keys(promises).length === majority) return undefined;\n  if (promises[from]) return undefined;\n',
+        replace: '',
+      },
     ],
   },
   {
@@ -529,11 +547,11 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/**\n * A ballot above', replace: 'let lastRound = 0;\n\n/**\n * A ballot above' },
+      { find: 'const RETRY_MIN_MS', replace: 'let lastRound = 0;\n\nconst RETRY_MIN_MS' },
       {
-        find: '  return { round: highest === null ? 1 : (highest as Round).round + 1, id };',
+        find: '  return { round: highest === null ? 1 : (highest as RoundBallot).round + 1, id };',
         replace:
-          '  lastRound = Math.max(lastRound, highest === null ? 0 : (highest as Round).round) + 1;\n  return { round: lastRound, id };',
+          '  lastRound = Math.max(lastRound, highest === null ? 0 : (highest as RoundBallot).round) + 1;\n  return { round: lastRound, id };',
       },
     ],
   },
@@ -544,16 +562,16 @@ export const mutants = [
     edits: [
       {
         find: 'export function onPrepare',
-        replace: 'const kept = new Map<string, Ballot>();\n\nexport function onPrepare',
+        replace: 'const promisedByAcceptor = new Map<string, Ballot>();\n\nexport function onPrepare',
       },
       {
         find: '    state.promised = n;\n    void ctx.persist();\n',
-        replace: '    kept.set(ctx.id, n);\n    state.promised = n;\n    void ctx.persist();\n',
+        replace: '    promisedByAcceptor.set(ctx.id, n);\n    state.promised = n;\n    void ctx.persist();\n',
       },
       {
         find: '  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
         replace:
-          '  state.promised ??= kept.get(ctx.id) ?? null;\n  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
+          '  state.promised ??= promisedByAcceptor.get(ctx.id) ?? null;\n  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
       },
     ],
   },
@@ -561,9 +579,9 @@ export const mutants = [
     mistake: 'G-ALIAS',
     edits: [
       {
-        find: '  return { round: highest === null ? 1 : (highest as Round).round + 1, id };',
+        find: '  return { round: highest === null ? 1 : (highest as RoundBallot).round + 1, id };',
         replace:
-          '  if (highest === null) return { round: 1, id };\n  const known = highest as { round: number; id: string };\n  known.round += 1;\n  known.id = id;\n  return known;',
+          '  if (highest === null) return { round: 1, id };\n  const ballot = highest as { round: number; id: string };\n  ballot.round += 1;\n  ballot.id = id;\n  return ballot;',
       },
       {
         find: '  state.lastBallot = reply.promised;\n',
@@ -573,7 +591,7 @@ export const mutants = [
   },
   {
     mistake: 'G-NONDET',
-    edits: [{ find: 'Math.floor(ctx.random() * 200)', replace: 'Math.floor(Math.random() * 200)' }],
+    edits: [{ find: 'ctx.random()', replace: 'Math.random()' }],
   },
   {
     mistake: 'G-NONDET',
@@ -582,9 +600,9 @@ export const mutants = [
     edits: [{ find: '150 + Math.floor(ctx.random() * 150)', replace: '150 + (Date.now() % 150)' }],
   },
 
-  // Known by no name.
+  // Bugs without a named mistake.
   {
-    about: 'promises that come while the next ballot is written count for that one',
+    about: 'counts promises for the old ballot that arrive while the new ballot is being persisted',
     edits: [
       { find: '  state.ballot = n;\n  state.promises = {};\n', replace: '  state.promises = {};\n' },
       {
@@ -595,7 +613,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a refusal is compared before a write and noted after it, so lastBallot goes down',
+    about: 'compares a nack’s ballot before a write and stores it afterwards, so lastBallot can decrease',
     edits: [
       {
         find: '  state.lastBallot = reply.promised;',
@@ -604,17 +622,17 @@ export const mutants = [
     ],
   },
   {
-    about: 'a promise reports what was accepted before the wait for the mutex',
+    about: 'reports the vote that it read before waiting for the lock',
     edits: [
       {
         find: 'export function onPrepare(',
         replace:
-          "export function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<unknown> {\n  const { acceptedN, acceptedV } = state;\n  return ctx.runExclusive(async () => {\n    const reply = answer(state, message, ctx);\n    if (reply?.type !== 'promise') return reply;\n    await ctx.persist();\n    return { ...reply, acceptedN, acceptedV };\n  });\n}\n\nfunction answer(",
+          "export function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<unknown> {\n  const { acceptedN, acceptedV } = state;\n  return ctx.runExclusive(async () => {\n    const reply = handlePrepare(state, message, ctx);\n    if (reply?.type !== 'promise') return reply;\n    await ctx.persist();\n    return { ...reply, acceptedN, acceptedV };\n  });\n}\n\nfunction handlePrepare(",
       },
     ],
   },
   {
-    about: 'counts a promise after a write, for whatever ballot is under way by then',
+    about: 'counts a promise after a write, for the ballot that is current by then',
     design: 'whole-numbers',
     edits: [
       {
@@ -628,13 +646,15 @@ export const mutants = [
     mistake: 'L11-TWICE',
     edits: [
       {
-        find: 'if (promises[from] || Object.keys(promises).length === majority) return',
-        replace: 'if (!promises[from] && Object.keys(promises).length === majority) return',
+        find: `  if (Object.keys(promises).length === majority) return undefined;
+  if (promises[from]) return undefined;
+`,
+        replace: '  if (!promises[from] && Object.keys(promises).length === majority) return undefined;\n',
       },
     ],
   },
   {
-    about: 'notes its new ballot only after a write, and so forgets a refusal that came meanwhile',
+    about: 'sets lastBallot only after a write, and so overwrites a nack that arrived meanwhile',
     edits: [
       {
         find: 'export function startPrepare(state: ProposerState, ctx: PaxosContext): void {',
@@ -644,24 +664,26 @@ export const mutants = [
     ],
   },
   {
-    about: 'waits for a fixed time before it tries again',
-    edits: [{ find: '100 + Math.floor(ctx.random() * 200)', replace: '200' }],
+    about: 'retries after a fixed wait',
+    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '200' }],
   },
   {
     about: 'compares only the first digit of a name',
     edits: [
       {
-        find: 'one.id < other.id ? -1 : one.id > other.id ? 1 : 0',
-        replace: 'one.id.charCodeAt(1) - other.id.charCodeAt(1)',
+        find: `if (left.id < right.id) return -1;
+  if (left.id > right.id) return 1;
+  return 0;`,
+        replace: 'return left.id.charCodeAt(1) - right.id.charCodeAt(1);',
       },
     ],
   },
   {
-    about: 'asks at most five acceptors',
+    about: 'sends prepares to at most five acceptors',
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 5))' }],
   },
   {
-    about: 'reports an accepted list as an object',
+    about: 'reports an accepted array as an object',
     edits: [
       {
         find: 'acceptedV: state.acceptedV }',

@@ -1,3 +1,11 @@
+// Reference solution for task 11: Paxos: prepare and promise.
+//
+// A proposer picks a unique, higher ballot and asks the acceptors to promise it. A promise reports the acceptor's last
+// vote, and commits the acceptor to rejecting lower ballots. Phase 2 starts once a majority has promised; until a value
+// is chosen, the proposer retries after a random wait.
+//
+// Lesson steps: 1 compareBallots, nextBallot; 2 startPrepare; 3 onPrepare; 4 onPromise; 5 scheduleRetry, onNack.
+
 import type {
   Accept,
   AcceptorState,
@@ -11,20 +19,25 @@ import type {
   ProposerState,
 } from '#harness';
 
-/** A ballot as this file makes them. */
-interface Round {
+/** The form of ballot that this file uses. The proposer's name makes it unique. */
+interface RoundBallot {
   readonly round: number;
   readonly id: string;
 }
+
+const RETRY_MIN_MS = 100;
+const RETRY_JITTER_MS = 200;
 
 /**
  * Compares two ballots: below 0 if `a` is lower, above 0 if it is higher, 0 if they are the same. A pure function;
  * other parts call it as `ctx.compare`.
  */
 export function compareBallots(a: Ballot, b: Ballot): number {
-  const [one, other] = [a as Round, b as Round];
-  if (one.round !== other.round) return one.round - other.round;
-  return one.id < other.id ? -1 : one.id > other.id ? 1 : 0;
+  const [left, right] = [a as RoundBallot, b as RoundBallot];
+  if (left.round !== right.round) return left.round - right.round;
+  if (left.id < right.id) return -1;
+  if (left.id > right.id) return 1;
+  return 0;
 }
 
 /**
@@ -32,7 +45,7 @@ export function compareBallots(a: Ballot, b: Ballot): number {
  * C1 to C99, and in task 15 S1 to S99. Paxos Made Simple §2.5.
  */
 export function nextBallot(highest: Ballot | null, id: string): Ballot {
-  return { round: highest === null ? 1 : (highest as Round).round + 1, id };
+  return { round: highest === null ? 1 : (highest as RoundBallot).round + 1, id };
 }
 
 /**
@@ -44,15 +57,21 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
   state.lastBallot = n;
   state.ballot = n;
   state.promises = {};
-  // Before anybody hears of this ballot it is on disk: after a crash the next one will be above it.
+  // Persist the ballot before sending it. Otherwise the proposer could crash and then use the same ballot for another
+  // value (Paxos Made Simple §2.5).
+  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
+  // In other runtimes, not awaiting a write can lose data.
   void ctx.persist();
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
-  retryLater(ctx);
+  scheduleRetry(ctx);
 }
 
-/** Two proposers that always try again at the same moment would refuse each other for ever. */
-function retryLater(ctx: PaxosContext): void {
-  ctx.setTimer('retry', 100 + Math.floor(ctx.random() * 200));
+/**
+ * Starts or restarts the retry timer. The wait is random, because proposers that retry in lockstep can preempt each
+ * other for ever (Paxos Made Simple §2.4).
+ */
+function scheduleRetry(ctx: PaxosContext): void {
+  ctx.setTimer('retry', RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS));
 }
 
 /**
@@ -60,12 +79,18 @@ function retryLater(ctx: PaxosContext): void {
  * answer leaves; return undefined to give no answer. Paxos Made Simple §2.2, §2.5.
  */
 export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): PromiseReply | Nack | undefined {
-  const order = state.promised === null ? 1 : compareBallots(n, state.promised);
-  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };
-  // A second copy of the same prepare: its proposer has its answer, or begins anew.
-  if (order === 0) return undefined;
+  if (state.promised !== null) {
+    const order = compareBallots(n, state.promised);
+    // Keep the earlier promise. Otherwise a lower ballot could get a value chosen that the higher ballot's proposer
+    // never hears about (Paxos Made Simple §2.2).
+    if (order < 0) return { type: 'nack', n, promised: state.promised };
+    // A duplicate prepare needs no second reply. If the first reply was lost, the proposer retries with a new ballot.
+    if (order === 0) return undefined;
+  }
   state.promised = n;
+  // Persist before replying, or a crash could undo a promise that a proposer has counted (Paxos Made Simple §2.5).
   void ctx.persist();
+  // Report the last vote, because its value may already be chosen (Paxos Made Simple §2.2, phase 1 (b)).
   return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };
 }
 
@@ -81,11 +106,15 @@ export function onPromise(
 ): readonly Promised[] | undefined {
   const { ballot, promises } = state;
   const majority = Math.floor(ctx.peers.length / 2) + 1;
+  // A promise for an older ballot is stale: the acceptor may have voted since (Paxos Made Simple §2.2, phase 2 (a)).
   if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;
-  if (promises[from] || Object.keys(promises).length === majority) return undefined;
+  // Phase 2 has already started. Starting it again could send two values under one ballot (Paxos Made Simple §2.2).
+  if (Object.keys(promises).length === majority) return undefined;
+  // Count each acceptor only once.
+  if (promises[from]) return undefined;
   promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };
-  const all = Object.values(promises);
-  return all.length === majority ? all : undefined;
+  const collected = Object.values(promises);
+  return collected.length === majority ? collected : undefined;
 }
 
 /**
@@ -94,7 +123,10 @@ export function onPromise(
  * Paxos Made Simple §2.2 (end), §2.4.
  */
 export function onNack(state: ProposerState, { reply }: From<Prepare | Accept, Nack>, ctx: PaxosContext): void {
+  // A stale nack must not lower lastBallot, or this proposer could use a ballot twice (Paxos Made Simple §2.5).
   if (state.lastBallot !== null && compareBallots(reply.promised, state.lastBallot) <= 0) return;
+  // Leave `ballot` and `promises` unchanged: the other acceptors may still form a majority.
   state.lastBallot = reply.promised;
-  retryLater(ctx);
+  // Restarting the timer is optional. It gives the proposer with the higher ballot time to finish.
+  scheduleRetry(ctx);
 }

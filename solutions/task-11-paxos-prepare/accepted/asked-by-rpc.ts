@@ -1,3 +1,6 @@
+// The proposer requests promises with ctx.rpc, from all acceptors in parallel. `startPrepare` resolves to the promises
+// as soon as a majority has replied. A nack makes the proposer abandon its ballot.
+
 import type {
   Accept,
   AcceptorState,
@@ -11,15 +14,11 @@ import type {
   ProposerState,
 } from '#harness';
 
-interface Round {
+interface RoundBallot {
   readonly round: number;
   readonly id: string;
 }
 
-/**
- * Another correct design: promises are asked for by RPC, one branch an acceptor, and what `startPrepare`
- * returns is there as soon as a majority is.
- */
 export function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<readonly Promised[] | undefined> {
   const n = nextBallot(state.lastBallot, ctx.id);
   state.lastBallot = n;
@@ -29,30 +28,30 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<r
   ctx.setTimer('retry', 250 + Math.floor(ctx.random() * 250));
   const request: Prepare = { type: 'prepare', n };
   return new Promise((resolve) => {
-    const branches = ctx.peers.map(async (from) => {
+    const calls = ctx.peers.map(async (from) => {
       const reply = (await ctx.rpc(from, request, 200).catch(() => undefined)) as PromiseReply | Nack | undefined;
       if (reply?.type === 'nack') onNack(state, { from, request, reply }, ctx);
       if (reply?.type !== 'promise') return;
-      const promises = takePromise(state, { from, request, reply }, ctx);
+      const promises = recordPromise(state, { from, request, reply }, ctx);
       if (promises) resolve(promises);
     });
-    // Whoever never gets a majority has waited long enough when every branch has ended.
-    void Promise.all(branches).then(() => resolve(undefined));
+    // If all calls end without a majority, the attempt has failed.
+    void Promise.all(calls).then(() => resolve(undefined));
   });
 }
 
 export function onPromise(): undefined {
-  // Nobody calls it: each promise comes to the RPC that has asked for it.
+  // Never called: each promise arrives as the result of its RPC.
 }
 
-function takePromise(
+function recordPromise(
   state: ProposerState,
   { from, request, reply }: From<Prepare, PromiseReply>,
   ctx: PaxosContext,
 ): readonly Promised[] | undefined {
-  // After the wait: is this still the ballot that was asked about?
+  // The proposer may have abandoned this ballot during the RPC.
   if (state.ballot === null || compareBallots(state.ballot, request.n) !== 0) return undefined;
-  const others = Object.values(state.promises).filter((one) => one.from !== from);
+  const others = Object.values(state.promises).filter((promise) => promise.from !== from);
   if (2 * others.length > ctx.peers.length || others.length < Object.keys(state.promises).length) return undefined;
   state.promises = { ...state.promises, [from]: { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV } };
   return 2 * (others.length + 1) > ctx.peers.length ? Object.values(state.promises) : undefined;
@@ -81,11 +80,11 @@ export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContex
 }
 
 export function compareBallots(a: Ballot, b: Ballot): number {
-  const [one, other] = [a as Round, b as Round];
-  if (one.round === other.round) return one.id === other.id ? 0 : one.id > other.id ? 1 : -1;
-  return one.round > other.round ? 1 : -1;
+  const [left, right] = [a as RoundBallot, b as RoundBallot];
+  if (left.round === right.round) return left.id === right.id ? 0 : left.id > right.id ? 1 : -1;
+  return left.round > right.round ? 1 : -1;
 }
 
 export function nextBallot(highest: Ballot | null, id: string): Ballot {
-  return { id, round: 1 + ((highest as Round | null)?.round ?? 0) };
+  return { id, round: 1 + ((highest as RoundBallot | null)?.round ?? 0) };
 }

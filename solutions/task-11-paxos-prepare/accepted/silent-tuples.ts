@@ -1,3 +1,7 @@
+// Ballots are tuples, and names are compared by number, so C11 is above C2. A proposer stays in the highest known round
+// if its name is the higher one. Acceptors send no nacks, and repeat a promise for a duplicate prepare. Handlers await
+// their writes.
+
 import type {
   Accept,
   AcceptorState,
@@ -13,11 +17,6 @@ import type {
 
 type Tuple = readonly [round: number, id: string];
 
-/**
- * Another correct design: ballots are pairs; what an acceptor refuses it doesn't answer, and what it
- * has promised it promises again; handlers wait for their writes. C11 comes after C2, and a proposer
- * stays in the round that it knows of where its name is the higher one.
- */
 export function compareBallots(a: Ballot, b: Ballot): number {
   const [[roundA, idA], [roundB, idB]] = [a as Tuple, b as Tuple];
   return roundA - roundB || numberOf(idA) - numberOf(idB);
@@ -26,8 +25,8 @@ export function compareBallots(a: Ballot, b: Ballot): number {
 const numberOf = (id: string): number => Number(id.slice(1));
 
 export function nextBallot(highest: Ballot | null, id: string): Ballot {
-  const [round, last] = (highest ?? [1, '']) as Tuple;
-  return [numberOf(id) > numberOf(last) ? round : round + 1, id];
+  const [round, highestId] = (highest ?? [1, '']) as Tuple;
+  return [numberOf(id) > numberOf(highestId) ? round : round + 1, id];
 }
 
 export async function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<void> {
@@ -35,7 +34,7 @@ export async function startPrepare(state: ProposerState, ctx: PaxosContext): Pro
   Object.assign(state, { lastBallot: n, ballot: n, promises: {} });
   ctx.setTimer('retry', 80 + Math.floor(120 * ctx.random()));
   await ctx.persist();
-  // While it waited another attempt may have begun.
+  // Another attempt may have started during the write.
   if (state.ballot === null || compareBallots(state.ballot, n) !== 0) return;
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
 }
@@ -59,13 +58,13 @@ export function onPromise(
 ): readonly Promised[] | undefined {
   const isCurrent = state.ballot !== null && compareBallots(reply.n, state.ballot) === 0;
   if (!isCurrent || from in state.promises) return undefined;
-  const before = Object.keys(state.promises).length;
+  const previousCount = Object.keys(state.promises).length;
   state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };
-  const isEnough = (count: number): boolean => 2 * count > ctx.peers.length;
-  return isEnough(before + 1) && !isEnough(before) ? Object.values(state.promises) : undefined;
+  const isMajority = (count: number): boolean => 2 * count > ctx.peers.length;
+  return isMajority(previousCount + 1) && !isMajority(previousCount) ? Object.values(state.promises) : undefined;
 }
 
-/** Nobody sends a nack here but task 12's acceptors. The ballot goes on: a majority may accept it all the same. */
+/** Only task 12's code sends nacks. The proposer keeps its ballot, because a majority may still accept it. */
 export function onNack(state: ProposerState, { reply }: From<Prepare | Accept, Nack>, _ctx: PaxosContext): void {
   if (!isBelow(reply.promised, state.lastBallot)) state.lastBallot = reply.promised;
 }

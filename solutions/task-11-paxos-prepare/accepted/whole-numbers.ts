@@ -1,3 +1,6 @@
+// A ballot is an integer. Once a majority has promised, the proposer waits briefly for more promises, and passes them
+// all to phase 2. `startPrepare` stores the size of a majority in state.own.
+
 import type {
   Accept,
   AcceptorState,
@@ -11,22 +14,17 @@ import type {
   ProposerState,
 } from '#harness';
 
-/** Each proposer has one number of every hundred. */
-const STEP = 100;
+/** Each proposer owns one ballot in every round of this size. */
+const ROUND_SIZE = 100;
 
-/**
- * Another correct design: a ballot is one whole number. When a majority has promised, the proposer waits
- * a moment for those who haven't, and phase 2 gets all that are there by then. `startPrepare` notes in `own`
- * how many promises it takes.
- */
 export const compareBallots = (a: Ballot, b: Ballot): number => Number(a) - Number(b);
 
-/** The smallest number above `highest` that leaves the proposer's own when divided by a hundred. */
+/** Returns the smallest number above `highest` that equals the proposer's number modulo ROUND_SIZE. */
 export function nextBallot(highest: Ballot | null, id: string): Ballot {
   const own = Number(id.slice(1));
-  const known = highest === null ? 0 : Number(highest);
-  const inThisHundred = known - (known % STEP) + own;
-  return inThisHundred > known ? inThisHundred : inThisHundred + STEP;
+  const highestKnown = highest === null ? 0 : Number(highest);
+  const inSameRound = highestKnown - (highestKnown % ROUND_SIZE) + own;
+  return inSameRound > highestKnown ? inSameRound : inSameRound + ROUND_SIZE;
 }
 
 export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
