@@ -1,4 +1,4 @@
-/** Edits that introduce each common mistake into the reference. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'LS-LOCAL-CLOCK',
@@ -22,19 +22,14 @@ export const mutants = [
   },
   {
     mistake: 'LS-NOT-OWNER',
-    edits: [{ find: 'lease?.client !== command.client || lease.token !== command.token', replace: '!lease' }],
+    edits: [{ find: 'lease?.client === client && lease.token === token', replace: 'lease !== undefined' }],
   },
   {
     mistake: 'LS-NOT-OWNER',
     second: true,
-    edits: [
-      {
-        find: 'lease?.client !== command.client || lease.token !== command.token',
-        replace: 'lease?.client !== command.client',
-      },
-    ],
+    edits: [{ find: 'lease?.client === client && lease.token === token', replace: 'lease?.client === client' }],
   },
-  { mistake: 'LS-RETRY', edits: [{ find: 'if (last?.seq === command.seq) return last.result;', replace: '' }] },
+  { mistake: 'LS-RETRY', edits: [{ find: 'if (session?.seq === command.seq) return session.result;', replace: '' }] },
   {
     mistake: 'LS-RETRY',
     second: true,
@@ -103,13 +98,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  if (isOutdated(state, request)) return { ok: false, error: 'fenced' };\n  state.values",
+        find: "  if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };\n  state.values",
         replace: '  state.values',
       },
     ],
   },
   {
-    about: 'compares tokens as text',
+    about: 'compares tokens as strings',
     edits: [
       {
         find: 'return token < Number(state.fences[lock] ?? 0);',
@@ -144,10 +139,10 @@ export const mutants = [
       },
     ],
   },
-  { about: 'refuses the current token', edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
-  { about: 'never reports an expiry', edits: [{ find: 'known[key] ?? ', replace: '' }] },
+  { about: 'rejects the current token', edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
+  { about: 'never reports an expiry', edits: [{ find: 'previousDeadlines[key] ?? ', replace: '' }] },
   {
-    about: 'expires a lease at a quarter of its time',
+    about: 'expires a lease after a quarter of its ttlMs',
     edits: [{ find: 'ctx.now() + lease.ttlMs', replace: 'ctx.now() + lease.ttlMs / 4' }],
   },
   {

@@ -27,21 +27,21 @@ function deadlines(state: LockState): Record<string, number> {
   return (state.own['deadlines'] ??= {}) as Record<string, number>;
 }
 
-function serve(state: LockState, request: LockRequest, index: number, now: number): LockResult {
+function execute(state: LockState, request: LockRequest, index: number, now: number): LockResult {
   const locks = ((state.machine as Machine).locks ??= {});
   const lock = locks[request.lock] ?? { token: 0, lease: null };
-  const begin = (token: number, ttlMs: number): void => {
+  const startLease = (token: number, ttlMs: number): void => {
     locks[request.lock] = { token, lease: { holder: request.client, since: index, ttlMs } };
     deadlines(state)[request.lock] = now + ttlMs;
   };
   if (request.op === 'acquire') {
     if (lock.lease) return { ok: false, error: 'held' };
     const token = lock.token + 1;
-    begin(token, request.ttlMs);
+    startLease(token, request.ttlMs);
     return { ok: true, token };
   }
   if (lock.lease?.holder !== request.client || lock.token !== request.token) return { ok: false, error: 'not-holder' };
-  if (request.op === 'renew') begin(lock.token, request.ttlMs);
+  if (request.op === 'renew') startLease(lock.token, request.ttlMs);
   else lock.lease = null;
   return { ok: true };
 }
@@ -55,12 +55,12 @@ export function applyEntry(state: LockState, { index, command }: LockEntry, ctx:
     return { ok: true };
   }
   const latest = (machine.latest ??= {});
-  let last = latest[command.client];
-  if (!last || command.seq > last.seq) {
-    last = { seq: command.seq, result: serve(state, command, index, ctx.now()) };
-    latest[command.client] = last;
+  let session = latest[command.client];
+  if (!session || command.seq > session.seq) {
+    session = { seq: command.seq, result: execute(state, command, index, ctx.now()) };
+    latest[command.client] = session;
   }
-  return command.seq === last.seq ? { ...last.result } : { ok: false, error: 'stale' };
+  return command.seq === session.seq ? { ...session.result } : { ok: false, error: 'stale' };
 }
 
 export function findExpired(state: LockState, ctx: Context): readonly Expire[] {

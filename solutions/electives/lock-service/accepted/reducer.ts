@@ -49,18 +49,19 @@ function step(service: Service, { index, command }: LockEntry): Step {
   }
 }
 
-function stepOnce(service: Service, entry: LockEntry): Step {
+function stepUnlessDuplicate(service: Service, entry: LockEntry): Step {
   if (entry.command.op === 'expire') return step(service, entry);
   const { client, seq } = entry.command;
-  const last = service.sessions.find((session) => session.client === client);
-  if (last && seq <= last.seq) return [service, seq === last.seq ? last.result : { ok: false, error: 'stale' }];
+  const previous = service.sessions.find((session) => session.client === client);
+  if (previous && seq <= previous.seq)
+    return [service, seq === previous.seq ? previous.result : { ok: false, error: 'stale' }];
   const [next, result] = step(service, entry);
-  const others = service.sessions.filter((session) => session !== last);
+  const others = service.sessions.filter((session) => session !== previous);
   return [{ ...next, sessions: [...others, { client, seq, result }] }, result];
 }
 
 export function applyEntry(state: LockState, entry: LockEntry): LockResult {
-  const [service, result] = stepOnce(serviceOf(state), entry);
+  const [service, result] = stepUnlessDuplicate(serviceOf(state), entry);
   state.machine = { service };
   return result;
 }
@@ -78,7 +79,7 @@ export function findExpired(state: LockState, ctx: Context): readonly Expire[] {
   return expired;
 }
 
-function guarded(
+function withFence(
   state: StorageState,
   { lock, token }: StorageRead | StorageWrite,
   ctx: Context,
@@ -93,11 +94,11 @@ function guarded(
 }
 
 export function onRead(state: StorageState, request: StorageRead, ctx: Context): StorageReply {
-  return guarded(state, request, ctx, (): StorageReply => ({ ok: true, value: state.values[request.lock] ?? null }));
+  return withFence(state, request, ctx, (): StorageReply => ({ ok: true, value: state.values[request.lock] ?? null }));
 }
 
 export function onWrite(state: StorageState, request: StorageWrite, ctx: Context): StorageReply {
-  return guarded(state, request, ctx, (): StorageReply => {
+  return withFence(state, request, ctx, (): StorageReply => {
     state.values = { ...state.values, [request.lock]: request.value };
     return { ok: true };
   });
