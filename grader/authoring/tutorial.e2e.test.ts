@@ -18,9 +18,10 @@ const tutorial = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf
 const [, extending = '', ...creating] = tutorial.split(/^## /m);
 
 function stepsOf(section: string): readonly TutorialStep[] {
-  return [...section.matchAll(STEP)].map(({ groups: { path, text = '', command = '', failure } = {} }) =>
-    path === undefined ? { args: command.trim().split(' '), failure } : { path, text },
-  );
+  return [...section.matchAll(STEP)].map(({ groups = {} }) => {
+    const { path, text = '', command = '', failure } = groups;
+    return path === undefined ? { args: command.trim().split(' '), failure } : { path, text };
+  });
 }
 
 test('every command and code block of the tutorial is a step that these tests run', () => {
