@@ -67,7 +67,7 @@ export function recordCommits(history: CommittedHistory, step: StepEvent<ApplyTy
   return next;
 }
 
-function isRaftStep(step: StepEvent<ApplyTypes>): step is StepEvent<RaftTypes> {
+export function isRaftStep(step: StepEvent | StepEvent<ApplyTypes>): step is StepEvent<RaftTypes> {
   return !('accepted' in step.after);
 }
 

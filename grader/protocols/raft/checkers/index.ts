@@ -2,6 +2,7 @@ import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { clientReplyChecker } from './answer.ts';
 import { applyOrder } from './apply-order.ts';
 import { commitMonotonic } from './commit-monotonic.ts';
+import { isRaftStep } from './committed-history.ts';
 import { compactionMonotonic } from './compaction-monotonic.ts';
 import { definiteErrors } from './definite-errors.ts';
 import { durability } from './durability.ts';
@@ -35,26 +36,26 @@ import type { BeginEvent } from '../../../harness/trace/typed-events.ts';
  * causes come before their consequences.
  */
 const invariants = {
-  ROLES: roles,
+  ROLES: raftStepsOnly(roles),
   'MATCH-SOUND': matchSoundness,
-  'MATCH-MONO': matchMonotonic,
-  PROGRESS: replicationProgress,
+  'MATCH-MONO': raftStepsOnly(matchMonotonic),
+  PROGRESS: raftStepsOnly(replicationProgress),
   DUR: durability,
   'TERM-DUR': termDurability,
   'RANDOM-TIMEOUT': randomTimeouts,
-  'COMMIT-MONO': commitMonotonic,
+  'COMMIT-MONO': raftStepsOnly(commitMonotonic),
   SNAPSHOT: snapshotCoverage,
-  'CUT-MONO': compactionMonotonic,
-  'NO-OP': leaderNoOp,
-  LAO: leaderAppendOnly,
-  LM: logMatching,
-  MAJORITY: commitMajority,
-  'ONE-VOTE': oneVote,
-  ES: electionSafety,
-  LC: leaderCompleteness,
-  SMS: stateMachineSafety,
+  'CUT-MONO': raftStepsOnly(compactionMonotonic),
+  'NO-OP': raftStepsOnly(leaderNoOp),
+  LAO: raftStepsOnly(leaderAppendOnly),
+  LM: raftStepsOnly(logMatching),
+  MAJORITY: raftStepsOnly(commitMajority),
+  'ONE-VOTE': raftStepsOnly(oneVote),
+  ES: raftStepsOnly(electionSafety),
+  LC: raftStepsOnly(leaderCompleteness),
+  SMS: raftStepsOnly(stateMachineSafety),
   'APPLY-ORDER': applyOrder,
-  'READ-INDEX': readIndex,
+  'READ-INDEX': raftStepsOnly(readIndex),
   RESULT: applyResultChecker,
   REPLICAS: replicaConsistency,
   ANSWER: clientReplyChecker,
@@ -73,6 +74,14 @@ export const raftCheckers: Readonly<Record<keyof typeof invariants | keyof typeo
   >),
   ...clientCheckers,
 };
+
+/** A Multi-Paxos suite may name these checkers, but its states have no terms or log. */
+function raftStepsOnly(checker: Checker): Checker {
+  return {
+    ...checker,
+    step: (memory, event) => (event.kind === 'step' && !isRaftStep(event) ? memory : checker.step(memory, event)),
+  };
+}
 
 function ignoreClients(checker: Checker): Checker {
   return {
