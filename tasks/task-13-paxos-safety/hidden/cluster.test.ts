@@ -27,9 +27,9 @@ const randomFaults = (servers: number): Scenario => ({
 });
 
 const recordHistories = async (): Promise<readonly PaxosTrace[]> => {
-  const three = await traces({ scenario: randomFaults(3), checkers, seeds: 5 });
-  const five = await traces({ scenario: randomFaults(5), checkers, seeds: 3 });
-  return [...three, ...five].map(paxosHistory);
+  const threeAcceptors = await traces({ scenario: randomFaults(3), checkers, seeds: 5 });
+  const fiveAcceptors = await traces({ scenario: randomFaults(5), checkers, seeds: 3 });
+  return [...threeAcceptors, ...fiveAcceptors].map(paxosHistory);
 };
 
 test('accepts histories recorded from a correct cluster', async () => {
@@ -44,43 +44,43 @@ test('accepts histories recorded from a correct cluster', async () => {
   await table({ rule: paxosRules.proof, rows });
 });
 
-// The same histories, mutated to violate a rule.
+// The recorded histories, mutated so that they violate a rule.
 
 interface HistoryMutation {
   readonly name: string;
   /** Returns the mutated history, or the same events if the mutation does not apply. */
-  readonly of: (events: readonly PaxosEvent[]) => readonly PaxosEvent[];
+  readonly mutate: (events: readonly PaxosEvent[]) => readonly PaxosEvent[];
   readonly because: string;
 }
 
-const lastBallot = (events: readonly PaxosEvent[]): number =>
+const lastProposedBallot = (events: readonly PaxosEvent[]): number =>
   Math.max(0, ...events.filter(({ type }) => type === 'accept').map(({ n }) => n));
 const otherValue: Value = 'another value';
 
 const mutations: readonly HistoryMutation[] = [
   {
     name: 'the last ballot’s value is replaced',
-    of: (events) =>
+    mutate: (events) =>
       events.map((event) =>
-        event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: otherValue } : event,
+        event.type !== 'promise' && event.n === lastProposedBallot(events) ? { ...event, v: otherValue } : event,
       ),
     because: 'The test changed the last ballot’s value. The promises for that ballot do not allow the new value.',
   },
   {
     name: 'the last ballot keeps the promises of only one acceptor',
-    of: (events) => {
+    mutate: (events) => {
       const [first] = events.filter(
-        (event): event is PromiseGiven => event.type === 'promise' && event.n === lastBallot(events),
+        (event): event is PromiseGiven => event.type === 'promise' && event.n === lastProposedBallot(events),
       );
       return events.filter(
-        (event) => event.type !== 'promise' || event.n !== lastBallot(events) || event.from === first?.from,
+        (event) => event.type !== 'promise' || event.n !== lastProposedBallot(events) || event.from === first?.from,
       );
     },
     because: 'One acceptor is not a majority.',
   },
   {
     name: 'the last acceptor to promise then votes for a lower ballot',
-    of: (events) => {
+    mutate: (events) => {
       const last = events.findLast((event): event is PromiseGiven => event.type === 'promise');
       const lower = events.find((event) => event.type === 'accept' && event.n < (last?.n ?? 0));
       return last && lower?.type === 'accept'
@@ -91,7 +91,7 @@ const mutations: readonly HistoryMutation[] = [
   },
   {
     name: 'an extra ballot chooses a different value, because its promises omit all earlier votes',
-    of: (events) => {
+    mutate: (events) => {
       const n = Math.max(...events.map((event) => event.n)) + 1;
       const promisers = [...new Set(events.flatMap((event) => (event.type === 'promise' ? [event.from] : [])))];
       const promises = promisers.map((from): PromiseGiven => ({
@@ -114,8 +114,8 @@ const mutations: readonly HistoryMutation[] = [
 
 test('rejects recorded histories that were edited to break a rule', async () => {
   const rows = (await recordHistories()).flatMap(({ acceptors, events }, i): Row[] =>
-    mutations.flatMap(({ name, of, because }): Row[] => {
-      const trace = { acceptors, events: of(events) };
+    mutations.flatMap(({ name, mutate, because }): Row[] => {
+      const trace = { acceptors, events: mutate(events) };
       const breaks = plainlyBroken(trace);
       return breaks !== null
         ? [verdictRow({ name: `recorded history ${i + 1}, edited so that ${name}`, trace, breaks, because })]

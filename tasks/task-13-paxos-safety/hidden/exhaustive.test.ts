@@ -21,7 +21,7 @@ import type {
   SearchResult,
   VoteCast,
 } from '#tasks/task-13-paxos-safety';
-import { searches } from './fuzz.ts';
+import { exploreTarget } from './fuzz.ts';
 import { flaws } from './histories.ts';
 
 type ProtocolOptions = Parameters<typeof drawnProtocol>[0];
@@ -47,18 +47,19 @@ const alternatingQuorums: ProtocolOptions['asks'] = [
   [2, 3],
 ];
 
-const row = (
+/** Builds a row that calls `explore` on a generated Paxos variant, and expects the verdict `truth`. */
+const protocolRow = (
   truth: Searched['truth'],
   scope: Scope,
   { name, title = name, tags = [], because, ...options }: Example,
 ): Row =>
   tagged(tags, searchRow({ name: title, because, truth, scope, protocol: drawnProtocol(options, firstSeed, name) }));
-const search = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows });
+const runSearchRows = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows });
 /** Runs each row only once, because searching three ballots is slow. */
-const searchOnce = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows, once: true });
+const runSearchRowsOnce = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows, once: true });
 
 test('finds protocol bugs that need at most two ballots', () =>
-  search([
+  runSearchRows([
     ...(
       [
         {
@@ -142,10 +143,12 @@ test('finds protocol bugs that need at most two ballots', () =>
           because: 'Two majorities may overlap in only the faulty acceptor.',
         },
       ] satisfies readonly Example[]
-    ).map((example) => row('broken', example.acceptors === undefined ? twoBallots : twoBallotsManyAcceptors, example)),
-    // Limited to one ballot: a search may continue after its first counterexample, which would take 63,000 steps with
-    // two.
-    row(
+    ).map((example) =>
+      protocolRow('broken', example.acceptors === undefined ? twoBallots : twoBallotsManyAcceptors, example),
+    ),
+    // Limited to one ballot, because a search may continue after its first counterexample. With two ballots, such a
+    // search would take 63,000 steps.
+    protocolRow(
       'broken',
       { ...twoBallots, ballots: 1 },
       {
@@ -158,7 +161,7 @@ test('finds protocol bugs that need at most two ballots', () =>
     singleRunRow({
       name: 'a protocol with one possible run: S2 votes below its promise in the last of ten events',
       events: [
-        ...ballot1,
+        ...ballot1Proposal,
         promise('S3', 1),
         vote('S1', 1),
         promise('S1', 2, 'a'),
@@ -172,7 +175,7 @@ test('finds protocol bugs that need at most two ballots', () =>
     }),
     singleRunRow({
       name: 'a protocol with one possible run: three acceptors vote in one step, and S2’s vote breaks its promise',
-      events: [...ballot1, promise('S2', 2), [vote('S1', 1), vote('S2', 1), vote('S3', 1)]],
+      events: [...ballot1Proposal, promise('S2', 2), [vote('S1', 1), vote('S2', 1), vote('S3', 1)]],
       breaks: 'PROMISE-MONO',
       because: 'One step may add several events to the history, and any of them may break a rule.',
     }),
@@ -182,7 +185,7 @@ test('finds protocol bugs that need at most two ballots', () =>
         kind: 'listed',
         acceptors: ['S1', 'S2', 'S3'],
         steps: [
-          { from: 'start', happened: [...ballot1, promise('S1', 2)], to: 'end' },
+          { from: 'start', happened: [...ballot1Proposal, promise('S1', 2)], to: 'end' },
           { from: 'end', happened: [vote('S1', 1)], to: 'end' },
         ],
       },
@@ -195,7 +198,7 @@ test('finds protocol bugs that need at most two ballots', () =>
   ]));
 
 test('finds protocol bugs that need three ballots', async () => {
-  await searchOnce(
+  await runSearchRowsOnce(
     (
       [
         {
@@ -226,13 +229,13 @@ test('finds protocol bugs that need three ballots', async () => {
             'An acceptor accepts ballot 2 without promising it, and then accepts ballot 1. Its promise for ballot 3 then reports the wrong value.',
         },
       ] satisfies readonly Example[]
-    ).map((example) => row('broken', threeBallots, example)),
+    ).map((example) => protocolRow('broken', threeBallots, example)),
   );
-  await sample(searches(...flaws), 16);
+  await sample(exploreTarget(...flaws), 16);
 });
 
-// Models with a single possible run. Their violations and their number of states with a chosen value do not depend on
-// how the search deduplicates states.
+// Models with a single possible run. The expected result is the same however the search deduplicates states: both the
+// violation and the number of states with a chosen value are fixed.
 
 interface SingleRun {
   readonly name: string;
@@ -241,13 +244,13 @@ interface SingleRun {
   /** The event or events of each step. */
   readonly events: readonly (PaxosEvent | readonly PaxosEvent[])[];
   /** The expected number of states with a chosen value, if no rule is broken. */
-  readonly withChoice?: number;
+  readonly expectedChoiceStates?: number;
   /** The rule that the last event breaks. */
   readonly breaks?: PaxosRule;
   readonly because: string;
 }
 
-function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because }: SingleRun): Row {
+function singleRunRow({ name, acceptors = 3, events, expectedChoiceStates, breaks, because }: SingleRun): Row {
   const steps = events.map((step) => [step].flat());
   // The state is the step index in a one-element array, which `lookup` coerces to that number.
   const model = {
@@ -277,15 +280,15 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
           kind: 'accuses-correct-protocol',
           message: `explore reported a violation of ${counterexample.violated} in a correct protocol`,
         };
-      if (statesWithChoice === withChoice && states < steps.length)
+      if (statesWithChoice === expectedChoiceStates && states < steps.length)
         return `explore counted ${states} states; this run has at least ${steps.length}`;
-      return statesWithChoice === withChoice
+      return statesWithChoice === expectedChoiceStates
         ? undefined
         : {
             kind: 'choice-count',
             message:
               `explore counted ${canonicalText(statesWithChoice)} states with a chosen value; expected ` +
-              `${withChoice}`,
+              `${expectedChoiceStates}`,
             details: { actual: statesWithChoice },
           };
     },
@@ -305,7 +308,7 @@ const promise = (from: NodeId, n: number, reported: 'a' | null = null): PromiseG
   acceptedV: reported,
 });
 const vote = (from: NodeId, n: number): VoteCast => ({ type: 'accepted', from, n, v: 'a' });
-const ballot1: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
+const ballot1Proposal: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
 
 // Models with two paths to the same state, only one of which leads to a violation.
 
@@ -321,7 +324,7 @@ interface Fork {
 const forks: readonly Fork[] = [
   {
     name: 'S1 votes for "a" on only one path; then S2 votes for "a", and "b" is chosen',
-    before: ballot1,
+    before: ballot1Proposal,
     harmless: [],
     harmful: [vote('S1', 1)],
     after: [
@@ -335,9 +338,9 @@ const forks: readonly Fork[] = [
   },
   {
     name: '"a" is proposed under ballot 1 on only one path; then "b" is proposed under ballot 1',
-    before: ballot1.slice(0, 2),
+    before: ballot1Proposal.slice(0, 2),
     harmless: [],
-    harmful: ballot1.slice(2),
+    harmful: ballot1Proposal.slice(2),
     after: [{ type: 'accept', n: 1, v: 'b' }],
     because: 'States that differ in a proposal are different states, even if no acceptor has accepted it.',
   },
@@ -381,13 +384,13 @@ function forkRows({ name, before, harmless, harmful, after, because }: Fork): re
 }
 
 test('reports no counterexample for a correct protocol', async () => {
-  await search([
+  await runSearchRows([
     tagged(
       'vote-overwritten',
       singleRunRow({
         name: 'a protocol with one possible run: S1 and S2 choose "a", and then S2 also votes under ballot 2',
         events: [
-          ...ballot1,
+          ...ballot1Proposal,
           vote('S1', 1),
           vote('S2', 1),
           promise('S2', 2, 'a'),
@@ -395,7 +398,7 @@ test('reports no counterexample for a correct protocol', async () => {
           { type: 'accept', n: 2, v: 'a' },
           vote('S2', 2),
         ],
-        withChoice: 5,
+        expectedChoiceStates: 5,
         because:
           'After the fifth event, "a" is chosen. The value stays chosen in all later states, even when S2 votes again.',
       }),
@@ -404,21 +407,21 @@ test('reports no counterexample for a correct protocol', async () => {
       'repeated-vote-in-search',
       singleRunRow({
         name: 'a protocol with one possible run: S1 votes twice, and then S2 votes',
-        events: [...ballot1, vote('S1', 1), vote('S1', 1), vote('S2', 1)],
-        withChoice: 1,
+        events: [...ballot1Proposal, vote('S1', 1), vote('S1', 1), vote('S2', 1)],
+        expectedChoiceStates: 1,
         because: 'Repeated votes from S1 count once, so "a" is chosen only when S2 votes.',
       }),
     ),
     singleRunRow({
       name: 'a protocol with one possible run: S2 votes and promises ballot 2 in one step',
-      events: [...ballot1, vote('S1', 1), [vote('S2', 1), promise('S2', 2, 'a')]],
-      withChoice: 1,
+      events: [...ballot1Proposal, vote('S1', 1), [vote('S2', 1), promise('S2', 2, 'a')]],
+      expectedChoiceStates: 1,
       because: 'One step may add several events to the history, and a value may be chosen at any of these events.',
     }),
     singleRunRow({
       name: 'a protocol with one possible run: S1 and S2 choose "a", and then ballot 10 starts',
-      events: [...ballot1, vote('S1', 1), vote('S2', 1), promise('S2', 10, 'a')],
-      withChoice: 1,
+      events: [...ballot1Proposal, vote('S1', 1), vote('S2', 1), promise('S2', 10, 'a')],
+      expectedChoiceStates: 1,
       because: 'scope.ballots is 2, so the search must skip ballot 10.',
     }),
     ...[4, 5, 11].map((acceptors) => {
@@ -431,13 +434,13 @@ test('reports no counterexample for a correct protocol', async () => {
           { type: 'accept', n: 1, v: 'a' },
           ...majority.map((from) => vote(from, 1)),
         ],
-        withChoice: 1,
+        expectedChoiceStates: 1,
         because:
           `${majority.length - 1} out of ${acceptors} is not a majority, so "a" is chosen only when ` +
           `${majority.at(-1) ?? ''} votes.`,
       });
     }),
-    row('safe', twoBallots, {
+    protocolRow('safe', twoBallots, {
       name: 'Paxos, two ballots that ask the same acceptors',
       title: 'Paxos, two ballots that use the same acceptors',
       asks: [[1, 2]],
@@ -445,7 +448,7 @@ test('reports no counterexample for a correct protocol', async () => {
     }),
     tagged(
       'one-ballot',
-      row(
+      protocolRow(
         'safe',
         { ...twoBallots, ballots: 1 },
         {
@@ -455,7 +458,7 @@ test('reports no counterexample for a correct protocol', async () => {
         },
       ),
     ),
-    row('safe', twoBallotsManyAcceptors, {
+    protocolRow('safe', twoBallotsManyAcceptors, {
       name: 'Paxos with four acceptors, two ballots',
       acceptors: 4,
       asks: [
@@ -464,7 +467,7 @@ test('reports no counterexample for a correct protocol', async () => {
       ],
       because: 'This protocol is safe: two out of four is not a majority.',
     }),
-    row('safe', twoBallots, {
+    protocolRow('safe', twoBallots, {
       name: 'one acceptor answers a prepare that it has promised already, once more',
       title: 'one acceptor repeats its promise for a duplicate prepare',
       habits: ['promises-again'],
@@ -472,7 +475,7 @@ test('reports no counterexample for a correct protocol', async () => {
       asks: alternatingQuorums,
       because: 'This protocol is safe: no acceptor breaks a promise.',
     }),
-    row('safe', twoBallots, {
+    protocolRow('safe', twoBallots, {
       name: 'one acceptor answers lower prepares too, and takes nothing back',
       title: 'one acceptor also replies to lower prepares, but keeps its higher promise',
       habits: ['promises-below'],
@@ -480,7 +483,7 @@ test('reports no counterexample for a correct protocol', async () => {
       asks: alternatingQuorums,
       because: 'This protocol is safe: an acceptor never accepts a ballot below its promise.',
     }),
-    row('safe', twoBallots, {
+    protocolRow('safe', twoBallots, {
       name: 'one acceptor may crash, and comes back with what it has written',
       title: 'one acceptor may crash, and restarts with its persisted state',
       habits: ['crashes'],
@@ -488,7 +491,7 @@ test('reports no counterexample for a correct protocol', async () => {
       asks: alternatingQuorums,
       because: 'This protocol is safe: no acceptor loses its state.',
     }),
-    row('safe', twoBallots, {
+    protocolRow('safe', twoBallots, {
       name: 'what one acceptor accepts it doesn’t count as promised; two ballots',
       title: 'two ballots; one acceptor does not raise its promise when it accepts a ballot',
       habits: ['no-raise'],
@@ -496,7 +499,7 @@ test('reports no counterexample for a correct protocol', async () => {
       asks: [[1, 2]],
       because: 'The acceptor can accept only after it has promised both ballots, so no run breaks a rule.',
     }),
-    row('idle', twoBallots, {
+    protocolRow('idle', twoBallots, {
       name: 'acceptors accept only what is above their promise',
       title: 'acceptors accept only ballots strictly above their promise',
       habits: ['accepts-above'],
@@ -505,8 +508,8 @@ test('reports no counterexample for a correct protocol', async () => {
         'In this protocol, acceptors never accept the ballot that they have promised, so no ballot gets a majority.',
     }),
   ]);
-  await searchOnce([
-    row('safe', threeBallots, {
+  await runSearchRowsOnce([
+    protocolRow('safe', threeBallots, {
       name: 'Paxos, three ballots',
       asks: alternatingQuorums,
       because: 'This protocol is safe, and can choose values.',
@@ -515,7 +518,7 @@ test('reports no counterexample for a correct protocol', async () => {
 });
 
 test('reports the Paxos nodes of tasks 11 and 12 as safe', () =>
-  search([
+  runSearchRows([
     searchRow({
       name: 'C1 has links to S1 and S2, C2 to S2 and S3',
       protocol: {

@@ -22,7 +22,7 @@ import type {
   PromiseGiven,
 } from '#tasks/task-13-paxos-safety';
 import { drawHistory, flaws, highestReports, unambiguousPrefix, type Flaw } from './histories.ts';
-import { accept, explainRow, promise, type Forced } from './rows.ts';
+import { accept, explainRow, promise, type ExpectedExplanation } from './rows.ts';
 
 const reasons: Readonly<Record<PaxosRule, string>> = {
   'PROMISE-MONO': 'An acceptor must not accept a ballot below any that it has promised.',
@@ -33,18 +33,18 @@ const reasons: Readonly<Record<PaxosRule, string>> = {
   AGREE: 'A value stays chosen once a majority has accepted it under one ballot. Values are compared with ===.',
 };
 
-/** `checkTrace` judges a history with one of these flaws; undefined stands for none. */
-export const verdicts = (...allowed: readonly (Flaw | undefined)[]): FuzzTarget =>
+/** Tests `checkTrace` on random histories. Each is generated with one of the given flaws; undefined means no flaw. */
+export const checkTraceTarget = (...allowedFlaws: readonly (Flaw | undefined)[]): FuzzTarget =>
   property({
     rule: paxosRules.proof,
     row: (random) => {
-      const { trace, breaks } = unambiguousPrefix(drawHistory(random, random.pick(allowed)));
-      // A later promise neither breaks a rule nor excuses an earlier event.
-      const later =
+      const { trace, breaks } = unambiguousPrefix(drawHistory(random, random.pick(allowedFlaws)));
+      // Sometimes adds promises after the violation. They break no rule, and must not change the verdict.
+      const laterPromises =
         random.chance(0.3) && breaks ? trace.acceptors.map((from) => promise(from, lastBallot(trace) + 1)) : [];
       return verdictRow({
         name: 'a generated history',
-        trace: { ...trace, events: [...trace.events, ...later] },
+        trace: { ...trace, events: [...trace.events, ...laterPromises] },
         breaks,
         because: breaks ? reasons[breaks] : 'This history breaks none of the four rules. Don’t check any other rule.',
       });
@@ -53,19 +53,20 @@ export const verdicts = (...allowed: readonly (Flaw | undefined)[]): FuzzTarget 
 
 const lastBallot = ({ events }: PaxosTrace): BallotNumber => Math.max(1, ...events.map(({ n }) => n));
 
-export const explanations: FuzzTarget = property({
+/** Tests `explain` on random histories that follow the protocol. */
+export const explainTarget: FuzzTarget = property({
   rule: paxosRules.overlap,
   weight: 4,
   row: (random) => {
-    const { acceptors, events: all } = drawHistory(random);
+    const { acceptors, events: allEvents } = drawHistory(random);
     const events: PaxosEvent[] = [];
-    const expected: Forced[] = [];
-    for (const event of all) {
+    const expected: ExpectedExplanation[] = [];
+    for (const event of allEvents) {
       if (event.type === 'accept' && !expected.some(({ n }) => n === event.n)) {
         const reports = highestReports(
-          events.filter((one): one is PromiseGiven => one.type === 'promise' && one.n === event.n),
+          events.filter((other): other is PromiseGiven => other.type === 'promise' && other.n === event.n),
         );
-        // If the proposer's majority left out the highest report, it is debatable who forced the value.
+        // Stop if the proposer's majority omitted the highest report, because `forcedBy` is then ambiguous.
         if (reports.some(({ acceptedV }) => acceptedV !== event.v)) break;
         expected.push({ n: event.n, by: reports.map(({ from }) => from) });
       }
@@ -92,14 +93,20 @@ function drawSteps(random: Random, events: readonly PaxosEvent[]): readonly Step
   return steps;
 }
 
-/** Judges all runs that take or skip each optional step. Returns undefined if correct solutions may disagree. */
-function truthOf(
+/**
+ * Returns the verdict for a model in which each optional step may be taken or skipped. Returns undefined if correct
+ * solutions may disagree.
+ */
+function expectedVerdict(
   acceptors: readonly NodeId[],
   steps: readonly Step[],
   optional: readonly Step[],
 ): Searched['truth'] | undefined {
   const runs = optional
-    .reduce((found, skipped) => [...found, ...found.map((run) => run.filter((step) => step !== skipped))], [steps])
+    .reduce(
+      (runsSoFar, skipped) => [...runsSoFar, ...runsSoFar.map((run) => run.filter((step) => step !== skipped))],
+      [steps],
+    )
     .map((run) => ({ acceptors, events: run.flat() }));
   const violations = runs.flatMap(findHistoryViolations);
   if (violations.length > 0) return violations.some(({ isDefinite }) => isDefinite) ? 'broken' : undefined;
@@ -108,35 +115,35 @@ function truthOf(
 
 /** Draws transitions that don't change a search's verdict: a dead end, a loop, a cycle, or a violation out of scope. */
 function drawDetour(random: Random, from: string, ballots: number): readonly Transition[] {
-  const away = { from, happened: [], to: `${from}'` };
+  const branch = { from, happened: [], to: `${from}'` };
   return random.pick([
-    [away],
-    [{ ...away, to: from }],
-    [away, { from: away.to, happened: [], to: from }],
-    [{ ...away, happened: [accept(ballots + 1, 'a'), accept(ballots + 1, 'b')] }],
+    [branch],
+    [{ ...branch, to: from }],
+    [branch, { from: branch.to, happened: [], to: from }],
+    [{ ...branch, happened: [accept(ballots + 1, 'a'), accept(ballots + 1, 'b')] }],
   ]);
 }
 
-/** `explore` searches a model made of one history, with optional steps and detours. */
-export const searches = (...allowed: readonly (Flaw | undefined)[]): FuzzTarget =>
+/** Tests `explore` on a model that is built from one random history, with optional steps and detours. */
+export const exploreTarget = (...allowedFlaws: readonly (Flaw | undefined)[]): FuzzTarget =>
   property({
     rule: paxosRules.search,
     weight: 3,
     row: (random) => {
-      const flaw = random.pick(allowed);
+      const flaw = random.pick(allowedFlaws);
       const { acceptors, events } = drawHistory(random, flaw);
       // A search may treat a history as a set, so no event occurs twice.
       const distinct = [...new Map(events.map((event) => [canonicalText(event), event])).values()];
       const { trace } = unambiguousPrefix({ acceptors, events: distinct.slice(0, 60) });
       const steps = [[], ...drawSteps(random, trace.events)];
       const skippable = steps.filter((step) => step.every(({ type }) => type !== 'accept'));
-      const candidates = drawList(random, flaw ? 2 : 0, () => random.pick(skippable));
-      const branched = truthOf(acceptors, steps, candidates);
-      const truth = branched ?? truthOf(acceptors, steps, []) ?? 'idle';
+      const optionalSteps = drawList(random, flaw ? 2 : 0, () => random.pick(skippable));
+      const verdictWithSkips = expectedVerdict(acceptors, steps, optionalSteps);
+      const truth = verdictWithSkips ?? expectedVerdict(acceptors, steps, []) ?? 'idle';
       const ballots = lastBallot(trace);
       const transitions = steps.flatMap((happened, i) => {
         const main = { from: `${i}`, happened, to: `${i + 1}` };
-        const skips = branched && candidates.includes(happened) ? [{ ...main, happened: [] }] : [];
+        const skips = verdictWithSkips && optionalSteps.includes(happened) ? [{ ...main, happened: [] }] : [];
         const detour = i > 0 && random.chance(0.1) ? drawDetour(random, main.from, ballots) : [];
         return shuffled([main, ...skips, ...detour], random);
       });
@@ -161,7 +168,7 @@ export const searches = (...allowed: readonly (Flaw | undefined)[]): FuzzTarget 
   });
 
 export const targets: readonly FuzzTarget[] = [
-  verdicts(undefined, ...flaws),
-  explanations,
-  searches(undefined, ...flaws),
+  checkTraceTarget(undefined, ...flaws),
+  explainTarget,
+  exploreTarget(undefined, ...flaws),
 ];

@@ -20,7 +20,7 @@ import type {
 } from '#tasks/task-13-paxos-safety';
 import { accept, promise, vote } from './rows.ts';
 
-/** Groups of values that careless code confuses. */
+/** Groups of values that code may confuse if it coerces them, joins them into strings or uses them as object keys. */
 const valueGroups: readonly (readonly Value[])[] = [
   ['a', 'b', 'c'],
   [1, '1'],
@@ -31,7 +31,7 @@ const valueGroups: readonly (readonly Value[])[] = [
   ['constructor', 'toString', '__proto__'],
 ];
 
-/** The ways in which a generated run may depart from Paxos. */
+/** The protocol bugs that the generator can inject into a history. */
 export const flaws = ['broken promise', 'second value', 'own value', 'too few promises', 'unreported vote'] as const;
 export type Flaw = (typeof flaws)[number];
 
@@ -41,7 +41,7 @@ class HistoryGenerator {
   readonly #random: Random;
   readonly #acceptors: readonly NodeId[];
   readonly #flaw: Flaw | undefined;
-  /** The number of events before the flaw can show. */
+  /** The flaw is injected only after this many events. */
   readonly #flawlessLength: number;
   readonly #values: readonly Value[];
 
@@ -56,9 +56,9 @@ class HistoryGenerator {
   /** Delivers some of the messages of ballot `n`, which may have begun earlier. */
   advance(n: BallotNumber): void {
     const random = this.#random;
-    const promisers = drawPromisers(random, this.#acceptors).slice(Number(this.#commits('too few promises')));
-    const others = random.chance(0.3) ? drawSubset(random, this.#acceptors) : [];
-    for (const from of shuffled([...promisers, ...others], random)) this.#promise(from, n);
+    const promisers = drawPromisers(random, this.#acceptors).slice(Number(this.#shouldInject('too few promises')));
+    const extraPromisers = random.chance(0.3) ? drawSubset(random, this.#acceptors) : [];
+    for (const from of shuffled([...promisers, ...extraPromisers], random)) this.#promise(from, n);
     if (random.chance(0.15)) return;
     const proposal = this.#propose(n, promisers);
     if (!proposal) return;
@@ -68,41 +68,52 @@ class HistoryGenerator {
     for (const from of voters) this.#vote(from, proposal);
   }
 
-  #commits(flaw: Flaw): boolean {
+  /** Decides at random whether to inject `flaw` now. Returns false for any flaw other than this generator's. */
+  #shouldInject(flaw: Flaw): boolean {
     if (flaw !== this.#flaw || this.events.length < this.#flawlessLength) return false;
     return this.#random.chance(flaw === 'too few promises' ? 0.35 : 0.85);
   }
 
   #findPromise(from: NodeId, n: BallotNumber): PromiseGiven | undefined {
-    return this.events.find((one): one is PromiseGiven => one.type === 'promise' && one.from === from && one.n === n);
+    return this.events.find(
+      (event): event is PromiseGiven => event.type === 'promise' && event.from === from && event.n === n,
+    );
   }
 
   #promise(from: NodeId, n: BallotNumber): void {
-    const last = this.events.findLast((one): one is VoteCast => one.type === 'accepted' && one.from === from);
-    if (last && last.n >= n) return;
-    const reported = last && !this.#commits('unreported vote') ? ([last.n, last.v] as const) : undefined;
+    const lastVote = this.events.findLast(
+      (event): event is VoteCast => event.type === 'accepted' && event.from === from,
+    );
+    if (lastVote && lastVote.n >= n) return;
+    const reported =
+      lastVote && !this.#shouldInject('unreported vote') ? ([lastVote.n, lastVote.v] as const) : undefined;
     this.events.push(this.#findPromise(from, n) ?? promise(from, n, reported));
   }
 
   #propose(n: BallotNumber, promisers: readonly NodeId[]): ValueProposed | undefined {
-    const earlier = this.events.find((one): one is ValueProposed => one.type === 'accept' && one.n === n);
-    const own = accept(n, this.#random.pick(this.#values));
+    const earlier = this.events.find((event): event is ValueProposed => event.type === 'accept' && event.n === n);
+    const ownProposal = accept(n, this.#random.pick(this.#values));
     if (earlier) {
-      if (this.#commits('second value')) this.events.push(own);
+      if (this.#shouldInject('second value')) this.events.push(ownProposal);
       else if (this.#random.chance(0.5)) this.events.push(earlier);
       return earlier;
     }
     const promises = promisers.flatMap((from) => this.#findPromise(from, n) ?? []);
     if (promises.length < promisers.length) return undefined;
     const [highest] = highestReports(promises);
-    const proposal = highest && !this.#commits('own value') ? accept(n, highest.acceptedV) : own;
+    const proposal = highest && !this.#shouldInject('own value') ? accept(n, highest.acceptedV) : ownProposal;
     this.events.push(proposal);
     return proposal;
   }
 
   #vote(from: NodeId, { n, v }: ValueProposed): void {
-    const higher = this.events.filter((one) => one.type !== 'accept' && one.from === from && one.n > n);
-    if (higher.length === 0 || (higher.some(({ type }) => type === 'promise') && this.#commits('broken promise')))
+    const higherBallotEvents = this.events.filter(
+      (event) => event.type !== 'accept' && event.from === from && event.n > n,
+    );
+    if (
+      higherBallotEvents.length === 0 ||
+      (higherBallotEvents.some(({ type }) => type === 'promise') && this.#shouldInject('broken promise'))
+    )
       this.events.push(vote(from, n, v));
   }
 }
@@ -115,7 +126,7 @@ export function highestReports(promises: readonly PromiseGiven[]): readonly Prom
 
 const EVENTS_MAX = 100;
 
-/** Draws a history. Its ballots stay near 100 at most, because a solution may examine every lower one. */
+/** Draws a history. Ballot numbers stay below about 200, because a solution may loop over all lower ballots. */
 export function drawHistory(random: Random, flaw?: Flaw): PaxosTrace {
   const acceptors = drawCluster(random, 1, 11).servers;
   const generator = new HistoryGenerator(random, acceptors, flaw);
@@ -132,8 +143,8 @@ export function drawHistory(random: Random, flaw?: Flaw): PaxosTrace {
 }
 
 /**
- * Shortens a history until all correct solutions agree on whether it is safe. It then ends with its first definite
- * violation, or before any that depends on how the rules are read.
+ * Shortens a history until all correct solutions agree on whether it is safe. The result ends with the first
+ * definite violation. If there is none, it ends before the first violation that depends on how the rules are read.
  */
 export function unambiguousPrefix(trace: PaxosTrace): {
   readonly trace: PaxosTrace;

@@ -21,13 +21,20 @@ export const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'ac
 
 export const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
 
-export interface Forced {
+export interface ExpectedExplanation {
   readonly n: BallotNumber;
   readonly by: readonly NodeId[];
 }
 
-export function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[], because: string): Row {
-  const ballots = (all: readonly Pick<Forced, 'n'>[]): string => all.map(({ n }) => n).join(', ') || 'none';
+/** Builds a row that calls `explain`, and expects these ballots in order, each forced by the acceptors in `by`. */
+export function explainRow(
+  name: string,
+  trace: PaxosTrace,
+  expected: readonly ExpectedExplanation[],
+  because: string,
+): Row {
+  const formatBallots = (explanations: readonly Pick<ExpectedExplanation, 'n'>[]): string =>
+    explanations.map(({ n }) => n).join(', ') || 'none';
   const formatAcceptors = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
   const steps = expected.map(({ n }) => trace.events.findIndex((event) => event.type === 'accept' && event.n === n));
   return {
@@ -44,10 +51,10 @@ export function explainRow(name: string, trace: PaxosTrace, expected: readonly F
         readonly v: Value;
         readonly forcedBy: readonly NodeId[];
       }[];
-      if (ballots(explained) !== ballots(expected))
+      if (formatBallots(explained) !== formatBallots(expected))
         return (
-          `explain returned the ballots ${ballots(explained)}; expected every ballot that proposed a value, in ` +
-          `order: ${ballots(expected)}`
+          `explain returned the ballots ${formatBallots(explained)}; expected every ballot that proposed a value, in ` +
+          `order: ${formatBallots(expected)}`
         );
       for (const [i, { n, by }] of expected.entries()) {
         const actual = formatAcceptors(explained[i]?.forcedBy ?? []);

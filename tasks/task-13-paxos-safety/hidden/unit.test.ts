@@ -1,17 +1,17 @@
 import { canonicalText, paxosRules, sample, table, tagged, test, verdictRow, type Row } from '#harness/suite';
 import type { BallotNumber, NodeId, PaxosEvent, PaxosRule, Value, VoteCast } from '#tasks/task-13-paxos-safety';
 import { accept, explainRow, promise, vote } from './rows.ts';
-import { explanations, verdicts } from './fuzz.ts';
+import { explainTarget, checkTraceTarget } from './fuzz.ts';
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const four: readonly NodeId[] = [...three, 'S4'];
-const five: readonly NodeId[] = [...four, 'S5'];
-const eleven: readonly NodeId[] = Array.from({ length: 11 }, (_, i) => `S${i + 1}`);
+const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const fourAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4'];
+const fiveAcceptors: readonly NodeId[] = [...fourAcceptors, 'S5'];
+const elevenAcceptors: readonly NodeId[] = Array.from({ length: 11 }, (_, i) => `S${i + 1}`);
 
-const votes = (n: BallotNumber, v: Value, ...by: readonly NodeId[]): readonly VoteCast[] =>
-  by.map((from) => vote(from, n, v));
+const votes = (n: BallotNumber, v: Value, ...voters: readonly NodeId[]): readonly VoteCast[] =>
+  voters.map((from) => vote(from, n, v));
 
-/** The given acceptors promise ballot `n` and report no vote. Then `v` is proposed. */
+/** Returns events in which the given acceptors promise ballot `n` and report no vote, and then `v` is proposed. */
 const openBallot = (n: BallotNumber, v: Value, ...promisers: readonly NodeId[]): readonly PaxosEvent[] => [
   ...promisers.map((from) => promise(from, n)),
   accept(n, v),
@@ -24,11 +24,12 @@ interface Example {
   readonly because: string;
 }
 
-const row =
+/** Returns a builder for rows whose history breaks the given rule, or no rule if it is null. */
+const rowBreaking =
   (breaks: PaxosRule | null) =>
-  ({ name, acceptors = three, events, because }: Example): Row =>
+  ({ name, acceptors = threeAcceptors, events, because }: Example): Row =>
     verdictRow({ name, trace: { acceptors, events }, breaks, because });
-const validRow = row(null);
+const validRow = rowBreaking(null);
 
 // Three ballots: "b" is chosen in ballot 2, so ballot 3 must propose it.
 
@@ -48,17 +49,17 @@ const [untilBIsChosen, ballot3Promises] = [bIsChosen(1), thirdBallotPromises(1)]
 const upToBallot11Promises = [...bIsChosen(9), ...thirdBallotPromises(9)];
 
 test('detects violations of PROMISE-MONO and ONE-VALUE', async () => {
-  const promiseBroken = row('PROMISE-MONO');
-  const twoValues = row('ONE-VALUE');
+  const brokenPromiseRow = rowBreaking('PROMISE-MONO');
+  const twoValuesRow = rowBreaking('ONE-VALUE');
   await table({
     rule: paxosRules.proof,
     rows: [
-      promiseBroken({
+      brokenPromiseRow({
         name: 'S2 has promised ballot 2, and accepts ballot 1',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S2', 1, 'a')],
         because: 'The acceptor promised not to accept any ballot below 2.',
       }),
-      promiseBroken({
+      brokenPromiseRow({
         name: 'S2 promises ballot 9, and accepts ballot 1 much later',
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
@@ -69,12 +70,12 @@ test('detects violations of PROMISE-MONO and ONE-VALUE', async () => {
         ],
         because: 'A promise doesn’t expire.',
       }),
-      promiseBroken({
+      brokenPromiseRow({
         name: 'S2 promises ballot 3, then promises ballot 2, and then accepts ballot 2',
         events: [promise('S2', 3), ...openBallot(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
         because: 'Promising ballot 2 does not cancel the promise for ballot 3.',
       }),
-      promiseBroken({
+      brokenPromiseRow({
         name: 'S2 has promised ballot 10, and accepts ballot 9',
         events: [...openBallot(9, 'a', 'S1', 'S2'), promise('S2', 10), vote('S2', 9, 'a')],
         because: 'Compare ballots as numbers: 9 is lower than 10.',
@@ -94,22 +95,22 @@ test('detects violations of PROMISE-MONO and ONE-VALUE', async () => {
         events: [...openBallot(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
         because: 'S2 promised not to accept ballots below 2. Ballot 2 itself is allowed.',
       }),
-      twoValues({
+      twoValuesRow({
         name: '"a" and "b" are proposed under ballot 1',
         events: [...openBallot(1, 'a', 'S1', 'S2'), accept(1, 'b')],
         because: 'A ballot may have only one proposed value.',
       }),
-      twoValues({
+      twoValuesRow({
         name: '0 and false are proposed under ballot 1',
         events: [...openBallot(1, 0, 'S1', 'S2'), accept(1, false)],
         because: 'These are different values, even though both are falsy.',
       }),
-      twoValues({
+      twoValuesRow({
         name: 'null and "" are proposed under ballot 1',
         events: [...openBallot(1, null, 'S1', 'S2'), vote('S1', 1, null), accept(1, '')],
         because: 'These are different values, even though both are falsy.',
       }),
-      twoValues({
+      twoValuesRow({
         name: '"a" is proposed under ballot 1, and much later "b" is proposed under ballot 1',
         events: [...untilBIsChosen, ...ballot3Promises, accept(1, 'b')],
         because: 'A ballot may have only one proposed value, even after higher ballots have started.',
@@ -121,41 +122,41 @@ test('detects violations of PROMISE-MONO and ONE-VALUE', async () => {
       }),
     ],
   });
-  await sample(verdicts('broken promise', 'second value'), 20);
+  await sample(checkTraceTarget('broken promise', 'second value'), 20);
 });
 
 test('detects a proposal that is not justified by a majority of promises', async () => {
-  const unsafe = row('P2C');
+  const unsafeProposalRow = rowBreaking('P2C');
   await table({
     rule: paxosRules.proof,
     rows: [
-      unsafe({
+      unsafeProposalRow({
         name: 'ballot 2 proposes "b" without any promises',
         events: [...openBallot(1, 'a', 'S1', 'S2'), accept(2, 'b')],
         because: 'No acceptor has promised ballot 2, so "a" may still be chosen under ballot 1.',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'ballot 2 proposes "b" with a promise from one of three acceptors',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b')],
         because: 'One of three is not a majority: the other two may still choose "a".',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'ballot 2 proposes with only S3’s promise, which appears twice',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), promise('S3', 2), accept(2, 'b')],
         because: 'Repeated promises from one acceptor count once.',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'ballot 2 proposes with promises from two of four acceptors',
-        acceptors: four,
+        acceptors: fourAcceptors,
         events: [...openBallot(1, 'a', 'S1', 'S2', 'S3'), promise('S3', 2), promise('S4', 2), accept(2, 'b')],
         because: 'Half of the acceptors is not a majority.',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'the second promise comes after the proposal',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b'), promise('S2', 2)],
         because: 'When "b" was proposed, S1 and S2 could still choose "a".',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'a promise reports "a", but ballot 2 proposes "b"',
         events: [
           ...openBallot(1, 'a', 'S1', 'S2'),
@@ -166,17 +167,17 @@ test('detects a proposal that is not justified by a majority of promises', async
         ],
         because: '"a" may be chosen by S1 and S3.',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'the promises report "a" and "b", and ballot 3 proposes the older value, "a"',
         events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'a')],
         because: 'The proposer must use the value with the highest ballot. That is "b", which is already chosen.',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'the promises report "a" and "b", but ballot 3 proposes "c"',
         events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'c')],
         because: '"b" is chosen, so higher ballots must propose "b".',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'the promises report "a" from ballot 9 and "b" from ballot 10, and ballot 11 proposes "a"',
         events: [...upToBallot11Promises, accept(11, 'a')],
         because: 'Ballot 10 is higher than ballot 9, and its value "b" is chosen.',
@@ -186,9 +187,9 @@ test('detects a proposal that is not justified by a majority of promises', async
         events: [...upToBallot11Promises, accept(11, 'b')],
         because: 'Ballot 10 is higher than ballot 9, so the proposer must use "b".',
       }),
-      unsafe({
+      unsafeProposalRow({
         name: 'two promises report "a" and one reports the newer "b", but ballot 3 proposes "a"',
-        acceptors: five,
+        acceptors: fiveAcceptors,
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S2'),
@@ -203,7 +204,7 @@ test('detects a proposal that is not justified by a majority of promises', async
           '"b" may have been chosen by S3, S4 and S5. The proposer must use the value with the highest ballot, not the most common value.',
       }),
       ...[null, 0, '', false].map((v) =>
-        unsafe({
+        unsafeProposalRow({
           name: `a promise reports ${canonicalText(v)}, but ballot 2 proposes "b"`,
           events: [
             ...openBallot(1, v, 'S1', 'S2'),
@@ -215,18 +216,18 @@ test('detects a proposal that is not justified by a majority of promises', async
           because: 'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
         }),
       ),
-      unsafe({
+      unsafeProposalRow({
         name: 'ballot 3 proposes, but the promises were for ballot 2',
         events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), promise('S3', 2), accept(3, 'c')],
         because: 'No acceptor has promised ballot 3, so another value may still be chosen under ballot 2.',
       }),
     ],
   });
-  await sample(verdicts('own value', 'own value', 'too few promises'), 24);
+  await sample(checkTraceTarget('own value', 'own value', 'too few promises'), 24);
 });
 
 test('detects two chosen values, even when votes were overwritten', async () => {
-  const twoChoices = row('AGREE');
+  const twoChosenRow = rowBreaking('AGREE');
   /** S2 has voted for "a" in ballot 1, but its next promise omits that vote. */
   const voteOmitted: readonly PaxosEvent[] = [
     ...openBallot(1, 'a', 'S1', 'S2'),
@@ -236,22 +237,22 @@ test('detects two chosen values, even when votes were overwritten', async () => 
   await table({
     rule: paxosRules.proof,
     rows: [
-      twoChoices({
+      twoChosenRow({
         name: '"a" is chosen by S1 and S2; then S2 and S3 accept "b"',
         events: [...voteOmitted, ...votes(2, 'b', 'S2', 'S3')],
         because: 'S2’s earlier vote for "a" still counts after it accepts "b", so both values are chosen.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: '"a" is chosen by S1 and S2; then S3 accepts "b" before S2 does',
         events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S2')],
         because: 'S2’s earlier vote for "a" still counts after it accepts "b".',
       }),
-      twoChoices({
+      twoChosenRow({
         name: '"a" is chosen by S1 and S2; then all three accept "b"',
         events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S1', 'S2')],
         because: 'No acceptor holds "a" any more, but "a" was still chosen.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: '"a" is chosen, then "b" is chosen, and finally all acceptors hold "a" again',
         events: [
           ...voteOmitted,
@@ -263,7 +264,7 @@ test('detects two chosen values, even when votes were overwritten', async () => 
         ],
         because: 'Find chosen values from all votes in the history, not from the acceptors’ final state.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: 'ballot 2 chooses "b", and then S2’s late vote makes ballot 1 choose "a"',
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
@@ -276,9 +277,9 @@ test('detects two chosen values, even when votes were overwritten', async () => 
         ],
         because: 'The late vote completes a majority for "a", but "b" is already chosen.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: 'two majorities of five acceptors choose different values, and share only S3',
-        acceptors: five,
+        acceptors: fiveAcceptors,
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S2', 'S3'),
@@ -287,7 +288,7 @@ test('detects two chosen values, even when votes were overwritten', async () => 
         ],
         because: 'S3 voted for both values, and both votes count.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: '"b" is chosen under ballot 2, and only then "a" under ballot 1',
         events: [
           ...openBallot(1, 'a', 'S1', 'S2'),
@@ -300,7 +301,7 @@ test('detects two chosen values, even when votes were overwritten', async () => 
           'S1 breaks no promise, but its late vote completes a majority for "a". The second chosen value may ' +
           'have the lower ballot.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: 'null is chosen, and then 0 is chosen',
         events: [
           ...openBallot(1, null, 'S1', 'S2'),
@@ -310,7 +311,7 @@ test('detects two chosen values, even when votes were overwritten', async () => 
         ],
         because: 'These are different values, even though both are falsy.',
       }),
-      twoChoices({
+      twoChosenRow({
         name: '"a" is chosen under ballot 9, and then "b" under ballot 10',
         events: [
           ...openBallot(9, 'a', 'S1', 'S2'),
@@ -327,12 +328,12 @@ test('detects two chosen values, even when votes were overwritten', async () => 
       }),
     ],
   });
-  await sample(verdicts('unreported vote'), 20);
+  await sample(checkTraceTarget('unreported vote'), 20);
 });
 
 test('counts votes separately for each ballot', () => {
   /** S1 votes for "v" under ballot 1, S3 for "w" under ballot 2, S2 for "v" under ballot 3. */
-  const scattered: readonly PaxosEvent[] = [
+  const scatteredVotes: readonly PaxosEvent[] = [
     ...openBallot(1, 'v', 'S1', 'S2'),
     vote('S1', 1, 'v'),
     ...openBallot(2, 'w', 'S2', 'S3'),
@@ -347,7 +348,7 @@ test('counts votes separately for each ballot', () => {
     rows: [
       validRow({
         name: '"v" gets one vote each under ballots 1 and 3, and "w" gets one under ballot 2',
-        events: scattered,
+        events: scatteredVotes,
         because: 'Nothing is chosen: no ballot has two votes.',
       }),
       tagged(
@@ -356,7 +357,7 @@ test('counts votes separately for each ballot', () => {
           name: '"v" gets one vote each under ballots 1 and 3; then S1 and S3 choose "w" under ballot 4',
           // S1 has promised ballot 3 and voted for nothing since.
           events: [
-            ...scattered,
+            ...scatteredVotes,
             promise('S1', 4, [1, 'v']),
             promise('S3', 4, [2, 'w']),
             accept(4, 'w'),
@@ -370,7 +371,7 @@ test('counts votes separately for each ballot', () => {
         validRow({
           name: '"v" gets one vote each under ballots 1 and 3; then all three acceptors choose "w" under ballot 4',
           events: [
-            ...scattered,
+            ...scatteredVotes,
             promise('S1', 4, [1, 'v']),
             promise('S3', 4, [2, 'w']),
             accept(4, 'w'),
@@ -409,7 +410,7 @@ test('counts votes separately for each ballot', () => {
       ),
       validRow({
         name: 'two of four acceptors vote for "a" under ballot 1, and the other two under ballot 2',
-        acceptors: four,
+        acceptors: fourAcceptors,
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S4'),
@@ -423,7 +424,7 @@ test('counts votes separately for each ballot', () => {
       }),
       validRow({
         name: 'one of four acceptors votes for "a" under ballot 1; the other three vote for "b" under ballot 2',
-        acceptors: four,
+        acceptors: fourAcceptors,
         events: [
           ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           vote('S1', 1, 'a'),
@@ -434,27 +435,27 @@ test('counts votes separately for each ballot', () => {
       }),
       validRow({
         name: 'two of eleven acceptors vote for "a", and later six vote for "b"',
-        acceptors: eleven,
+        acceptors: elevenAcceptors,
         events: [
-          ...openBallot(1, 'a', ...eleven.slice(0, 6)),
+          ...openBallot(1, 'a', ...elevenAcceptors.slice(0, 6)),
           ...votes(1, 'a', 'S1', 'S2'),
-          ...openBallot(2, 'b', ...eleven.slice(5)),
-          ...votes(2, 'b', ...eleven.slice(5)),
+          ...openBallot(2, 'b', ...elevenAcceptors.slice(5)),
+          ...votes(2, 'b', ...elevenAcceptors.slice(5)),
         ],
         because: 'Two out of eleven is not a majority, so only "b" is chosen.',
       }),
-      row('AGREE')({
+      rowBreaking('AGREE')({
         name: 'all eleven acceptors vote for "a"; six omit that vote from their next promise, and vote for "b"',
-        acceptors: eleven,
+        acceptors: elevenAcceptors,
         events: [
-          ...openBallot(1, 'a', ...eleven),
-          ...votes(1, 'a', ...eleven),
-          ...openBallot(2, 'b', ...eleven.slice(5)),
-          ...votes(2, 'b', ...eleven.slice(5)),
+          ...openBallot(1, 'a', ...elevenAcceptors),
+          ...votes(1, 'a', ...elevenAcceptors),
+          ...openBallot(2, 'b', ...elevenAcceptors.slice(5)),
+          ...votes(2, 'b', ...elevenAcceptors.slice(5)),
         ],
         because: 'All acceptors accepted "a" and a majority accepted "b", so both values are chosen.',
       }),
-      row('AGREE')({
+      rowBreaking('AGREE')({
         name: '"v" is chosen under ballot 1; "w" gets one vote under ballot 2 and two under ballot 3',
         events: [
           ...openBallot(1, 'v', 'S1', 'S2'),
@@ -580,7 +581,7 @@ test('accepts unusual histories that break no rule', async () => {
       }),
     ],
   });
-  await sample(verdicts(undefined), 5);
+  await sample(checkTraceTarget(undefined), 5);
 });
 
 // Explaining which acceptors forced a value.
@@ -591,14 +592,14 @@ test('reports which acceptors forced the proposer to use each value', async () =
     rows: [
       explainRow(
         'a single ballot',
-        { acceptors: three, events: openBallot(1, 'a', 'S1', 'S2') },
+        { acceptors: threeAcceptors, events: openBallot(1, 'a', 'S1', 'S2') },
         [{ n: 1, by: [] }],
         'Nothing was accepted, so no acceptor forced the value.',
       ),
       explainRow(
         'ballot 2 proposes before ballot 1 does',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [
             promise('S3', 2),
             promise('S1', 1),
@@ -616,14 +617,14 @@ test('reports which acceptors forced the proposer to use each value', async () =
       ),
       explainRow(
         'nothing is proposed',
-        { acceptors: three, events: [promise('S1', 1)] },
+        { acceptors: threeAcceptors, events: [promise('S1', 1)] },
         [],
         'There is no proposal to explain.',
       ),
       explainRow(
         '"b" is chosen under ballot 2, and S1 and S2 promise ballot 3',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
         },
         [
@@ -635,7 +636,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       ),
       explainRow(
         '"b" is chosen under ballot 10, and S1 and S2 promise ballot 11',
-        { acceptors: three, events: [...upToBallot11Promises, accept(11, 'b')] },
+        { acceptors: threeAcceptors, events: [...upToBallot11Promises, accept(11, 'b')] },
         [
           { n: 9, by: [] },
           { n: 10, by: [] },
@@ -646,7 +647,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         '"b" is chosen under ballot 2, and S2 and S3 promise ballot 3',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [...untilBIsChosen, promise('S3', 3, [2, 'b']), promise('S2', 3, [2, 'b']), accept(3, 'b')],
         },
         [
@@ -659,7 +660,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         'two majorities of five acceptors have two acceptors in common',
         {
-          acceptors: five,
+          acceptors: fiveAcceptors,
           events: [
             ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
             ...votes(1, 'a', 'S1', 'S2', 'S3'),
@@ -678,7 +679,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         'the value is null',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [
             ...openBallot(1, null, 'S1', 'S2'),
             vote('S2', 1, null),
@@ -696,7 +697,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         'the promises report the same value under two ballots',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [
             ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S1', 1, 'a'),
@@ -719,7 +720,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         'an accept request is resent after a late promise reports a value',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [
             ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S3', 1, 'a'),
@@ -737,7 +738,7 @@ test('reports which acceptors forced the proposer to use each value', async () =
       explainRow(
         'only a promise for a different ballot reports a value',
         {
-          acceptors: three,
+          acceptors: threeAcceptors,
           events: [
             ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S1', 1, 'a'),
@@ -753,5 +754,5 @@ test('reports which acceptors forced the proposer to use each value', async () =
       ),
     ],
   });
-  await sample(explanations, 20);
+  await sample(explainTarget, 20);
 });

@@ -1,12 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const tooStrong = 'asks for nothing that the rules don’t ask for';
-const oneBallot = 'sees where a promise or a ballot’s one value is broken';
+const validHistoriesTest = 'asks for nothing that the rules don’t ask for';
+const promiseAndValueTest = 'sees where a promise or a ballot’s one value is broken';
 
-const asksForMore = ({ rows }: Evidence): boolean =>
-  rows({ test: tooStrong, kind: 'accuses-correct-history' }).length > 0;
-const takesRepetition = ({ rows }: Evidence): boolean =>
-  rows({ test: oneBallot, kind: 'accuses-correct-history' }).length > 0;
+const rejectsUnusualHistory = ({ rows }: Evidence): boolean =>
+  rows({ test: validHistoriesTest, kind: 'accuses-correct-history' }).length > 0;
+const rejectsValidPromiseOrProposal = ({ rows }: Evidence): boolean =>
+  rows({ test: promiseAndValueTest, kind: 'accuses-correct-history' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-TOO-STRONG',
@@ -29,12 +29,12 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P1a, P2c)',
   affects: ['checkTrace', 'explore'],
   signals: [
-    { kind: 'test', weight: 4, says: 'checkTrace rejects a history that breaks no rule', seen: asksForMore },
+    { kind: 'test', weight: 4, says: 'checkTrace rejects a history that breaks no rule', seen: rejectsUnusualHistory },
     {
       kind: 'test',
       weight: 3,
       says: 'checkTrace rejects a valid history in the test of PROMISE-MONO and ONE-VALUE',
-      seen: takesRepetition,
+      seen: rejectsValidPromiseOrProposal,
     },
   ],
 };

@@ -16,11 +16,11 @@ import { drawTrace, drawTraffic } from './traces.ts';
 
 const stacks: readonly Stack[] = ['raft', 'multi-paxos'];
 
-/** Builds rows that compare the solution's reading of a message with the grader's. */
-const readingRows = {
+/** Builds rows that compare the solution's `kindOf`, `entriesIn` and `attemptIn` with the grader's. */
+const classifierRows = {
   kind: (stack: Stack, sent: Sent): Row =>
     kindRow(
-      exportOf(stack),
+      exportNameOf(stack),
       'a generated message',
       sent,
       messageClassifiers[stack].kindOf(sent),
@@ -29,14 +29,14 @@ const readingRows = {
   entries: (stack: Stack, sent: Sent): Row =>
     entriesRow({
       name: 'a generated message',
-      call: `${exportOf(stack)}.entriesIn`,
+      call: `${exportNameOf(stack)}.entriesIn`,
       sent,
       entries: messageClassifiers[stack].entriesIn(sent),
       because: 'Return every entry that the message itself carries, with its position and its stamp (term or ballot).',
     }),
   attempt: (stack: Stack, sent: Sent): Row =>
     attemptRow(
-      exportOf(stack),
+      exportNameOf(stack),
       'a generated message',
       sent,
       messageClassifiers[stack].attemptIn(sent),
@@ -45,20 +45,23 @@ const readingRows = {
     ),
 };
 
-const exportOf = (stack: Stack): 'raft' | 'multiPaxos' => (stack === 'raft' ? 'raft' : 'multiPaxos');
+const exportNameOf = (stack: Stack): 'raft' | 'multiPaxos' => (stack === 'raft' ? 'raft' : 'multiPaxos');
 
-export const reading = (aspects: readonly (keyof typeof readingRows)[], of: readonly Stack[] = stacks): FuzzTarget =>
+export const classifierTarget = (
+  aspects: readonly (keyof typeof classifierRows)[],
+  allowedStacks: readonly Stack[] = stacks,
+): FuzzTarget =>
   property({
     rule: comparisonRules.reading,
     weight: 40,
     row: (random) => {
-      const stack = random.pick(of);
+      const stack = random.pick(allowedStacks);
       const sent = random.pick(drawTraffic(random, stack)(['S1', 'S2', 'S3']));
-      return readingRows[random.pick(aspects)](stack, sent);
+      return classifierRows[random.pick(aspects)](stack, sent);
     },
   });
 
-export const steady: FuzzTarget = property({
+export const steadyPhaseTarget: FuzzTarget = property({
   rule: comparisonRules.steady,
   weight: 15,
   row: (random) =>
@@ -70,7 +73,7 @@ export const steady: FuzzTarget = property({
     }),
 });
 
-export const change: FuzzTarget = property({
+export const leaderChangeTarget: FuzzTarget = property({
   rule: comparisonRules.change,
   weight: 25,
   row: (random) =>
@@ -84,8 +87,8 @@ export const change: FuzzTarget = property({
     }),
 });
 
-/** A whole comparison: either a few large runs or many small ones. */
-const comparison: FuzzTarget = {
+/** Tests a whole comparison, with either a few large runs or many small ones. */
+const comparisonTarget: FuzzTarget = {
   weight: 1,
   check: (random) => {
     const hasManyRuns = random.chance(0.15);
@@ -105,4 +108,9 @@ const comparison: FuzzTarget = {
   },
 };
 
-export const targets: readonly FuzzTarget[] = [reading(['kind', 'entries', 'attempt']), steady, change, comparison];
+export const targets: readonly FuzzTarget[] = [
+  classifierTarget(['kind', 'entries', 'attempt']),
+  steadyPhaseTarget,
+  leaderChangeTarget,
+  comparisonTarget,
+];

@@ -2,7 +2,7 @@ import { drawCluster, drawList, type Random } from '#harness/suite';
 import type { Carried, LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
 import { command, noop, sentReply, sentRequest, type Fields } from './rows.ts';
 
-/** Builds the term or ballot of a server's attempt to lead. */
+/** Builds the term or ballot that server `id` uses in election round `round`. */
 type StampFormat = (round: number, id: string) => Plain;
 
 const ballotFormats: readonly StampFormat[] = [
@@ -12,9 +12,10 @@ const ballotFormats: readonly StampFormat[] = [
 ];
 
 /** The sender's term or ballot, and some consecutive entries of its log from position `first`. */
-interface Content {
+interface MessageContent {
   readonly from: string;
   readonly stamp: Plain;
+  /** The higher term or ballot that a rejection carries. */
   readonly higher: Plain;
   readonly first: number;
   readonly entries: readonly Carried[];
@@ -23,7 +24,7 @@ interface Content {
 /** A request, and its possible replies. */
 type Exchange = readonly [request: Fields, ...replies: Fields[]];
 
-function raftExchanges({ from, stamp: term, higher, first, entries }: Content): readonly Exchange[] {
+function raftExchanges({ from, stamp: term, higher, first, entries }: MessageContent): readonly Exchange[] {
   const vote = { type: 'RequestVote', term, candidateId: from, lastLogIndex: first, lastLogTerm: 1 };
   const append = {
     type: 'AppendEntries',
@@ -33,13 +34,13 @@ function raftExchanges({ from, stamp: term, higher, first, entries }: Content): 
     prevLogTerm: Math.min(1, first - 1),
     leaderCommit: first - 1,
   };
-  const appended = [
+  const appendReplies = [
     { term, success: true },
     { term: higher, success: false },
   ];
   return [
-    [{ ...append, entries: entries.map(({ stamp, command }) => ({ term: stamp, command })) }, ...appended],
-    [{ ...append, entries: [] }, ...appended],
+    [{ ...append, entries: entries.map(({ stamp, command }) => ({ term: stamp, command })) }, ...appendReplies],
+    [{ ...append, entries: [] }, ...appendReplies],
     ...[vote, { ...vote, preVote: false }, { ...vote, preVote: true }].map((request): Exchange => [
       request,
       { term, voteGranted: true },
@@ -52,7 +53,7 @@ function raftExchanges({ from, stamp: term, higher, first, entries }: Content): 
   ];
 }
 
-function paxosExchanges({ stamp: n, higher, first, entries }: Content): readonly Exchange[] {
+function paxosExchanges({ stamp: n, higher, first, entries }: MessageContent): readonly Exchange[] {
   const nack = { type: 'nack', n, promised: higher };
   const prepare = { type: 'prepare', n, fromSlot: first };
   const promise = {
@@ -84,10 +85,10 @@ export function drawTraffic(random: Random, stack: Stack): (senders: readonly st
   const offset = random.pick([0, 0, 7, 97]);
   let round = random.pick([1, 1, 8]);
   const drawEntry = (at: number): Carried => {
-    const old = Math.max(1, round - random.between(0, 1));
-    // In Raft an entry keeps its term. In Multi-Paxos, a slot's value may return under other ballots.
+    const acceptedRound = Math.max(1, round - random.between(0, 1));
+    // In Raft, an entry keeps its term. In Multi-Paxos, a slot's value may be proposed again under another ballot.
     if (stack === 'raft') return { at, stamp: round, command: command(1000 * round + at) };
-    return { at, stamp: format(old, 'S1'), command: random.chance(0.3) ? noop : command(at) };
+    return { at, stamp: format(acceptedRound, 'S1'), command: random.chance(0.3) ? noop : command(at) };
   };
   return (servers) => {
     if (random.chance(0.15)) round++;
@@ -104,60 +105,64 @@ export function drawTraffic(random: Random, stack: Stack): (senders: readonly st
   };
 }
 
-/** Draws a trace with the lab's phases. Many events share a millisecond, and clients are answered late or never. */
+/**
+ * Draws a trace with the same phases as a lab run. Many events share a millisecond, and some client requests get a late
+ * reply or none.
+ */
 export function drawTrace(random: Random): RunTrace {
   const stack = random.pick<Stack>(['raft', 'multi-paxos']);
   const { servers, self: oldLeader, peers } = drawCluster(random, 3, 9);
   const tuning = { batch: random.pick([1, 3, 16]), patience: 1, delayMs: random.between(2, 30), writeMs: 2 };
   const drawExchange = drawTraffic(random, stack);
   const events: LabEvent[] = [];
-  const waiting = new Map<number, string>();
-  let [at, entries, node, running] = [0, 0, oldLeader, servers];
-  const add = (event: LabEvent): void => {
+  const pending = new Map<number, string>();
+  let [at, entryCount, leader, liveServers] = [0, 0, oldLeader, servers];
+  const addEvent = (event: LabEvent): void => {
     at += random.pick([0, 0, 1, 17, 400]);
     events.push({ ...event, at });
   };
-  const ask = (): number => {
-    waiting.set(++entries, node);
-    add({ kind: 'asked', at, node, entry: entries, commands: tuning.batch });
-    return entries;
+  const addRequest = (): number => {
+    pending.set(++entryCount, leader);
+    addEvent({ kind: 'asked', at, node: leader, entry: entryCount, commands: tuning.batch });
+    return entryCount;
   };
-  const answer = (entry: number, ok: boolean): void => {
-    const asked = waiting.get(entry) ?? '';
-    if (running.includes(asked) && waiting.delete(entry)) add({ kind: 'answered', at, node: asked, entry, ok });
+  const addReply = (entry: number, ok: boolean): void => {
+    const requestedNode = pending.get(entry) ?? '';
+    if (liveServers.includes(requestedNode) && pending.delete(entry))
+      addEvent({ kind: 'answered', at, node: requestedNode, entry, ok });
   };
-  const send = (): void => drawExchange(running).forEach(add);
-  const elect = (): void => {
-    node = random.pick(running);
-    add({ kind: 'elected', at, node });
+  const addExchange = (): void => drawExchange(liveServers).forEach(addEvent);
+  const addElection = (): void => {
+    leader = random.pick(liveServers);
+    addEvent({ kind: 'elected', at, node: leader });
   };
-  const answerAny = (): void => answer(random.between(1, entries), !random.chance(0.3));
+  const addRandomReply = (): void => addReply(random.between(1, entryCount), !random.chance(0.3));
   const interleave = (countMax: number, ...actions: readonly (() => unknown)[]): unknown =>
-    drawList(random, countMax, () => random.pick([send, send, ...actions])());
-  const commit = (): void => {
-    const entry = ask();
+    drawList(random, countMax, () => random.pick([addExchange, addExchange, ...actions])());
+  const addCommittedEntry = (): void => {
+    const entry = addRequest();
     interleave(3);
-    answer(entry, true);
+    addReply(entry, true);
   };
 
   interleave(2);
-  elect();
-  interleave(20, ask, ask, commit, () => entries > 0 && answerAny());
-  if (node !== oldLeader) add({ kind: 'elected', at, node: oldLeader });
-  node = oldLeader;
-  commit();
+  addElection();
+  interleave(20, addRequest, addRequest, addCommittedEntry, () => entryCount > 0 && addRandomReply());
+  if (leader !== oldLeader) addEvent({ kind: 'elected', at, node: oldLeader });
+  leader = oldLeader;
+  addCommittedEntry();
   interleave(2);
-  const workload = { entries, everyMs: 50 };
-  add({ kind: 'deafened', at, node });
-  const faults = { loss: 0.1, uncommitted: drawList(random, 3, ask).length };
-  interleave(5, () => answer(random.between(1, workload.entries), true));
-  add({ kind: 'crashed', at, node });
-  running = peers;
+  const workload = { entries: entryCount, everyMs: 50 };
+  addEvent({ kind: 'deafened', at, node: leader });
+  const faults = { loss: 0.1, uncommitted: drawList(random, 3, addRequest).length };
+  interleave(5, () => addReply(random.between(1, workload.entries), true));
+  addEvent({ kind: 'crashed', at, node: leader });
+  liveServers = peers;
   interleave(5);
-  elect();
-  interleave(12, ask, answerAny, elect);
-  commit();
-  interleave(4, answerAny);
+  addElection();
+  interleave(12, addRequest, addRandomReply, addElection);
+  addCommittedEntry();
+  interleave(4, addRandomReply);
   return {
     spec: { stack, n: servers.length, workload, faults, tuning, seed: 1 },
     servers,

@@ -11,17 +11,32 @@ import {
   steadyMetrics,
   type Fields,
 } from './rows.ts';
-import { change, reading, steady } from './fuzz.ts';
+import { leaderChangeTarget, classifierTarget, steadyPhaseTarget } from './fuzz.ts';
 
 // Messages.
 
-const vote = (term: number, more: Fields = {}): Sent =>
-  sentRequest('S2', 'S3', { type: 'RequestVote', term, candidateId: 'S2', lastLogIndex: 4, lastLogTerm: 1, ...more });
-const append = (term: number, prev: number, entries: readonly Plain[], to = 'S2'): Sent =>
+const vote = (term: number, overrides: Fields = {}): Sent =>
+  sentRequest('S2', 'S3', {
+    type: 'RequestVote',
+    term,
+    candidateId: 'S2',
+    lastLogIndex: 4,
+    lastLogTerm: 1,
+    ...overrides,
+  });
+const append = (term: number, prevLogIndex: number, entries: readonly Plain[], to = 'S2'): Sent =>
   sentRequest(
     'S1',
     to,
-    { type: 'AppendEntries', term, leaderId: 'S1', prevLogIndex: prev, prevLogTerm: 1, entries, leaderCommit: 0 },
+    {
+      type: 'AppendEntries',
+      term,
+      leaderId: 'S1',
+      prevLogIndex: prevLogIndex,
+      prevLogTerm: 1,
+      entries,
+      leaderCommit: 0,
+    },
     100 + 50 * entries.length,
   );
 const entry = (term: number, number: number): Plain => ({ term, command: command(number) });
@@ -37,12 +52,12 @@ const success = { term: 1, success: true };
 
 const ballot = (round: number, id: string): Plain => ({ round, id });
 const [n1, n2] = [ballot(1, 'S1'), ballot(2, 'S2')];
-const prepare = (n: Plain, to = 'S3', more: Fields = {}): Sent =>
-  sentRequest('S2', to, { type: 'prepare', n, fromSlot: 3, ...more });
+const prepare = (n: Plain, to = 'S3', overrides: Fields = {}): Sent =>
+  sentRequest('S2', to, { type: 'prepare', n, fromSlot: 3, ...overrides });
 const accept = (n: Plain, slot: number, v: Plain, to = 'S3', from = 'S2'): Sent =>
   sentRequest(from, to, { type: 'accept', n, slot, v }, 150);
-const decide = (n: Plain, more: Fields, to = 'S3', from = 'S2'): Sent =>
-  sentRequest(from, to, { type: 'decide', n, ...more }, 60);
+const decide = (n: Plain, overrides: Fields, to = 'S3', from = 'S2'): Sent =>
+  sentRequest(from, to, { type: 'decide', n, ...overrides }, 60);
 const heartbeat = (n: Plain, to = 'S3', from = 'S2'): Sent =>
   sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 2 }, 50);
 const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
@@ -133,7 +148,7 @@ test('classifies Raft messages by their purpose', async () => {
       ),
     ],
   });
-  await sample(reading(['kind'], ['raft']), 15);
+  await sample(classifierTarget(['kind'], ['raft']), 15);
 });
 
 test('classifies Multi-Paxos messages by their purpose', async () => {
@@ -228,7 +243,7 @@ test('classifies Multi-Paxos messages by their purpose', async () => {
       ),
     ],
   });
-  await sample(reading(['kind'], ['multi-paxos']), 15);
+  await sample(classifierTarget(['kind'], ['multi-paxos']), 15);
 });
 
 test('extracts entries and election attempts from messages', async () => {
@@ -386,7 +401,7 @@ test('extracts entries and election attempts from messages', async () => {
       ),
     ],
   });
-  await sample(reading(['entries', 'attempt']), 70);
+  await sample(classifierTarget(['entries', 'attempt']), 70);
 });
 
 // Measuring a run.
@@ -429,36 +444,36 @@ function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1): RunTrace
   };
 }
 
-/** A request to each of the two peers, with the replies. */
-const toBoth = (make: (to: string) => Sent, reply: Fields): readonly Sent[] =>
-  ['S2', 'S3'].flatMap((to) => [make(to), sentReply(make(to), reply)]);
+/** Returns a request to each of the two peers, each followed by its reply. */
+const exchangesWithPeers = (buildRequest: (to: string) => Sent, reply: Fields): readonly Sent[] =>
+  ['S2', 'S3'].flatMap((to) => [buildRequest(to), sentReply(buildRequest(to), reply)]);
 
-const raftBegins = at(
+const raftStartup = at(
   1,
   vote(1),
   sentReply(vote(1), { term: 1, voteGranted: true }),
   elected('S1'),
-  ...toBoth((to) => append(1, 0, [{ term: 1, command: noop }], to), success),
+  ...exchangesWithPeers((to) => append(1, 0, [{ term: 1, command: noop }], to), success),
 );
 /**
- * Ends a Raft trace with a leader change. As in real traces, entries are numbered without gaps and each has `batch`
- * commands, since solutions may rely on that.
+ * Returns the leader change that ends a Raft trace. As in real traces, entries are numbered without gaps and each has
+ * `batch` commands, because solutions may rely on that.
  */
-const raftEnds = (next: number, batch = 1): readonly LabEvent[] => [
+const raftEnding = (nextEntry: number, batch = 1): readonly LabEvent[] => [
   ...at(900, deafened),
   ...at(950, crashed),
   ...at(990, elected('S2')),
-  clientRequest(next, 1000, batch),
-  ...at(1000, append(2, next, [entry(2, next)])),
-  clientReply(next, 1016),
+  clientRequest(nextEntry, 1000, batch),
+  ...at(1000, append(2, nextEntry, [entry(2, nextEntry)])),
+  clientReply(nextEntry, 1016),
 ];
 
 const oneEntry = [
   clientRequest(1, 100),
-  ...at(100, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)),
+  ...at(100, ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1)], to), success)),
   clientReply(1, 116),
 ];
-const heartbeatRound = at(150, ...toBoth((to) => append(1, 2, [], to), success));
+const heartbeatRound = at(150, ...exchangesWithPeers((to) => append(1, 2, [], to), success));
 
 test('measures the cost of replication in the steady phase', async () => {
   await table({
@@ -466,24 +481,24 @@ test('measures the cost of replication in the steady phase', async () => {
     rows: [
       measureRow({
         name: 'one entry',
-        trace: traceOf('raft', [...raftBegins, ...oneEntry, ...raftEnds(2)]),
+        trace: traceOf('raft', [...raftStartup, ...oneEntry, ...raftEnding(2)]),
         metrics: steadyMetrics,
         because:
           'Two requests and two replies make one round trip. Ignore events before the first client request and after `deafened`.',
       }),
       measureRow({
         name: 'one entry, and heartbeats',
-        trace: traceOf('raft', [...raftBegins, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnds(2)]),
+        trace: traceOf('raft', [...raftStartup, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnding(2)]),
         metrics: steadyMetrics,
         because: 'Heartbeats and their replies are counted separately from replication.',
       }),
       measureRow({
         name: 'an entry that is sent again',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           ...oneEntry,
           ...at(150, append(1, 1, [entry(1, 1)], 'S3'), sentReply(append(1, 1, [entry(1, 1)], 'S3'), success)),
-          ...raftEnds(2),
+          ...raftEnding(2),
         ]),
         metrics: steadyMetrics,
         because: 'Count a message again each time it is sent.',
@@ -493,11 +508,11 @@ test('measures the cost of replication in the steady phase', async () => {
         trace: traceOf(
           'raft',
           [
-            ...raftBegins,
+            ...raftStartup,
             clientRequest(1, 100, 4),
-            ...at(101, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)),
+            ...at(101, ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1)], to), success)),
             clientReply(1, 120),
-            ...raftEnds(2, 4),
+            ...raftEnding(2, 4),
           ],
           4,
         ),
@@ -509,13 +524,13 @@ test('measures the cost of replication in the steady phase', async () => {
         trace: traceOf(
           'raft',
           [
-            ...raftBegins,
+            ...raftStartup,
             clientRequest(1, 100, 3),
             ...oneEntry.slice(1),
             clientRequest(2, 200, 3),
-            ...at(200, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)),
+            ...at(200, ...exchangesWithPeers((to) => append(1, 2, [entry(1, 2)], to), success)),
             clientReply(2, 248),
-            ...raftEnds(3, 3),
+            ...raftEnding(3, 3),
           ],
           3,
         ),
@@ -525,14 +540,14 @@ test('measures the cost of replication in the steady phase', async () => {
       measureRow({
         name: 'one entry, and a failed pre-vote',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           ...oneEntry,
           ...at(
             150,
             vote(2, { preVote: true }),
             sentReply(vote(2, { preVote: true }), { term: 1, voteGranted: false }),
           ),
-          ...raftEnds(2),
+          ...raftEnding(2),
         ]),
         metrics: steadyMetrics,
         because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.',
@@ -540,11 +555,11 @@ test('measures the cost of replication in the steady phase', async () => {
       measureRow({
         name: 'a client request that is rejected',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           ...oneEntry,
           clientRequest(2, 200),
           clientReply(2, 201, false),
-          ...raftEnds(3),
+          ...raftEnding(3),
         ]),
         metrics: steadyMetrics,
         because: 'Divide the number of messages by the number of committed commands. Ignore uncommitted commands.',
@@ -552,20 +567,20 @@ test('measures the cost of replication in the steady phase', async () => {
       measureRow({
         name: 'a client request that gets no reply',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           clientRequest(1, 90),
           ...at(90, append(1, 1, [entry(1, 1)])),
           clientRequest(2, 100),
-          ...at(100, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)),
+          ...at(100, ...exchangesWithPeers((to) => append(1, 2, [entry(1, 2)], to), success)),
           clientReply(2, 132),
-          ...raftEnds(3),
+          ...raftEnding(3),
         ]),
         metrics: steadyMetrics,
         because: 'The messages for both entries count, but only the second command counts as committed.',
       }),
       measureRow({
         name: 'messages before the first request',
-        trace: traceOf('raft', [...raftBegins, ...heartbeatRound, ...oneEntry, ...raftEnds(2)]),
+        trace: traceOf('raft', [...raftStartup, ...heartbeatRound, ...oneEntry, ...raftEnding(2)]),
         metrics: steadyMetrics,
         because: 'The steady phase starts at the first client request.',
       }),
@@ -574,7 +589,10 @@ test('measures the cost of replication in the steady phase', async () => {
         trace: traceOf('multi-paxos', [
           ...at(1, prepare(n1), elected('S1')),
           clientRequest(1, 100),
-          ...at(100, ...toBoth((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
+          ...at(
+            100,
+            ...exchangesWithPeers((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 }),
+          ),
           clientReply(1, 124),
           ...at(
             130,
@@ -596,18 +614,19 @@ test('measures the cost of replication in the steady phase', async () => {
       }),
     ],
   });
-  await sample(steady, 8);
+  await sample(steadyPhaseTarget, 8);
 });
 
-const leftOpen = [
+/** S1 stops receiving messages, appends entries 2 and 3, and crashes before it can commit them. */
+const raftUntilCrash = [
   ...at(200, deafened),
   clientRequest(2, 200),
   clientRequest(3, 200),
   ...at(201, append(1, 2, [entry(1, 2)]), append(1, 2, [entry(1, 2), entry(1, 3)])),
   ...at(300, crashed),
 ];
-const votes = at(450, vote(2), sentReply(vote(2), { term: 2, voteGranted: true }), elected('S2'));
-const newEntry = [
+const raftElection = at(450, vote(2), sentReply(vote(2), { term: 2, voteGranted: true }), elected('S2'));
+const raftNewEntry = [
   clientRequest(4, 480),
   ...at(480, append(2, 5, [entry(2, 4)], 'S3'), sentReply(append(2, 5, [entry(2, 4)], 'S3'), success)),
   clientReply(4, 500),
@@ -619,12 +638,13 @@ const catchUpMessages = at(
 );
 const afterChange = at(510, append(2, 6, [entry(2, 4)], 'S3'), sentReply(append(2, 6, [entry(2, 4)], 'S3'), success));
 
-const raftChange = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
-  traceOf('raft', [...raftBegins, ...oneEntry, ...leftOpen, ...events.flat()]);
+const raftChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
+  traceOf('raft', [...raftStartup, ...oneEntry, ...raftUntilCrash, ...events.flat()]);
 
-const paxosOpen = [
+/** S1 commits slot 1, stops receiving messages, proposes slots 2 and 3, and crashes before it can commit them. */
+const paxosUntilCrash = [
   clientRequest(1, 100),
-  ...at(100, ...toBoth((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
+  ...at(100, ...exchangesWithPeers((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
   clientReply(1, 116),
   ...at(200, deafened),
   clientRequest(2, 200),
@@ -637,23 +657,27 @@ const paxosOpen = [
   ),
   ...at(300, crashed),
 ];
-const promised = sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] });
-const paxosVotes = at(450, prepare(n2), promised, elected('S2'));
-const proposedAgain = at(
+const promiseWithValue = sentReply(prepare(n2), {
+  type: 'promise',
+  n: n2,
+  accepted: [{ slot: 3, n: n1, v: command(3) }],
+});
+const paxosElection = at(450, prepare(n2), promiseWithValue, elected('S2'));
+const reproposals = at(
   460,
   accept(n2, 2, command(2)),
   sentReply(accept(n2, 2, command(2)), { type: 'accepted', n: n2, slot: 2 }),
   accept(n2, 3, command(3)),
   sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
 );
-const paxosNew = [
+const paxosNewEntry = [
   clientRequest(4, 480),
   ...at(480, accept(n2, 4, command(4)), sentReply(accept(n2, 4, command(4)), { type: 'accepted', n: n2, slot: 4 })),
   clientReply(4, 500),
 ];
 
-const paxosChange = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
-  traceOf('multi-paxos', [...paxosOpen, ...events.flat()]);
+const paxosChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
+  traceOf('multi-paxos', [...paxosUntilCrash, ...events.flat()]);
 
 test('measures a leader change until the first new entry is committed', async () => {
   await table({
@@ -661,7 +685,7 @@ test('measures a leader change until the first new entry is committed', async ()
     rows: [
       measureRow({
         name: 'Raft, an election and a new entry',
-        trace: raftChange(votes, catchUpMessages, newEntry, afterChange),
+        trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, afterChange),
         metrics: changeMetrics,
         because:
           'The leader change lasts from the crash until the client gets its reply for entry 4. Later events ' +
@@ -669,7 +693,7 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       measureRow({
         name: 'Raft, with a message in the same millisecond as the end of the leader change',
-        trace: raftChange(votes, catchUpMessages, newEntry, at(500, ...afterChange.slice(0, 1))),
+        trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, at(500, ...afterChange.slice(0, 1))),
         metrics: changeMetrics,
         because:
           'An event that comes after the reply for entry 4 is not part of the leader change, even with the same ' +
@@ -677,11 +701,11 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       measureRow({
         name: 'Raft, with heartbeats in between',
-        trace: raftChange(
-          votes,
+        trace: raftChangeTrace(
+          raftElection,
           at(455, append(2, 5, [], 'S3'), sentReply(append(2, 5, [], 'S3'), success)),
           catchUpMessages,
-          newEntry,
+          raftNewEntry,
           afterChange,
         ),
         metrics: changeMetrics,
@@ -689,7 +713,7 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       measureRow({
         name: 'Raft, with failed elections before the successful one',
-        trace: raftChange(
+        trace: raftChangeTrace(
           at(
             440,
             vote(2),
@@ -704,75 +728,81 @@ test('measures a leader change until the first new entry is committed', async ()
           ),
           at(450, vote(4), vote(4), elected('S2')),
           catchUpMessages,
-          newEntry,
+          raftNewEntry,
         ),
         metrics: changeMetrics,
         because: 'Each pair of server and term is one attempt, however many messages the server sends.',
       }),
       measureRow({
         name: 'Raft, with a reply after the crash for an entry requested before it',
-        trace: raftChange(votes, catchUpMessages, at(470, clientReply(2, 470)), newEntry),
+        trace: raftChangeTrace(raftElection, catchUpMessages, at(470, clientReply(2, 470)), raftNewEntry),
         metrics: changeMetrics,
         because: 'The leader change ends with the first commit of an entry that was requested after the crash.',
       }),
       measureRow({
         name: 'Raft, where the first request after the crash is rejected',
-        trace: raftChange(at(440, clientRequest(4, 440), clientReply(4, 440, false)), votes, catchUpMessages, [
-          clientRequest(5, 480),
-          ...at(480, append(2, 5, [entry(2, 5)], 'S3')),
-          clientReply(5, 500),
-        ]),
+        trace: raftChangeTrace(
+          at(440, clientRequest(4, 440), clientReply(4, 440, false)),
+          raftElection,
+          catchUpMessages,
+          [clientRequest(5, 480), ...at(480, append(2, 5, [entry(2, 5)], 'S3')), clientReply(5, 500)],
+        ),
         metrics: changeMetrics,
         because: 'A rejected request is not a commit, so it doesn’t end the leader change.',
       }),
       measureRow({
         name: 'Raft, with a request that is rejected before the crash',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           ...oneEntry,
-          ...leftOpen.slice(0, -1),
+          ...raftUntilCrash.slice(0, -1),
           clientReply(2, 250, false),
-          ...leftOpen.slice(-1),
-          ...votes,
+          ...raftUntilCrash.slice(-1),
+          ...raftElection,
           ...catchUpMessages,
-          ...newEntry,
+          ...raftNewEntry,
         ]),
         metrics: changeMetrics,
         because: 'A rejected request is not a commit, so entries 2 and 3 both count as uncommitted.',
       }),
       measureRow({
         name: 'Raft, where the new leader sends entries from an earlier term',
-        trace: raftChange(votes, at(460, append(2, 2, [entry(1, 2)], 'S3')), newEntry),
+        trace: raftChangeTrace(raftElection, at(460, append(2, 2, [entry(1, 2)], 'S3')), raftNewEntry),
         metrics: changeMetrics,
         because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
       }),
       measureRow({
         name: 'Multi-Paxos, where the new leader proposes the reported values again',
-        trace: paxosChange(paxosVotes, proposedAgain, paxosNew),
+        trace: paxosChangeTrace(paxosElection, reproposals, paxosNewEntry),
         metrics: changeMetrics,
         because:
           'The new leader proposes the reported values again under its own ballot. These proposals are part of the leader change.',
       }),
       measureRow({
         name: 'Multi-Paxos, where two messages propose the same old value again',
-        trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(n2, 3, command(3), 'S1')), paxosNew),
+        trace: paxosChangeTrace(paxosElection, reproposals, at(470, accept(n2, 3, command(3), 'S1')), paxosNewEntry),
         metrics: changeMetrics,
         because: 'A slot counts once, even if two messages carry it.',
       }),
       measureRow({
         name: 'Multi-Paxos, where an old value is proposed again under two new ballots',
-        trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(ballot(3, 'S2'), 3, command(3))), paxosNew),
+        trace: paxosChangeTrace(
+          paxosElection,
+          reproposals,
+          at(470, accept(ballot(3, 'S2'), 3, command(3))),
+          paxosNewEntry,
+        ),
         metrics: changeMetrics,
         because: 'A slot counts once, even if it gets two new ballots.',
       }),
       measureRow({
         name: 'Multi-Paxos, where a value was sent under two ballots before the crash',
         trace: traceOf('multi-paxos', [
-          ...paxosOpen.slice(0, -1),
+          ...paxosUntilCrash.slice(0, -1),
           ...at(250, accept(n2, 3, command(3))),
           ...at(300, crashed),
-          ...paxosVotes,
-          ...paxosNew,
+          ...paxosElection,
+          ...paxosNewEntry,
         ]),
         metrics: changeMetrics,
         because:
@@ -781,16 +811,16 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       measureRow({
         name: 'Multi-Paxos, where a no-op fills a slot',
-        trace: paxosChange(paxosVotes, at(460, accept(n2, 2, noop)), paxosNew),
+        trace: paxosChangeTrace(paxosElection, at(460, accept(n2, 2, noop)), paxosNewEntry),
         metrics: changeMetrics,
         because: 'No message carried this no-op before the leader change, so it does not count as re-stamped.',
       }),
       measureRow({
         name: 'Multi-Paxos, where a server catches up on chosen values',
-        trace: paxosChange(
-          paxosVotes,
+        trace: paxosChangeTrace(
+          paxosElection,
           at(470, catchUp, sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 1, v: command(1) }] })),
-          paxosNew,
+          paxosNewEntry,
         ),
         metrics: changeMetrics,
         because: 'Sending entries in a catch-up reply does not re-stamp them.',
@@ -798,28 +828,28 @@ test('measures a leader change until the first new entry is committed', async ()
       measureRow({
         name: 'Multi-Paxos, where a value was sent without a ballot before the crash',
         trace: traceOf('multi-paxos', [
-          ...paxosOpen.slice(0, -1),
+          ...paxosUntilCrash.slice(0, -1),
           ...at(250, catchUp, sentReply(catchUp, { type: 'known', n: n1, values: [{ slot: 7, v: command(7) }] })),
           ...at(300, crashed),
-          ...paxosVotes,
+          ...paxosElection,
           ...at(460, accept(n2, 7, command(7))),
-          ...paxosNew,
+          ...paxosNewEntry,
         ]),
         metrics: changeMetrics,
         because: 'The value had no stamp before the crash, so it does not count as re-stamped.',
       }),
       measureRow({
         name: 'Multi-Paxos, with prepares from several servers',
-        trace: paxosChange(
+        trace: paxosChangeTrace(
           at(
             430,
             prepare(n2),
             sentRequest('S3', 'S2', { type: 'prepare', n: ballot(2, 'S3'), fromSlot: 2 }),
             prepare(n2, 'S1', { fromSlot: 9 }),
           ),
-          paxosVotes,
-          proposedAgain,
-          paxosNew,
+          paxosElection,
+          reproposals,
+          paxosNewEntry,
         ),
         metrics: changeMetrics,
         because: 'Each pair of server and ballot is one attempt, however many prepares the server sends.',
@@ -827,11 +857,11 @@ test('measures a leader change until the first new entry is committed', async ()
       measureRow({
         name: 'a leader change with no uncommitted entries',
         trace: traceOf('raft', [
-          ...raftBegins,
+          ...raftStartup,
           ...oneEntry,
           ...at(200, deafened),
           ...at(300, crashed),
-          ...votes,
+          ...raftElection,
           clientRequest(2, 480),
           ...at(480, append(2, 2, [entry(2, 2)], 'S3')),
           clientReply(2, 500),
@@ -841,5 +871,5 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
     ],
   });
-  await sample(change, 20);
+  await sample(leaderChangeTarget, 20);
 });

@@ -1,5 +1,5 @@
 import { everyHistory, faultsRules, sample, table, test } from '#harness/suite';
-import { histories } from './fuzz.ts';
+import { classifyTarget } from './fuzz.ts';
 
 test('classifies every short list of observations', async () => {
   await table({
@@ -20,5 +20,5 @@ test('classifies every short list of observations', async () => {
       'Return the weakest fault class that explains the observations.',
     ),
   });
-  await sample(histories, 150);
+  await sample(classifyTarget, 150);
 });

@@ -22,7 +22,7 @@ import {
 } from '#harness/suite';
 import type { Behaviour, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
 
-/** Groups of places and values that become equal if they are joined, trimmed or converted to numbers. */
+/** Strings for the `place` and `value` fields. Many collide if a solution joins, trims or converts them to numbers. */
 const vocabularies = [
   { places: ['vote in term 1', 'vote in term 10', 'vote in term 11'], values: ['S1', 'S10', 's1'] },
   { places: ['prepare 1', 'prepare 11', 'commit 1'], values: ['1', '11', '01', '', '0', '1 '] },
@@ -43,13 +43,16 @@ const kinds = [
   'accused',
 ] as const;
 
-/** Each history uses a few kinds and seldom contradicts itself, so that long histories fall into all classes. */
+/**
+ * Draws observations about one node. A history uses only some kinds and rarely has conflicting signed values, so that
+ * even long histories cover all fault classes.
+ */
 function drawHistory(random: Random): readonly Observation[] {
   const { places, values } = random.pick(vocabularies);
-  const allowed = ['signed' as const, ...kinds.filter(() => random.chance(0.55))];
+  const allowedKinds = ['signed' as const, ...kinds.filter(() => random.chance(0.55))];
   const lengthMax = random.pick([6, 12, 30, 120]);
   return drawList(random, lengthMax, (): Observation => {
-    const kind = random.pick(allowed);
+    const kind = random.pick(allowedKinds);
     if (kind === 'restarted') return { kind };
     const peer = random.pick(['S2', 'S3', 'S4', 'S10']);
     if (kind === 'unheard') return { kind, by: peer };
@@ -57,12 +60,12 @@ function drawHistory(random: Random): readonly Observation[] {
       return { kind, to: peer, message: random.pick(['a heartbeat', 'a vote']) };
     const place = random.pick(places);
     if (kind === 'accused') return { kind, by: peer, place, value: random.pick(values) };
-    const usual = values[places.indexOf(place) % values.length] as string;
-    return { kind, place, value: random.chance(5 / lengthMax) ? random.pick(values) : usual };
+    const usualValue = values[places.indexOf(place) % values.length] as string;
+    return { kind, place, value: random.chance(5 / lengthMax) ? random.pick(values) : usualValue };
   });
 }
 
-export const histories = property({
+export const classifyTarget = property({
   rule: faultsRules.weakest,
   weight: 40,
   row: (random) => {
@@ -73,7 +76,7 @@ export const histories = property({
   },
 });
 
-function drawBoundRow(random: Random): Row {
+function drawToleranceRow(random: Random): Row {
   const protocol = random.pick<System['protocol']>(['raft', 'paxos', 'pbft', 'tendermint']);
   const [n, checksum] = [random.between(1, random.pick([7, 13, 40])), random.chance(0.5)];
   const factor = protocol === 'raft' || protocol === 'paxos' ? 2 : 3;
@@ -83,23 +86,27 @@ function drawBoundRow(random: Random): Row {
     'delay',
     ...(checksum ? ['bit-flip' as const] : []),
   ];
-  const ids = shuffled(replicasOf(n), random).slice(0, Math.max(0, Math.floor(n / factor) + random.between(-2, 2)));
-  const faulty = drawAdversaries(random, { servers: n }, ids, random.chance(0.5) ? undefined : benign);
+  const faultyIds = shuffled(replicasOf(n), random).slice(
+    0,
+    Math.max(0, Math.floor(n / factor) + random.between(-2, 2)),
+  );
+  const faulty = drawAdversaries(random, { servers: n }, faultyIds, random.chance(0.5) ? undefined : benign);
   const f = Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay').length;
-  const lie = factor === 2 ? Object.values(faulty).find((behaviour) => !benign.includes(behaviour.do)) : undefined;
+  const untoleratedFault =
+    factor === 2 ? Object.values(faulty).find((behaviour) => !benign.includes(behaviour.do)) : undefined;
   return {
     name: 'a generated system',
     calls: [{ call: 'withstands', args: [{ protocol, n, checksum }, faulty] }],
-    returns: !lie && n >= factor * f + 1,
-    because: lie
-      ? `“${lie.do}” is a Byzantine fault here, and this protocol tolerates no Byzantine faults.`
+    returns: !untoleratedFault && n >= factor * f + 1,
+    because: untoleratedFault
+      ? `“${untoleratedFault.do}” is a Byzantine fault here, and this protocol tolerates no Byzantine faults.`
       : `Slow servers don’t count, so f = ${f}. That requires ${factor}f + 1 = ${factor * f + 1} servers, and n = ${n}.`,
   };
 }
 
-export const bounds = property({ rule: faultsRules.bound, row: drawBoundRow, weight: 20 });
+export const toleranceTarget = property({ rule: faultsRules.bound, row: drawToleranceRow, weight: 20 });
 
-export const wrappers = property({ rule: faultsRules.shells, row: drawWrapperRow, weight: 40 });
+export const wrapperTarget = property({ rule: faultsRules.shells, row: drawWrapperRow, weight: 40 });
 
 function drawPayload(random: Random): Message {
   if (random.chance(0.4)) return drawMessage(random, random.pick(['raft', 'paxos', 'pbft']), 'S1');
@@ -113,7 +120,7 @@ function drawPayload(random: Random): Message {
   return { type: 'note', ...Object.fromEntries(fields) };
 }
 
-export const checksums: FuzzTarget = {
+export const checksumTarget: FuzzTarget = {
   weight: 4,
   check: async (random) => {
     const first = drawPayload(random);
@@ -125,10 +132,16 @@ export const checksums: FuzzTarget = {
   },
 };
 
-/** An attack may depend on timing, so it gets many attempts. */
-const attacks: FuzzTarget = {
+/** An attack may depend on timing, so it gets many seeds to succeed. */
+const attackTarget: FuzzTarget = {
   weight: 1,
   check: (random) => loneAttack({ goal: random.pick(['ES', 'LC', 'AGREE']), rule: faultsRules.attacks, seeds: 200 }),
 };
 
-export const targets: readonly FuzzTarget[] = [histories, bounds, wrappers, checksums, attacks];
+export const targets: readonly FuzzTarget[] = [
+  classifyTarget,
+  toleranceTarget,
+  wrapperTarget,
+  checksumTarget,
+  attackTarget,
+];

@@ -19,7 +19,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
-import { bounds, checksums, wrappers } from './fuzz.ts';
+import { toleranceTarget, checksumTarget, wrapperTarget } from './fuzz.ts';
 
 // Observations about S1.
 
@@ -329,7 +329,7 @@ const doubleVoter = { do: 'double-vote' } as const;
 const silent = { do: 'silent' } as const;
 const bitFlipper = { do: 'bit-flip' } as const;
 
-function boundRow(name: string, system: System, faulty: Adversaries, isTolerated: boolean, because: string): Row {
+function toleranceRow(name: string, system: System, faulty: Adversaries, isTolerated: boolean, because: string): Row {
   return {
     name,
     tags: [system.protocol],
@@ -348,7 +348,7 @@ test('knows which faults each protocol tolerates', async () => {
     rows: [
       tagged(
         'raft-crash-faults',
-        boundRow(
+        toleranceRow(
           'Raft, three servers, one silent',
           raft(3),
           { S3: silent },
@@ -358,7 +358,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'raft-crash-faults',
-        boundRow(
+        toleranceRow(
           'Raft, four servers, two silent',
           raft(4),
           { S3: silent, S4: silent },
@@ -368,7 +368,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'raft-crash-faults',
-        boundRow(
+        toleranceRow(
           'Raft, five servers, one silent and one that sends only to S1',
           raft(5),
           { S4: silent, S5: { do: 'selective', to: ['S1'] } },
@@ -376,7 +376,7 @@ test('knows which faults each protocol tolerates', async () => {
           'Neither faulty server is Byzantine, and three correct servers remain.',
         ),
       ),
-      boundRow(
+      toleranceRow(
         'Raft, five servers, one Byzantine',
         raft(5),
         { S5: doubleVoter },
@@ -384,7 +384,7 @@ test('knows which faults each protocol tolerates', async () => {
         'Raft tolerates no Byzantine server, however large the cluster is.',
       ),
       ...(['replay', 'impersonate', 'puppet'] as const).map((kind) =>
-        boundRow(
+        toleranceRow(
           `Raft, five servers, one with the behaviour “${kind}”`,
           raft(5),
           { S5: { do: kind } },
@@ -392,7 +392,7 @@ test('knows which faults each protocol tolerates', async () => {
           'This fault is neither a crash nor an omission, so it counts as Byzantine.',
         ),
       ),
-      boundRow(
+      toleranceRow(
         'Paxos, three servers, one silent',
         { protocol: 'paxos', n: 3, checksum: false },
         { S3: silent },
@@ -401,7 +401,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'raft-crash-faults',
-        boundRow(
+        toleranceRow(
           'Raft, twelve servers, two silent',
           raft(12),
           { S11: silent, S12: silent },
@@ -409,7 +409,7 @@ test('knows which faults each protocol tolerates', async () => {
           'Ten of twelve are a majority.',
         ),
       ),
-      boundRow(
+      toleranceRow(
         'Paxos, seven servers, one silent and one that forges messages',
         { protocol: 'paxos', n: 7, checksum: true },
         { S6: silent, S7: { do: 'forge-ack' } },
@@ -418,9 +418,9 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'raft-crash-faults',
-        boundRow('Raft, three servers, none faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
+        toleranceRow('Raft, three servers, none faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
       ),
-      boundRow(
+      toleranceRow(
         'Raft, three servers, one flips bits',
         raft(3),
         { S3: bitFlipper },
@@ -429,7 +429,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'checksummed-bit-flips',
-        boundRow(
+        toleranceRow(
           'Raft with checksums, three servers, one flips bits',
           raft(3, true),
           { S3: bitFlipper },
@@ -437,21 +437,21 @@ test('knows which faults each protocol tolerates', async () => {
           'Receivers drop a message with a wrong checksum, so the fault becomes an omission. Raft tolerates omissions.',
         ),
       ),
-      boundRow(
+      toleranceRow(
         'Paxos with checksums, three servers, two flip bits',
         { protocol: 'paxos', n: 3, checksum: true },
         { S2: bitFlipper, S3: bitFlipper },
         false,
         'Two of the three servers omit messages, and the remaining server is not a majority.',
       ),
-      boundRow(
+      toleranceRow(
         'Raft with checksums, three servers, one equivocates',
         raft(3, true),
         { S3: { do: 'equivocate', to: ['S2'] } },
         false,
         'A Byzantine node’s false messages have valid checksums.',
       ),
-      boundRow(
+      toleranceRow(
         'Raft, three servers, one slow',
         raft(3),
         { S3: { do: 'delay', byMs: 500 } },
@@ -460,7 +460,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
       tagged(
         'raft-crash-faults',
-        boundRow(
+        toleranceRow(
           'Raft, three servers, one slow and one silent',
           raft(3),
           { S2: { do: 'delay', byMs: 500 }, S3: silent },
@@ -468,91 +468,91 @@ test('knows which faults each protocol tolerates', async () => {
           'A slow node is not faulty, so S1 and S2 are a majority.',
         ),
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, four replicas, one slow and one Byzantine',
         pbft(4),
         { S3: { do: 'delay', byMs: 500 }, S4: doubleVoter },
         true,
         'A slow node is not faulty, so only the Byzantine node counts.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, four replicas, one Byzantine',
         pbft(4),
         { S1: doubleVoter },
         true,
         'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, four replicas, two Byzantine',
         pbft(4),
         { S1: doubleVoter, S4: { do: 'equivocate', to: ['S2'] } },
         false,
         'Tolerating two Byzantine replicas requires seven replicas: 4 < 3 · 2 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, three replicas, one Byzantine',
         pbft(3),
         { S3: doubleVoter },
         false,
         'Tolerating one Byzantine replica requires four replicas: 3 < 3 · 1 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, six replicas, two Byzantine',
         pbft(6),
         { S5: doubleVoter, S6: { do: 'replay' } },
         false,
         'Six replicas can’t tolerate two faults: 6 < 3 · 2 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, six replicas, one Byzantine and one silent',
         pbft(6),
         { S5: doubleVoter, S6: silent },
         false,
         'A silent replica also counts as faulty, so f = 2, and 6 < 3 · 2 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, seven replicas, two Byzantine',
         pbft(7),
         { S1: doubleVoter, S7: { do: 'forge-ack' } },
         true,
         'Seven replicas tolerate two faults: 7 ≥ 3 · 2 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, twelve replicas, two Byzantine',
         pbft(12),
         { S1: doubleVoter, S12: doubleVoter },
         true,
         'Twelve replicas tolerate two faults: 12 ≥ 3 · 2 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT, 31 replicas, two Byzantine',
         pbft(31),
         { S1: doubleVoter, S31: doubleVoter },
         true,
         '31 replicas tolerate up to ten Byzantine replicas.',
       ),
-      boundRow(
+      toleranceRow(
         'PBFT with checksums, four replicas, one Byzantine and one that flips bits',
         pbft(4, true),
         { S3: bitFlipper, S4: doubleVoter },
         false,
         'A replica that omits messages is also faulty. That makes two faults, and this cluster tolerates one.',
       ),
-      boundRow(
+      toleranceRow(
         'Tendermint, four validators, one silent',
         { protocol: 'tendermint', n: 4, checksum: false },
         { S4: silent },
         true,
         'Four validators tolerate one fault of any kind, including silence.',
       ),
-      boundRow(
+      toleranceRow(
         'Tendermint, four validators, one Byzantine',
         { protocol: 'tendermint', n: 4, checksum: false },
         { S4: doubleVoter },
         true,
         'Four replicas tolerate one fault: 4 ≥ 3 · 1 + 1.',
       ),
-      boundRow(
+      toleranceRow(
         'Tendermint, nine validators, three Byzantine',
         { protocol: 'tendermint', n: 9, checksum: true },
         { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
@@ -561,7 +561,7 @@ test('knows which faults each protocol tolerates', async () => {
       ),
     ],
   });
-  await sample(bounds, 80);
+  await sample(toleranceTarget, 80);
 });
 
 // The output of the Byzantine wrappers.
@@ -591,11 +591,12 @@ const votesForY = ['prepare', 'commit'].flatMap((type) =>
 );
 
 /**
- * Uses three messages, with 4, 5 and 7 values. The index passed to `flip` wraps around, so different counts may hit the
- * same value in one message, but are unlikely to in all three.
+ * Builds a row that requires the flipped bit to vary with `count`. The index passed to `flip` wraps around, so
+ * different counts may hit the same value in one message. The row uses three messages, with 4, 5 and 7 values, because
+ * such a collision is unlikely in all three.
  */
 function flipsVaryRow(handler: 'sends' | 'replies'): Row {
-  const flipped = {
+  const common = {
     name: `bit-flip: ${handler} does not always flip the same bit`,
     protocol: 'raft',
     behaviour: bitFlipper,
@@ -604,7 +605,7 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
     because: 'The number that you pass to `flip` must change as `count` grows.',
   } as const;
   const rowOf = (message: Message, count: number): Row =>
-    handler === 'sends' ? sendsRow({ ...flipped, message, count }) : repliesRow({ ...flipped, reply: message, count });
+    handler === 'sends' ? sendsRow({ ...common, message, count }) : repliesRow({ ...common, reply: message, count });
   const messages = [vote, append, x.prePrepare('S4')];
   return {
     ...rowOf(vote, 0),
@@ -897,13 +898,13 @@ test('sends the messages that each faulty behaviour requires', async () => {
       }),
     ],
   });
-  await sample(wrappers, 150);
+  await sample(wrapperTarget, 150);
 });
 
 // Checksums.
 
-/** The first message is sent again at the end, because an equal message is not necessarily a network duplicate. */
-const onTheWire: readonly Message[] = [
+/** The last message equals the first, to catch a transport that drops it as a network duplicate. */
+const checksumMessages: readonly Message[] = [
   { ...vote },
   { type: 'AppendEntriesReply', term: 3, success: true } as Message,
   { type: 'note', text: 'x = 1, y = 10', list: [1, [2, null], {}], '': -4 } as Message,
@@ -911,7 +912,7 @@ const onTheWire: readonly Message[] = [
 ];
 
 test('drops corrupted messages and delivers intact messages', async () => {
-  const sends = await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(onTheWire)] });
-  await table({ rule: faultsRules.checksum, rows: wireRows(onTheWire, sends) });
-  await sample(checksums, 6);
+  const sends = await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(checksumMessages)] });
+  await table({ rule: faultsRules.checksum, rows: wireRows(checksumMessages, sends) });
+  await sample(checksumTarget, 6);
 });

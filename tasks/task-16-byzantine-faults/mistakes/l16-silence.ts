@@ -10,7 +10,7 @@ const overratesSilence = ({ rows }: Evidence): boolean =>
       actual !== 'timing' &&
       expected !== 'none' &&
       Array.isArray(observed) &&
-      observed.every((one) => one === 'sent' || one === 'missed' || one === 'restarted'),
+      observed.every((kind) => kind === 'sent' || kind === 'missed' || kind === 'restarted'),
   );
 
 export const mistake: Mistake = {

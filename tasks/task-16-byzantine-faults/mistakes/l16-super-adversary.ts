@@ -1,8 +1,8 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const takesTooMuch = ({ rows }: Evidence): boolean => rows({ kind: 'attacker-too-strong' }).length > 0;
+const exceedsFaultModel = ({ rows }: Evidence): boolean => rows({ kind: 'attacker-too-strong' }).length > 0;
 
-const forges = ({ rows, broke }: Evidence): boolean =>
+const forgesSignature = ({ rows, broke }: Evidence): boolean =>
   broke('UNFORGED') || rows({ kind: 'forged-signature' }).length > 0;
 
 export const mistake: Mistake = {
@@ -20,7 +20,12 @@ export const mistake: Mistake = {
   source: 'Lamport, Shostak & Pease 1982, §3, §4',
   affects: ['attack', 'byzantine.hears'],
   signals: [
-    { kind: 'test', weight: 4, says: 'the attack does more than one faulty server is able to do', seen: takesTooMuch },
-    { kind: 'test', weight: 4, says: 'the faulty server sends a forged signature', seen: forges },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the attack does more than one faulty server is able to do',
+      seen: exceedsFaultModel,
+    },
+    { kind: 'test', weight: 4, says: 'the faulty server sends a forged signature', seen: forgesSignature },
   ],
 };

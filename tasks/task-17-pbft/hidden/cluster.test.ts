@@ -23,7 +23,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
-import { replicaInputs } from './fuzz.ts';
+import { replicaTarget } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -68,12 +68,12 @@ const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'puppet': 'is controlled by an attacker',
 };
 
-const faulty = (node: NodeId, behaviour: Behaviour, more: Partial<Scenario> = {}): Scenario => ({
+const faultyScenario = (node: NodeId, behaviour: Behaviour, overrides: Partial<Scenario> = {}): Scenario => ({
   ...underLoad,
   name: `four replicas; ${node} ${behaviourDescriptions[behaviour.do]}`,
   servers: 4,
   adversaries: { [node]: behaviour },
-  ...more,
+  ...overrides,
 });
 
 const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
@@ -84,7 +84,7 @@ const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
   );
 
 const allReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
-const correct: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const correctReplicas: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /**
  * Catches code that awaits between checking the high watermark and assigning a sequence number, and so admits both
@@ -140,9 +140,9 @@ test('serves clients and executes the same requests on all replicas', async () =
 test('makes progress while a backup is silent or slow', () =>
   runScenarios(
     [
-      faulty('S4', { do: 'silent' }, mustComplete),
-      faulty('S4', { do: 'selective', to: ['S2'] }, mustComplete),
-      faulty('S4', { do: 'delay', byMs: 200 }, mustComplete),
+      faultyScenario('S4', { do: 'silent' }, mustComplete),
+      faultyScenario('S4', { do: 'selective', to: ['S2'] }, mustComplete),
+      faultyScenario('S4', { do: 'delay', byMs: 200 }, mustComplete),
       {
         ...underLoad,
         ...mustComplete,
@@ -156,7 +156,12 @@ test('makes progress while a backup is silent or slow', () =>
         servers: 4,
         clients: 1,
         adversaries: { S4: { do: 'silent' } },
-        script: [invokes('C1', putOp('x', 1)), wait(100), invokes('C1', putOp('x', 2)), untilExecuted(correct, 2)],
+        script: [
+          invokes('C1', putOp('x', 1)),
+          wait(100),
+          invokes('C1', putOp('x', 2)),
+          untilExecuted(correctReplicas, 2),
+        ],
       },
     ],
     2,
@@ -165,13 +170,13 @@ test('makes progress while a backup is silent or slow', () =>
 test('makes progress while a backup is Byzantine', () =>
   runScenarios(
     [
-      faulty('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
-      faulty('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
-      faulty('S4', { do: 'forge-ack' }, mustComplete),
-      faulty('S4', { do: 'double-vote' }, mustComplete),
-      faulty('S4', { do: 'impersonate' }, mustComplete),
-      faulty('S4', { do: 'bit-flip' }, mustComplete),
-      faulty('S4', { do: 'replay' }, mustComplete),
+      faultyScenario('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
+      faultyScenario('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
+      faultyScenario('S4', { do: 'forge-ack' }, mustComplete),
+      faultyScenario('S4', { do: 'double-vote' }, mustComplete),
+      faultyScenario('S4', { do: 'impersonate' }, mustComplete),
+      faultyScenario('S4', { do: 'bit-flip' }, mustComplete),
+      faultyScenario('S4', { do: 'replay' }, mustComplete),
       {
         ...underLoad,
         ...mustComplete,
@@ -189,7 +194,7 @@ test('makes progress while a backup is Byzantine', () =>
 const [x, y] = [ballots(requestOf('C1', 1, putOp('x', 'a'))), ballots(requestOf('C2', 1, putOp('x', 'b')))];
 const primary = 'S1';
 
-const puppet = (name: string, script: readonly ScriptStep[]): Scenario => ({
+const puppetScenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
   name,
   servers: 4,
   clients: 2,
@@ -197,13 +202,16 @@ const puppet = (name: string, script: readonly ScriptStep[]): Scenario => ({
   script: [invokes('C1', putOp('x', 'a')), invokes('C2', putOp('x', 'b')), wait(20), ...script, wait(200)],
 });
 
-const split: Scenario = puppet('the primary proposes one request to S2 and S3, another to S4, and votes for both', [
-  ...say(primary, ['S2', 'S3'], x.prePrepare()),
-  ...say(primary, ['S4'], y.prePrepare()),
-  ...say(primary, ['S2', 'S3', 'S4'], x.prepare(primary), y.prepare(primary), x.commit(primary), y.commit(primary)),
-]);
+const splitProposals: Scenario = puppetScenario(
+  'the primary proposes one request to S2 and S3, another to S4, and votes for both',
+  [
+    ...say(primary, ['S2', 'S3'], x.prePrepare()),
+    ...say(primary, ['S4'], y.prePrepare()),
+    ...say(primary, ['S2', 'S3', 'S4'], x.prepare(primary), y.prepare(primary), x.commit(primary), y.commit(primary)),
+  ],
+);
 
-const secondProposal: Scenario = puppet(
+const secondProposal: Scenario = puppetScenario(
   'the primary proposes one request to S2 and another to S3 and S4, then also the first to S3',
   [
     ...hold(['S4'], ['S2', 'S3']),
@@ -219,20 +227,21 @@ const secondProposal: Scenario = puppet(
 );
 
 /** Catches code that awaits between checking that a sequence number is free and claiming it. */
-const bothAtOnce: Scenario = puppet('the primary proposes two requests to all backups at the same moment', [
-  ...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare()),
-]);
+const simultaneousProposals: Scenario = puppetScenario(
+  'the primary proposes two requests to all backups at the same moment',
+  [...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare())],
+);
 
-const impersonation: Scenario = puppet('the primary sends prepares under other replicas’ names', [
+const impersonation: Scenario = puppetScenario('the primary sends prepares under other replicas’ names', [
   ...say(primary, ['S2', 'S3'], x.prePrepare()),
   ...say(primary, ['S4'], y.prePrepare()),
   ...['S2', 'S3', 'S4'].flatMap((name) =>
-    [x, y].flatMap((one) =>
+    [x, y].flatMap((messages) =>
       say(
         primary,
         ['S2', 'S3', 'S4'],
-        signedBy(primary, { ...one.prepare(name) }),
-        signedBy(primary, { ...one.commit(name) }),
+        signedBy(primary, { ...messages.prepare(name) }),
+        signedBy(primary, { ...messages.commit(name) }),
       ),
     ),
   ),
@@ -243,23 +252,23 @@ test('keeps replicas in agreement when the primary equivocates', () =>
   runScenarios(
     [
       ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
-        faulty(
+        faultyScenario(
           'S1',
           { do: 'equivocate', to },
           { name: `four replicas; the primary equivocates, sending ${to.join(' and ')} conflicting messages` },
         ),
       ),
-      faulty(
+      faultyScenario(
         'S1',
         { do: 'selective', to: ['S2', 'S3'] },
         { name: 'four replicas; the primary sends only to S2 and S3' },
       ),
-      faulty('S1', { do: 'double-vote' }),
-      faulty('S1', { do: 'impersonate' }),
-      faulty('S1', { do: 'replay' }),
-      split,
+      faultyScenario('S1', { do: 'double-vote' }),
+      faultyScenario('S1', { do: 'impersonate' }),
+      faultyScenario('S1', { do: 'replay' }),
+      splitProposals,
       secondProposal,
-      bothAtOnce,
+      simultaneousProposals,
       impersonation,
       {
         ...underLoad,
@@ -273,8 +282,8 @@ test('keeps replicas in agreement when the primary equivocates', () =>
 
 // Execution order.
 
-/** Despite its title, this sends one request, whose votes reach S3 late. `reversedDelivery` reorders two requests. */
-const commitsHeld: Scenario = {
+/** Despite its `name`, this scenario has one request, whose votes reach S3 late. `reversedDelivery` reorders two. */
+const lateVotes: Scenario = {
   name: 'S3 commits sequence number 2 before sequence number 1',
   servers: 4,
   clients: 2,
@@ -311,7 +320,7 @@ const reversedDelivery: Scenario = {
 };
 
 /** The request is delayed until C1 times out and resends it to all replicas. */
-const askedAgain: Scenario = {
+const clientRetries: Scenario = {
   name: 'a client retries a slow request several times',
   servers: 4,
   clients: 2,
@@ -332,9 +341,9 @@ const askedAgain: Scenario = {
 test('executes in the same order on all replicas despite late messages', async () => {
   await runScenarios(
     [
-      commitsHeld,
+      lateVotes,
       reversedDelivery,
-      askedAgain,
+      clientRetries,
       {
         ...underLoad,
         ...mustComplete,
@@ -347,7 +356,7 @@ test('executes in the same order on all replicas despite late messages', async (
     ],
     3,
   );
-  await sample(replicaInputs, 14);
+  await sample(replicaTarget, 14);
 });
 
 // The client.
@@ -374,7 +383,7 @@ const forgedReplyFirst: Scenario = {
  * Catches a client that awaits between checking a reply's timestamp and counting it, and so counts old replies for its
  * next request.
  */
-const repliesAtOnce: Scenario = {
+const simultaneousReplies: Scenario = {
   name: 'all replies arrive at once at a client with a slow disk, which then sends its next request',
   servers: 4,
   clients: 1,
@@ -395,8 +404,8 @@ test("never lets a client accept a Byzantine replica's false result", () =>
   runScenarios(
     [
       forgedReplyFirst,
-      repliesAtOnce,
-      faulty(
+      simultaneousReplies,
+      faultyScenario(
         'S4',
         { do: 'forge-ack' },
         {
@@ -405,7 +414,7 @@ test("never lets a client accept a Byzantine replica's false result", () =>
           network: { delayMsMin: 1, delayMsMax: 30 },
         },
       ),
-      faulty(
+      faultyScenario(
         'S4',
         { do: 'equivocate', to: ['C1', 'C2'] },
         { ...mustComplete, name: 'four replicas; S4 sends false results to clients' },

@@ -10,7 +10,10 @@ const checkers = ['NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE'] as const satisfies Expl
 const [x, y] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
 const backups: readonly NodeId[] = ['S2', 'S3', 'S4'];
 
-const attacked: Pick<Explored, 'servers' | 'clients' | 'adversaries' | 'may' | 'checkers' | 'statesMax'> = {
+const byzantinePrimaryOptions: Pick<
+  Explored,
+  'servers' | 'clients' | 'adversaries' | 'may' | 'checkers' | 'statesMax'
+> = {
   servers: 4,
   clients: 2,
   adversaries: { S1: { do: 'puppet' } },
@@ -28,7 +31,7 @@ const canExecute = (node: NodeId): NonNullable<Explored['goals']>[number] => ({
 
 test('tolerates a Byzantine primary, regardless of message order', async () => {
   await explore({
-    ...attacked,
+    ...byzantinePrimaryOptions,
     name: 'the primary sends arbitrary messages to S2 and S3, also under the name of S4, which is silent; messages may be reordered, duplicated or lost',
     network: 'reordering',
     setup: [{ do: 'crash', node: 'S4' }],
@@ -36,7 +39,7 @@ test('tolerates a Byzantine primary, regardless of message order', async () => {
     goals: [canExecute('S2'), canExecute('S3')],
   });
   await explore({
-    ...attacked,
+    ...byzantinePrimaryOptions,
     name: 'the primary votes for two requests, and proposes one to S2 and S3 and the other to S3 and S4; messages arrive at once or are lost',
     network: 'immediate',
     setup: liesOf('S1', [x, y], { kinds: ['prepare', 'commit'] }).flatMap(({ from, message }) =>
@@ -46,8 +49,8 @@ test('tolerates a Byzantine primary, regardless of message order', async () => {
       ...liesOf('S1', [x], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
       ...liesOf('S1', [y], { to: ['S3', 'S4'], kinds: ['pre-prepare'] }),
     ],
-    // S3 can accept either request. The others may be stuck, since a solution that stores one vote per replica can
-    // execute only one of the two.
+    // Only S3 must be able to execute, because it can accept either request. S2 or S4 may be stuck: a solution that
+    // stores one vote per replica can execute only one of the two requests.
     goals: [canExecute('S3')],
   });
 });

@@ -36,52 +36,57 @@ function drawReplica(random: Random): Replica {
   const view = random.chance(0.5) ? random.between(1, 14) : 0;
   const primary = primaryOf(view, servers.length);
   const self = random.chance(0.15) ? primary : random.pick(servers);
-  const liars = shuffled(
+  const byzantineIds = shuffled(
     servers.filter((id) => id !== self),
     random,
   ).slice(0, f);
   const low = random.pick([0, 0, 8, 98, 254, 998]);
-  return { f, servers, view, primary, self, liars, low, high: low + random.pick([100, 100, 100, 1, 3]) };
+  return { f, servers, view, primary, self, byzantineIds, low, high: low + random.pick([100, 100, 100, 1, 3]) };
 }
 
-/** Draws a message about `seq` that a faulty node can make from its own key and the messages of others. */
-function drawLie(random: Random, replica: Replica, request: Signed<PbftRequest>, seq: number): Incoming {
+/** Draws a message about `seq` that a faulty node can build from its own key and other nodes' messages. */
+function drawByzantineMessage(random: Random, replica: Replica, request: Signed<PbftRequest>, seq: number): Incoming {
   const { self, servers, primary, view, low, high } = replica;
-  const [liar, victim] = [random.pick(replica.liars), random.pick(servers)];
+  const [byzantineId, victim] = [random.pick(replica.byzantineIds), random.pick(servers)];
   const vote = random.pick(['prepare', 'commit'] as const);
-  const proposer = self === primary ? liar : primary;
+  const proposer = self === primary ? byzantineId : primary;
   const tampered = { ...request, op: putOp('x', 'forged') };
-  const at = (one: Signed<PbftRequest>, place = {}) => ballots(one, { view, seq, ...place });
-  const rival = (place = {}) => at(requestOf('C2', 1), place);
+  const messagesFor = (clientRequest: Signed<PbftRequest>, overrides = {}) =>
+    ballots(clientRequest, { view, seq, ...overrides });
+  const rivalMessages = (overrides = {}) => messagesFor(requestOf('C2', 1), overrides);
   const otherView = (): number => random.pick([view + 1, view + servers.length, Math.abs(view - 1)]);
   return random.pick<() => Incoming>([
-    () => at(request)[vote](liar),
-    () => rival()[vote](liar),
-    () => at(request, { view: otherView() })[vote](liar),
-    () => at(request)[vote](request.client),
-    () => signedBy(liar, random.pick([at(request), rival()])[vote](victim)),
-    () => ({ ...at(request)[vote](liar), signer: victim, replica: victim }),
-    () => ({ ...at(request)[vote](victim), digest: 'f'.repeat(16) }),
-    () => rival().prePrepare(random.pick([proposer, liar])),
-    () => rival({ view: otherView() }).prePrepare(proposer),
-    () => rival({ seq: random.pick([low, high + 1, -1]) }).prePrepare(proposer),
-    () => at(random.pick([tampered, signedBy(liar, request)])).prePrepare(proposer),
-    () => signedBy(proposer, { ...at(request).prePrepare(), request: random.pick([tampered, requestOf('C2', 2)]) }),
-    () => ({ ...rival().prePrepare(primary), signature: at(tampered).prePrepare(primary).signature }),
-    () => random.pick([tampered, signedBy(liar, { ...request, timestamp: request.timestamp + 5 })]),
+    () => messagesFor(request)[vote](byzantineId),
+    () => rivalMessages()[vote](byzantineId),
+    () => messagesFor(request, { view: otherView() })[vote](byzantineId),
+    () => messagesFor(request)[vote](request.client),
+    () => signedBy(byzantineId, random.pick([messagesFor(request), rivalMessages()])[vote](victim)),
+    () => ({ ...messagesFor(request)[vote](byzantineId), signer: victim, replica: victim }),
+    () => ({ ...messagesFor(request)[vote](victim), digest: 'f'.repeat(16) }),
+    () => rivalMessages().prePrepare(random.pick([proposer, byzantineId])),
+    () => rivalMessages({ view: otherView() }).prePrepare(proposer),
+    () => rivalMessages({ seq: random.pick([low, high + 1, -1]) }).prePrepare(proposer),
+    () => messagesFor(random.pick([tampered, signedBy(byzantineId, request)])).prePrepare(proposer),
+    () =>
+      signedBy(proposer, {
+        ...messagesFor(request).prePrepare(),
+        request: random.pick([tampered, requestOf('C2', 2)]),
+      }),
+    () => ({ ...rivalMessages().prePrepare(primary), signature: messagesFor(tampered).prePrepare(primary).signature }),
+    () => random.pick([tampered, signedBy(byzantineId, { ...request, timestamp: request.timestamp + 5 })]),
   ])();
 }
 
-/** Draws the messages about one sequence number: the votes of the correct replicas, duplicates and lies. */
+/** Draws the messages about one sequence number: the correct replicas' votes, duplicates and Byzantine messages. */
 function drawSlot(random: Random, replica: Replica, request: Signed<PbftRequest>, seq: number): readonly Incoming[] {
-  const { self, servers, primary, view, liars, f } = replica;
+  const { self, servers, primary, view, byzantineIds, f } = replica;
   const { prePrepare, prepare, commit } = ballots(request, { view, seq });
-  const voters = servers.filter((id) => id !== self && !liars.includes(id));
-  const honest = [prePrepare(primary), ...voters.map(prepare), ...voters.map(commit)];
+  const voters = servers.filter((id) => id !== self && !byzantineIds.includes(id));
+  const correctMessages = [prePrepare(primary), ...voters.map(prepare), ...voters.map(commit)];
   const extras = drawList(random, 4 * f, () =>
-    random.chance(0.8) ? drawLie(random, replica, request, seq) : random.pick(honest),
+    random.chance(0.8) ? drawByzantineMessage(random, replica, request, seq) : random.pick(correctMessages),
   );
-  const messages = shuffled([...honest, ...extras], random);
+  const messages = shuffled([...correctMessages, ...extras], random);
   if (self === primary) return seq > replica.high ? [request] : [request, ...messages];
   return random.chance(0.3) ? messages.toSpliced(random.between(0, messages.length), 0, request) : messages;
 }
@@ -103,7 +108,7 @@ function drawReplicaRow(random: Random): Row<PbftState> {
       self !== primary && i > 0 && random.chance(0.3) ? [{ ...random.pick(requests), timestamp: timestamp + 20 }] : [];
     requests.push(request);
     return [
-      ...forged.map((one) => ballots(one, { view, seq }).prePrepare(primary)),
+      ...forged.map((forgedRequest) => ballots(forgedRequest, { view, seq }).prePrepare(primary)),
       ...drawSlot(random, replica, request, seq),
     ];
   });
@@ -131,38 +136,38 @@ function drawReplicaRow(random: Random): Row<PbftState> {
   };
 }
 
-/** Draws replies of which only the last completes f + 1 matching ones. */
+/** Builds a row in which the client gets random replies, and only the last reply completes f + 1 matching replies. */
 function drawClientRow(random: Random): Row<PbftClientState> {
   const f = random.between(1, 4);
   const servers = replicasOf(3 * f + 1);
   const order = shuffled(servers, random);
-  const [liars, correct] = [order.slice(0, f), order.slice(f)];
+  const [byzantineIds, correctIds] = [order.slice(0, f), order.slice(f)];
   const [self = 'C1', otherClient = 'C2'] = shuffled(clients, random);
   const timestamp = drawCounter(random, 2);
   const result = random.pick(edgeValues);
-  const lie: Plain = random.pick([
+  const falseResult: Plain = random.pick([
     canonicalText(result),
     [result],
     random.pick(edgeValues.filter((value) => value !== result)),
   ]);
   const reply = (replica: NodeId, fields: Partial<PbftReply> = {}): Signed<PbftReply> =>
     signedBy(replica, { type: 'reply' as const, view: 0, timestamp, client: self, replica, result, ...fields });
-  const matching = correct.slice(1, f + 1).map((id) => reply(id));
+  const matching = correctIds.slice(1, f + 1).map((id) => reply(id));
   const noise = drawList(random, 6 * f, () => {
-    const [liar, other] = [random.pick(liars), random.pick(correct)];
+    const [byzantineId, correctId] = [random.pick(byzantineIds), random.pick(correctIds)];
     return random.pick([
-      () => reply(liar, { result: lie }),
-      () => reply(liar, { result: lie, view: random.between(1, 3) }),
-      () => reply(liar, { result: lie, replica: other }),
-      () => reply(liar, { timestamp: timestamp + 1 }),
-      () => reply(other, { timestamp: timestamp - 1 }),
-      () => reply(other, { client: otherClient }),
+      () => reply(byzantineId, { result: falseResult }),
+      () => reply(byzantineId, { result: falseResult, view: random.between(1, 3) }),
+      () => reply(byzantineId, { result: falseResult, replica: correctId }),
+      () => reply(byzantineId, { timestamp: timestamp + 1 }),
+      () => reply(correctId, { timestamp: timestamp - 1 }),
+      () => reply(correctId, { client: otherClient }),
       () => reply(otherClient),
-      () => ({ ...reply(other), result: lie }),
+      () => ({ ...reply(correctId), result: falseResult }),
       () => random.pick(matching),
     ])();
   });
-  const replies = [...shuffled([...matching, ...noise], random), reply(correct[0] as NodeId)];
+  const replies = [...shuffled([...matching, ...noise], random), reply(correctIds[0] as NodeId)];
   return {
     name: `generated replies from ${servers.length} replicas`,
     self,
@@ -170,16 +175,17 @@ function drawClientRow(random: Random): Row<PbftClientState> {
     state: { request: requestOf(self, timestamp), timestamp },
     calls: replies.map((message) => ({ call: 'onReply', with: message })),
     check: (outcomes) => {
-      const at = outcomes.findIndex((outcome) => outcome.result !== undefined);
-      const got = outcomes[at]?.result as { readonly result?: unknown } | null | undefined;
-      if (at === replies.length - 1 && canonicalText(got?.result) === canonicalText(result)) return undefined;
-      return `${at < 0 ? 'it returned no result' : `call ${at + 1} returned ${canonicalText(got)}`}; expected ${canonicalText({ result })} from the last call only`;
+      const resultIndex = outcomes.findIndex((outcome) => outcome.result !== undefined);
+      const actual = outcomes[resultIndex]?.result as { readonly result?: unknown } | null | undefined;
+      if (resultIndex === replies.length - 1 && canonicalText(actual?.result) === canonicalText(result))
+        return undefined;
+      return `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`;
     },
     because: `The client accepts a result once f + 1 = ${f + 1} different replicas have signed it for this client and timestamp.`,
   };
 }
 
-export const replicaInputs = property({ rule: pbftRules.normalCase, row: drawReplicaRow, weight: 4 });
-export const clientInputs = property({ rule: pbftRules.replies, row: drawClientRow, weight: 4 });
+export const replicaTarget = property({ rule: pbftRules.normalCase, row: drawReplicaRow, weight: 4 });
+export const clientTarget = property({ rule: pbftRules.replies, row: drawClientRow, weight: 4 });
 
-export const targets: readonly FuzzTarget[] = [swarm(pbftSpace), replicaInputs, clientInputs];
+export const targets: readonly FuzzTarget[] = [swarm(pbftSpace), replicaTarget, clientTarget];

@@ -4,7 +4,7 @@ import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepar
 export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;
 type Outcome = CallOutcome<PbftState>;
 
-const ballotTypes: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
+const phaseTypes: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
 
 /** The replica under test and its cluster. Everything up to `low` has been executed. */
 export interface Replica extends Pick<PbftState, 'view' | 'low' | 'high'> {
@@ -12,11 +12,14 @@ export interface Replica extends Pick<PbftState, 'view' | 'low' | 'high'> {
   readonly servers: readonly NodeId[];
   readonly primary: NodeId;
   readonly f: number;
-  readonly liars: readonly NodeId[];
+  readonly byzantineIds: readonly NodeId[];
 }
 
-/** Designs differ in which of a liar's votes they count, and in whether they wait for a prepare from the primary. */
-type Bound = 'may' | 'must';
+/**
+ * Whether to test that the replica may act, or that it must act. The two differ because a design may ignore a Byzantine
+ * replica's votes, and may wait for a prepare from the primary.
+ */
+type Strictness = 'may' | 'must';
 
 /** Everything that the replica has received and done so far. */
 interface History extends Replica {
@@ -28,8 +31,8 @@ interface History extends Replica {
 }
 
 /**
- * Returns a check to run after each message, in order: the replica must have done all that the protocol requires, and
- * nothing that it forbids.
+ * Returns a check to call after each message, in delivery order. It fails if the replica has omitted an action that the
+ * protocol requires, or has taken a forbidden action.
  */
 export function createReplicaCheck(replica: Replica): (message: Incoming, outcome: Outcome) => string | undefined {
   const history: History = { ...replica, received: [], accepted: new Map(), sent: [], executed: [] };
@@ -39,11 +42,14 @@ export function createReplicaCheck(replica: Replica): (message: Incoming, outcom
       if (effect.kind === 'send') history.sent.push({ to: effect.to, message: { ...effect.message } });
       if (effect.kind === 'apply') history.executed.push(effect as unknown as History['executed'][number]);
     }
-    return checkBallots(history) ?? checkExecution(history, state.lastExecuted) ?? checkReplies(history);
+    return checkPhaseMessages(history) ?? checkExecution(history, state.lastExecuted) ?? checkReplies(history);
   };
 }
 
-/** Assumes that a primary gets each request once, after it has executed the previous one. */
+/**
+ * Records a validly signed message, and any pre-prepare that the replica must accept as a result. Assumes that a
+ * primary gets each request once, after it has executed the previous request.
+ */
 function receive({ self, primary, view, low, high, received, accepted }: History, message: Incoming): void {
   if (!isSignedBy(message.signer, message)) return;
   received.push(message);
@@ -57,52 +63,61 @@ function receive({ self, primary, view, low, high, received, accepted }: History
 }
 
 /** Returns the replicas with a matching vote, including this one. */
-function votersFor(history: History, type: 'prepare' | 'commit', slot: PrePrepare, bound: Bound): readonly NodeId[] {
+function votersFor(
+  history: History,
+  type: 'prepare' | 'commit',
+  slot: PrePrepare,
+  strictness: Strictness,
+): readonly NodeId[] {
   const signers = history.received
     .filter(
       (vote) => vote.type === type && vote.seq === slot.seq && vote.view === slot.view && vote.digest === slot.digest,
     )
     .map(({ signer }) => signer)
-    .filter((id) => bound === 'may' || !history.liars.includes(id));
+    .filter((id) => strictness === 'may' || !history.byzantineIds.includes(id));
   return history.servers.filter((id) => id === history.self || signers.includes(id));
 }
 
-function isPrepared(history: History, slot: PrePrepare, bound: Bound): boolean {
+function isPrepared(history: History, slot: PrePrepare, strictness: Strictness): boolean {
   const { primary, f } = history;
-  const voters = votersFor(history, 'prepare', slot, bound);
-  return bound === 'may' ? voters.filter((id) => id !== primary).length >= 2 * f : voters.length > 2 * f;
+  const voters = votersFor(history, 'prepare', slot, strictness);
+  return strictness === 'may' ? voters.filter((id) => id !== primary).length >= 2 * f : voters.length > 2 * f;
 }
 
-function checkBallots(history: History): string | undefined {
+function checkPhaseMessages(history: History): string | undefined {
   const { self, primary, servers, accepted, sent } = history;
-  const ownBallots = sent.filter(({ message }) => ballotTypes.includes(message['type']) && message['signer'] === self);
-  for (const { message } of ownBallots) {
+  const ownMessages = sent.filter(({ message }) => phaseTypes.includes(message['type']) && message['signer'] === self);
+  for (const { message } of ownMessages) {
     const slot = accepted.get(Number(message['seq']));
     if (!slot || slot.digest !== message['digest'] || slot.view !== message['view'])
       return `it sent a ${String(message['type'])} for sequence number ${String(message['seq'])} of view ${String(message['view'])}, but it must not accept that request for this slot`;
   }
   for (const slot of accepted.values()) {
-    const lacking = (type: string): readonly NodeId[] => {
-      const copies = ownBallots.filter(({ message }) => message['type'] === type && message['seq'] === slot.seq);
+    const missingRecipients = (type: string): readonly NodeId[] => {
+      const copies = ownMessages.filter(({ message }) => message['type'] === type && message['seq'] === slot.seq);
       return servers.filter((id) => id !== self && !copies.some(({ to }) => to === id));
     };
-    const first = self === primary ? 'pre-prepare' : 'prepare';
-    if (lacking(first).length > 0)
-      return `it has a valid request for sequence number ${slot.seq}, but has sent no ${first} to ${lacking(first).join(', ')}`;
-    const uninformed = lacking('commit');
-    if (uninformed.length > 0 && isPrepared(history, slot, 'must'))
-      return `sequence number ${slot.seq} is prepared, but the replica has sent no commit to ${uninformed.join(', ')}`;
-    if (uninformed.length < servers.length - 1 && !isPrepared(history, slot, 'may'))
+    const firstPhase = self === primary ? 'pre-prepare' : 'prepare';
+    if (missingRecipients(firstPhase).length > 0)
+      return `it has a valid request for sequence number ${slot.seq}, but has sent no ${firstPhase} to ${missingRecipients(firstPhase).join(', ')}`;
+    const withoutCommit = missingRecipients('commit');
+    if (withoutCommit.length > 0 && isPrepared(history, slot, 'must'))
+      return `sequence number ${slot.seq} is prepared, but the replica has sent no commit to ${withoutCommit.join(', ')}`;
+    if (withoutCommit.length < servers.length - 1 && !isPrepared(history, slot, 'may'))
       return `it sent a commit for sequence number ${slot.seq} without matching prepares from ${2 * history.f} backups`;
   }
   return undefined;
 }
 
 /** Returns the committed slots before the first gap. */
-function committedPrefix(history: History, bound: Bound): readonly PrePrepare[] {
+function committedPrefix(history: History, strictness: Strictness): readonly PrePrepare[] {
   const slots: PrePrepare[] = [];
   for (let slot = history.accepted.get(history.low + 1); slot; slot = history.accepted.get(slot.seq + 1)) {
-    if (!isPrepared(history, slot, bound) || votersFor(history, 'commit', slot, bound).length <= 2 * history.f) break;
+    if (
+      !isPrepared(history, slot, strictness) ||
+      votersFor(history, 'commit', slot, strictness).length <= 2 * history.f
+    )
+      break;
     slots.push(slot);
   }
   return slots;
@@ -124,20 +139,20 @@ function checkExecution(history: History, lastExecuted: number): string | undefi
     .filter(isNew)
     .map(({ seq, request }) => describe(seq, request))
     .join(', ');
-  const got = executed.map(({ index, entry }) => describe(index, entry)).join(', ');
-  return got === expected ? undefined : `it has executed ${got || 'nothing'}; expected ${expected || 'nothing'}`;
+  const actual = executed.map(({ index, entry }) => describe(index, entry)).join(', ');
+  return actual === expected ? undefined : `it has executed ${actual || 'nothing'}; expected ${expected || 'nothing'}`;
 }
 
 function checkReplies({ self, view, sent, executed }: History): string | undefined {
   const replies = sent.filter(({ message }) => message['type'] === 'reply');
   const describe = (to: NodeId, fields: Readonly<Record<string, unknown>>): string =>
     `${to} a reply with ${['view', 'timestamp', 'client', 'replica', 'result'].map((name) => `${name} ${canonicalText(fields[name])}`).join(', ')}`;
-  const got = replies.map(({ to, message }) => describe(to, message));
+  const actual = replies.map(({ to, message }) => describe(to, message));
   const expected = executed.map(({ entry, result }) =>
     describe(entry.client, { view, replica: self, result, ...entry }),
   );
-  const missing = expected.find((reply) => !got.includes(reply));
+  const missing = expected.find((reply) => !actual.includes(reply));
   if (missing !== undefined) return `it should have sent ${missing}`;
-  const surplus = got.find((reply) => !expected.includes(reply));
-  return surplus && `it sent ${surplus}, but it executed no matching request`;
+  const unexpected = actual.find((reply) => !expected.includes(reply));
+  return unexpected && `it sent ${unexpected}, but it executed no matching request`;
 }

@@ -24,7 +24,7 @@ import type {
   PrePrepare,
   Signed,
 } from '#tasks/task-17-pbft';
-import { clientInputs } from './fuzz.ts';
+import { clientTarget } from './fuzz.ts';
 
 type Outcome = CallOutcome<PbftState>;
 type ReplicaRow = Row<PbftState>;
@@ -84,7 +84,7 @@ interface Example {
   readonly because: string;
 }
 
-/** Defaults to replica S2 in a cluster of four. */
+/** Builds a row for one replica, by default S2 in a cluster of four. */
 function replicaRow(
   { self = 'S2', servers = fourReplicas, state = {}, ...row }: Example,
   check: NonNullable<ReplicaRow['check']>,
@@ -97,7 +97,10 @@ function replicaRow(
 const bothRequests = [requestA, requestB] as const;
 const [request9, request10] = [requestOf('C1', 9), requestOf('C1', 10)];
 
-/** The votes that commit sequence number 1 at the primary, which may hold back further requests until then (§4.2). */
+/**
+ * Delivers the votes that commit sequence number 1 at the primary. A primary may delay further requests until then
+ * (Castro & Liskov 1999, §4.2).
+ */
 const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
   ['S2', 'S3'].flatMap((id) => [
     deliverPrepare(ballots(request).prepare(id)),
@@ -105,7 +108,7 @@ const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
   ]);
 
 /** Requires exactly these sequence numbers to be assigned, each with a signed pre-prepare to every backup. */
-function numbersRow(
+function assignmentRow(
   example: Example,
   assigned: readonly { readonly view?: number; readonly seq: number; readonly request: Signed<PbftRequest> }[],
 ): ReplicaRow {
@@ -131,16 +134,16 @@ function numbersRow(
         if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has no valid signature from ${self}`;
       }
     }
-    const more = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
+    const unexpected = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
     return (
-      more &&
-      `it assigned sequence number ${more.message.seq} to ${canonicalText((more.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`
+      unexpected &&
+      `it assigned sequence number ${unexpected.message.seq} to ${canonicalText((unexpected.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`
     );
   });
 }
 
 /** Requires only consecutive sequence numbers, because a repeated request may or may not get a second one. */
-const withoutGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
+const checkNoGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const assigned = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
   const missing = assigned.findIndex((seq, index) => seq !== index + 1);
   return missing < 0
@@ -155,7 +158,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
   table({
     rule: pbftRules.requests,
     rows: [
-      numbersRow(
+      assignmentRow(
         {
           name: 'one request',
           calls: [deliverRequest(requestA)],
@@ -163,7 +166,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
         },
         [{ seq: 1, request: requestA }],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'two requests',
           calls: [...bothRequests.map(deliverRequest), ...backupVotes(requestA)],
@@ -174,7 +177,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           { seq: 2, request: requestB },
         ],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'S2 is the primary of view 1',
           self: 'S2',
@@ -184,7 +187,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
         },
         [{ view: 1, seq: 1, request: requestA }],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'a request signed by a different client',
           calls: [deliverRequest({ ...signedBy('C2', requestA) })],
@@ -192,7 +195,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
         },
         [],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'a request that was changed in transit',
           calls: [deliverRequest({ ...requestA, op: putOp('x', 'other') })],
@@ -202,7 +205,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
       ),
       tagged(
         'valid-after-tampered',
-        numbersRow(
+        assignmentRow(
           {
             name: 'a request that was changed in transit, then a valid request',
             calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(deliverRequest),
@@ -212,7 +215,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           [{ seq: 1, request: requestB }],
         ),
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'a request that was changed in transit, then the original request',
           calls: [{ ...requestA, op: putOp('x', 'other') }, requestA].map(deliverRequest),
@@ -230,10 +233,10 @@ test('assigns a sequence number to each correctly signed client request', () =>
             because:
               'The primary must send a pre-prepare for every sequence number that it uses. A gap would block all later requests.',
           },
-          withoutGaps,
+          checkNoGaps,
         ),
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'a client sends request 10 after its request 9 was executed',
           calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
@@ -244,7 +247,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           { seq: 2, request: request10 },
         ],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'a backup receives a request',
           self: 'S3',
@@ -253,7 +256,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
         },
         [],
       ),
-      numbersRow(
+      assignmentRow(
         {
           name: 'the primary has reached the high watermark',
           state: { high: 1 },
@@ -268,11 +271,11 @@ test('assigns a sequence number to each correctly signed client request', () =>
 // Pre-prepares.
 
 interface PrePrepareExample extends Omit<Example, 'calls'> {
-  readonly offer: unknown;
+  readonly prePrepare: unknown;
   readonly before?: readonly Call[];
 }
 
-const preparesOf = (outcomes: readonly Outcome[], view: number, seq: number): readonly string[] => [
+const preparedDigests = (outcomes: readonly Outcome[], view: number, seq: number): readonly string[] => [
   ...new Set(
     sentBy(outcomes, 'prepare')
       .filter(({ message }) => message.view === view && message.seq === seq)
@@ -280,11 +283,11 @@ const preparesOf = (outcomes: readonly Outcome[], view: number, seq: number): re
   ),
 ];
 
-function accepts({ offer, before = [], ...example }: PrePrepareExample): ReplicaRow {
-  const { view, seq, digest: offered } = offer as PrePrepare;
+function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
+  const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
   const self = example.self ?? 'S2';
-  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) => {
-    if (!preparesOf(outcomes, view, seq).includes(offered))
+  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) => {
+    if (!preparedDigests(outcomes, view, seq).includes(proposedDigest))
       return `it sends no prepare for view ${view}, sequence number ${seq} and this digest`;
     const wrong = sentBy(outcomes, 'prepare').find(
       ({ message }) =>
@@ -297,10 +300,10 @@ function accepts({ offer, before = [], ...example }: PrePrepareExample): Replica
   });
 }
 
-function refuses({ offer, before = [], ...example }: PrePrepareExample): ReplicaRow {
-  const { view, seq, digest: offered } = offer as PrePrepare;
-  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) =>
-    preparesOf(outcomes, view, seq).includes(offered)
+function rejectsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
+  const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
+  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) =>
+    preparedDigests(outcomes, view, seq).includes(proposedDigest)
       ? {
           kind: 'unexpected-prepare',
           message: `it sent a prepare for view ${view}, sequence number ${seq}; expected it to reject this pre-prepare`,
@@ -315,90 +318,94 @@ test('accepts a pre-prepare only if it passes every check', () =>
   table({
     rule: pbftRules.prePrepare,
     rows: [
-      accepts({
+      acceptsRow({
         name: 'a valid pre-prepare from the primary',
-        offer: a.prePrepare(),
+        prePrepare: a.prePrepare(),
         because: 'The pre-prepare is valid: this backup multicasts its prepare.',
       }),
-      accepts({
+      acceptsRow({
         name: 'the pre-prepare for sequence number 7 arrives first',
-        offer: messagesAt(7).prePrepare(),
+        prePrepare: messagesAt(7).prePrepare(),
         because: 'Pre-prepares may arrive in any order.',
       }),
-      accepts({
+      acceptsRow({
         name: 'the highest allowed sequence number',
         state: { high: 10 },
-        offer: messagesAt(10).prePrepare(),
+        prePrepare: messagesAt(10).prePrepare(),
         because: 'Sequence numbers up to and including the high watermark are allowed.',
       }),
-      accepts({
+      acceptsRow({
         name: 'the lowest allowed sequence number',
         state: { low: 5, high: 15 },
-        offer: messagesAt(6).prePrepare(),
+        prePrepare: messagesAt(6).prePrepare(),
         because: 'Numbers above the low watermark are allowed.',
       }),
-      accepts({
+      acceptsRow({
         name: 'sequence number 10, with a low watermark of 9',
         state: { low: 9, high: 19 },
-        offer: messagesAt(10).prePrepare(),
+        prePrepare: messagesAt(10).prePrepare(),
         because: 'Numbers above the low watermark are allowed.',
       }),
-      accepts({
+      acceptsRow({
         name: 'a pre-prepare from S2 in view 1',
         self: 'S3',
         state: { view: 1 },
-        offer: messagesAt(1, 1).prePrepare('S2'),
+        prePrepare: messagesAt(1, 1).prePrepare('S2'),
         because: 'S2 is the primary of view 1.',
       }),
-      refuses({ name: 'a pre-prepare signed by S3', offer: a.prePrepare('S3'), because: 'S3 is not the primary.' }),
-      refuses({
+      rejectsRow({
+        name: 'a pre-prepare signed by S3',
+        prePrepare: a.prePrepare('S3'),
+        because: 'S3 is not the primary.',
+      }),
+      rejectsRow({
         name: 'the sequence number was changed after signing',
-        offer: { ...a.prePrepare(), seq: 2 },
+        prePrepare: { ...a.prePrepare(), seq: 2 },
         because: 'The signature covers a different sequence number.',
       }),
-      refuses({
+      rejectsRow({
         name: 'the pre-prepare names S1 as its signer, but S4 signed it',
-        offer: { ...a.prePrepare('S4'), signer: 'S1' },
+        prePrepare: { ...a.prePrepare('S4'), signer: 'S1' },
         because: 'S1 did not sign this pre-prepare.',
       }),
-      refuses({
+      rejectsRow({
         name: 'a pre-prepare for view 1 arrives in view 0',
         self: 'S3',
-        offer: messagesAt(1, 1).prePrepare('S2'),
+        prePrepare: messagesAt(1, 1).prePrepare('S2'),
         because: 'This replica is in view 0.',
       }),
-      refuses({
+      rejectsRow({
         name: 'a pre-prepare for view 0 arrives in view 1',
         self: 'S3',
         state: { view: 1 },
-        offer: a.prePrepare(),
+        prePrepare: a.prePrepare(),
         because: 'This replica is in view 1.',
       }),
-      refuses({
+      rejectsRow({
         name: 'the digest belongs to a different request',
-        offer: signedBy('S1', { ...a.prePrepare(), digest: b.digest }),
+        prePrepare: signedBy('S1', { ...a.prePrepare(), digest: b.digest }),
         because: 'The pre-prepare’s digest does not match its request.',
       }),
-      refuses({
+      rejectsRow({
         name: 'the client has not signed the request',
-        offer: ballots(signedBy('C2', requestA)).prePrepare(),
+        prePrepare: ballots(signedBy('C2', requestA)).prePrepare(),
         because: 'A backup must check the client’s signature, so that the primary can’t invent requests.',
       }),
-      refuses({
+      rejectsRow({
         name: 'the request was changed after the client had signed it',
-        offer: ballots({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
+        prePrepare: ballots({ ...requestA, op: putOp('x', 'other') }).prePrepare(),
         because: 'A backup must check the client’s signature, so that the primary can’t change requests.',
       }),
-      refuses({
+      rejectsRow({
         name: 'a sequence number equal to the low watermark',
         state: { low: 5, high: 15 },
-        offer: messagesAt(5).prePrepare(),
+        prePrepare: messagesAt(5).prePrepare(),
         because: 'Reject sequence numbers at or below the low watermark.',
       }),
-      refuses({
+      rejectsRow({
         name: 'a sequence number above the high watermark',
         state: { high: 10 },
-        offer: messagesAt(11).prePrepare(),
+        prePrepare: messagesAt(11).prePrepare(),
         because:
           'Reject sequence numbers above the high watermark, so that a faulty primary can’t use up all sequence numbers.',
       }),
@@ -411,47 +418,47 @@ test('accepts only one pre-prepare per view and sequence number', () =>
     rows: [
       tagged(
         'conflicting-pre-prepare',
-        refuses({
+        rejectsRow({
           name: 'a second request for the same sequence number',
           before: [deliverPrePrepare(a.prePrepare())],
-          offer: b.prePrepare(),
+          prePrepare: b.prePrepare(),
           because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
       tagged(
         'conflicting-pre-prepare',
-        refuses({
+        rejectsRow({
           name: 'a second request for the same sequence number, after the first is prepared',
           before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
-          offer: b.prePrepare(),
+          prePrepare: b.prePrepare(),
           because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
       tagged(
         'conflicting-pre-prepare',
-        refuses({
+        rejectsRow({
           name: 'a second request for the same sequence number, after the first is executed',
           before: commitCalls(requestA, 1),
-          offer: b.prePrepare(),
+          prePrepare: b.prePrepare(),
           because: 'This backup has already accepted a different digest for this view and sequence number.',
         }),
       ),
-      accepts({
+      acceptsRow({
         name: 'a second request for the next sequence number',
         before: [deliverPrePrepare(a.prePrepare())],
-        offer: ballots(requestB, { seq: 2 }).prePrepare(),
+        prePrepare: ballots(requestB, { seq: 2 }).prePrepare(),
         because: 'Different sequence numbers may have different requests.',
       }),
-      accepts({
+      acceptsRow({
         name: 'a valid pre-prepare follows one signed by a backup',
         before: [deliverPrePrepare(b.prePrepare('S3'))],
-        offer: a.prePrepare(),
+        prePrepare: a.prePrepare(),
         because: 'S3 is not the primary, so its pre-prepare was not valid.',
       }),
-      accepts({
+      acceptsRow({
         name: 'a valid pre-prepare follows one with a wrong digest',
         before: [deliverPrePrepare(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))],
-        offer: a.prePrepare(),
+        prePrepare: a.prePrepare(),
         because: 'The earlier pre-prepare was rejected, so this sequence number is still free.',
       }),
       isPreparedRow(
@@ -480,13 +487,13 @@ test('accepts only one pre-prepare per view and sequence number', () =>
 
 // Prepared.
 
-/** Requires a commit for the digest `wanted` at sequence number 1 of the replica's view if and only if `isPrepared`. */
-function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest): ReplicaRow {
+/** Requires a commit for `expectedDigest` at sequence number 1 of the replica's view if and only if `isPrepared`. */
+function isPreparedRow(example: Example, isPrepared: boolean, expectedDigest = a.digest): ReplicaRow {
   const self = example.self ?? 'S2';
   const view = example.state?.view ?? 0;
   return replicaRow(example, (outcomes) => {
     const commits = sentBy(outcomes, 'commit').filter(
-      ({ message }) => message.view === view && message.seq === 1 && message.digest === wanted,
+      ({ message }) => message.view === view && message.seq === 1 && message.digest === expectedDigest,
     );
     if (isPrepared && commits.length === 0)
       return {
@@ -515,8 +522,8 @@ const preparesBy = (...replicas: readonly NodeId[]): readonly Call[] =>
 const commitsBy = (...replicas: readonly NodeId[]): readonly Call[] =>
   replicas.map((id) => deliverCommit(a.commit(id)));
 
-/** S2 leads view 1. */
-const inViewOne = (...replicas: readonly NodeId[]): readonly Call[] => [
+/** Delivers the pre-prepare of view 1, whose primary is S2, and then prepares from `replicas`. */
+const viewOneCalls = (...replicas: readonly NodeId[]): readonly Call[] => [
   deliverPrePrepare(messagesAt(1, 1).prePrepare('S2')),
   ...replicas.map((id) => deliverPrepare(messagesAt(1, 1).prepare(id))),
 ];
@@ -647,7 +654,7 @@ test('sends a commit only after matching prepares from 2f backups', () =>
           name: 'view 1: prepares from S3 and from the primary, S2',
           self: 'S3',
           state: { view: 1 },
-          calls: inViewOne('S2'),
+          calls: viewOneCalls('S2'),
           because:
             'S2 is the primary of view 1, so its prepare doesn’t count. S3 has only its own prepare, but needs 2f = 2.',
         },
@@ -658,7 +665,7 @@ test('sends a commit only after matching prepares from 2f backups', () =>
           name: 'view 1, with S2 as primary: prepares from S3 and S1',
           self: 'S3',
           state: { view: 1 },
-          calls: inViewOne('S2', 'S1'),
+          calls: viewOneCalls('S2', 'S1'),
           because: 'S1 is a backup in this view, so its prepare counts. S1 and S3 provide the required 2f prepares.',
         },
         true,
@@ -770,7 +777,7 @@ const impersonatedVotes = (signer: NodeId, replica: NodeId) => ({
   commit: deliverCommit(signedBy(signer, { ...a.commit(replica) })),
 });
 
-const others: readonly NodeId[] = ['S3', 'S4', 'S5', 'S6'];
+const victims: readonly NodeId[] = ['S3', 'S4', 'S5', 'S6'];
 
 test("verifies each vote's signature and counts each signer once", () =>
   table({
@@ -780,7 +787,7 @@ test("verifies each vote's signature and counts each signer once", () =>
         {
           name: 'S7 signs prepares under the names of four replicas',
           servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1'), ...others.map((id) => impersonatedVotes('S7', id).prepare)],
+          calls: [prePrepareA, ...preparesBy('S1'), ...victims.map((id) => impersonatedVotes('S7', id).prepare)],
           because: 'One replica signed all these votes, so they can’t count as votes from different replicas.',
         },
         false,
@@ -797,7 +804,7 @@ test("verifies each vote's signature and counts each signer once", () =>
         {
           name: 'prepares that carry another replica’s signature',
           servers: sevenReplicas,
-          calls: [prePrepareA, ...others.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id }))],
+          calls: [prePrepareA, ...victims.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id }))],
           because: 'These votes don’t count, because each vote names a replica that did not sign it.',
         },
         false,
@@ -808,7 +815,7 @@ test("verifies each vote's signature and counts each signer once", () =>
           servers: sevenReplicas,
           calls: [
             prePrepareA,
-            ...others.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
+            ...victims.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
             ...preparesBy('S1'),
           ],
           because: 'These votes don’t count, because their signatures are for sequence number 2.',
@@ -892,7 +899,7 @@ interface Executed {
   readonly request: PbftRequest;
 }
 
-const executedText = (list: readonly Executed[]): string =>
+const formatExecuted = (list: readonly Executed[]): string =>
   list
     .map(({ seq, request: { client, timestamp } }) => `${client}'s request ${timestamp} at number ${seq}`)
     .join(', then ') || 'nothing';
@@ -900,26 +907,26 @@ const executedText = (list: readonly Executed[]): string =>
 /** Requires exactly these requests to be executed, in order. */
 function executedRow(
   example: Example,
-  wanted: readonly Executed[],
-  more: NonNullable<ReplicaRow['check']> = () => undefined,
+  expected: readonly Executed[],
+  extraCheck: NonNullable<ReplicaRow['check']> = () => undefined,
 ): ReplicaRow {
   return replicaRow(example, (outcomes) => {
     const executed = appliedBy(outcomes).map(({ index, entry }) => ({ seq: index, request: entry }));
-    const got = executedText(executed);
-    if (got === executedText(wanted)) return more(outcomes);
+    const actual = formatExecuted(executed);
+    if (actual === formatExecuted(expected)) return extraCheck(outcomes);
     return {
       kind: executed.length === 0 ? 'no-execution' : 'wrong-execution',
-      message: `it executes ${got}; expected ${executedText(wanted)}`,
+      message: `it executes ${actual}; expected ${formatExecuted(expected)}`,
       details: {
         count: executed.length,
-        isFirstCorrect: executedText(executed.slice(0, 1)) === executedText(wanted.slice(0, 1)),
+        isFirstCorrect: formatExecuted(executed.slice(0, 1)) === formatExecuted(expected.slice(0, 1)),
       },
     };
   });
 }
 
 const executedAtSeq1: readonly Executed[] = [{ seq: 1, request: requestA }];
-const second = ballots(requestB, { seq: 2 });
+const bAtSeq2 = ballots(requestB, { seq: 2 });
 
 test('executes a request only when it is prepared and has 2f + 1 commits', () =>
   table({
@@ -999,8 +1006,8 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
             name: 'sequence number 1 is executed; 2 has commits from all others, but is not prepared',
             calls: [
               ...commitCalls(requestA, 1),
-              deliverPrePrepare(second.prePrepare()),
-              ...['S1', 'S3', 'S4'].map((id) => deliverCommit(second.commit(id))),
+              deliverPrePrepare(bAtSeq2.prePrepare()),
+              ...['S1', 'S3', 'S4'].map((id) => deliverCommit(bAtSeq2.commit(id))),
             ],
             because:
               'Each sequence number must be prepared separately, and this replica has too few prepares for sequence number 2.',
@@ -1112,11 +1119,11 @@ test('keeps votes that arrive early and counts them later', () =>
 
 /** Delivers all messages that S2 needs to commit `request` at `seq`. */
 function commitCalls(request: Signed<PbftRequest>, seq: number): readonly Call[] {
-  const ballot = ballots(request, { seq });
+  const messages = ballots(request, { seq });
   return [
-    deliverPrePrepare(ballot.prePrepare()),
-    ...['S1', 'S3'].map((id) => deliverPrepare(ballot.prepare(id))),
-    ...['S1', 'S3', 'S4'].map((id) => deliverCommit(ballot.commit(id))),
+    deliverPrePrepare(messages.prePrepare()),
+    ...['S1', 'S3'].map((id) => deliverPrepare(messages.prepare(id))),
+    ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messages.commit(id))),
   ];
 }
 
@@ -1228,11 +1235,11 @@ const repliesIn = (
 ): readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[] =>
   sentBy(outcomes, 'reply') as unknown as readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[];
 
-const repliesCorrectly: NonNullable<ReplicaRow['check']> = (outcomes) => {
+const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const found = repliesIn(outcomes).filter(({ to }) => to === 'C1');
   const [first] = found;
   if (!first) return 'it sent no reply to C1';
-  const wanted = {
+  const expected = {
     type: 'reply',
     view: 0,
     timestamp: 1,
@@ -1243,11 +1250,11 @@ const repliesCorrectly: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const wrong = found.find(
     ({ message }) =>
       !isSignedBy('S2', message) ||
-      Object.entries(wanted).some(
+      Object.entries(expected).some(
         ([field, value]) => canonicalText(message[field as keyof PbftReply]) !== canonicalText(value),
       ),
   );
-  return wrong && `it sent C1 ${canonicalText(wrong.message)}; expected ${canonicalText(wanted)}, signed by S2`;
+  return wrong && `it sent C1 ${canonicalText(wrong.message)}; expected ${canonicalText(expected)}, signed by S2`;
 };
 
 test('executes each request once and replies to its client', () =>
@@ -1261,7 +1268,7 @@ test('executes each request once and replies to its client', () =>
           because: 'The client gets the result, signed by this replica.',
         },
         executedAtSeq1,
-        repliesCorrectly,
+        checkReply,
       ),
       executedRow(
         {
@@ -1271,7 +1278,7 @@ test('executes each request once and replies to its client', () =>
           because: 'The reply must carry the result of executing the request.',
         },
         executedAtSeq1,
-        repliesCorrectly,
+        checkReply,
       ),
       tagged(
         'duplicate-request',
@@ -1344,7 +1351,7 @@ test('executes each request once and replies to its client', () =>
             'The request has already been executed. The replica may resend the reply, but must not execute it again.',
         },
         executedAtSeq1,
-        repliesCorrectly,
+        checkReply,
       ),
       executedRow(
         {
@@ -1368,8 +1375,8 @@ const reply = ({ by: signer, ...fields }: ReplySpec): Call => ({
 
 function clientRow(
   name: string,
-  answers: readonly (ReplySpec | Call)[],
-  result: { readonly result: Plain } | undefined,
+  replies: readonly (ReplySpec | Call)[],
+  expected: { readonly result: Plain } | undefined,
   because: string,
   servers = fourReplicas,
 ): Row<PbftClientState> {
@@ -1378,30 +1385,30 @@ function clientRow(
     self: 'C1',
     servers,
     state: { request: requestOf('C1', 3), timestamp: 3 },
-    calls: answers.map((one) => ('call' in one ? one : reply(one))),
+    calls: replies.map((item) => ('call' in item ? item : reply(item))),
     check: (outcomes) => {
       const results = outcomes.map((outcome) => outcome.result);
-      const got = results.at(-1);
-      const early = results.slice(0, -1).find((one) => one !== undefined);
+      const actual = results.at(-1);
+      const early = results.slice(0, -1).find((item) => item !== undefined);
       if (early !== undefined)
         return {
           kind: 'wrong-result',
           message: `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
         };
-      if (result === undefined)
-        return got === undefined
+      if (expected === undefined)
+        return actual === undefined
           ? undefined
           : {
               kind: 'wrong-result',
-              message: `it returned ${canonicalText(got)} without f + 1 valid matching replies; expected undefined`,
+              message: `it returned ${canonicalText(actual)} without f + 1 valid matching replies; expected undefined`,
             };
-      if (typeof got !== 'object' || got === null || !('result' in got))
-        return `it returned ${canonicalText(got)}; expected ${canonicalText(result)}`;
-      return canonicalText(got.result) === canonicalText(result.result)
+      if (typeof actual !== 'object' || actual === null || !('result' in actual))
+        return `it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`;
+      return canonicalText(actual.result) === canonicalText(expected.result)
         ? undefined
         : {
             kind: 'wrong-result',
-            message: `it returned the result ${canonicalText(got.result)}; expected ${canonicalText(result.result)}`,
+            message: `it returned the result ${canonicalText(actual.result)}; expected ${canonicalText(expected.result)}`,
           };
     },
     because,
@@ -1593,5 +1600,5 @@ test('makes the client wait for f + 1 matching replies', async () => {
       ),
     ],
   });
-  await sample(clientInputs, 20);
+  await sample(clientTarget, 20);
 });

@@ -1,11 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const counting = 'counts votes for one digest at one place';
-const addsPrepares = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
+const matchingVotesTest = 'counts votes for one digest at one place';
+const mixesPrepareDigests = ({ rows }: Evidence): boolean =>
+  rows({ test: matchingVotesTest, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
-const addsCommits = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
+const mixesCommitDigests = ({ rows }: Evidence): boolean =>
+  rows({ test: matchingVotesTest, tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits' }).length === 0;
 
 export const mistake: Mistake = {
@@ -26,7 +26,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'votes for two different digests count towards one certificate',
-      seen: (evidence) => addsPrepares(evidence) || addsCommits(evidence),
+      seen: (evidence) => mixesPrepareDigests(evidence) || mixesCommitDigests(evidence),
     },
     {
       kind: 'trace',

@@ -1,8 +1,8 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const skips = ({ rows }: Evidence): boolean =>
+const executesPastGap = ({ rows }: Evidence): boolean =>
   rows({ test: 'executes in the order of the numbers', tag: 'gap-before-commit', kind: 'wrong-execution' }).length > 0;
-const repeats = ({ rows }: Evidence): boolean =>
+const executesDuplicate = ({ rows }: Evidence): boolean =>
   rows({
     test: 'executes a request once, and replies to its client',
     tag: 'duplicate-request',
@@ -27,13 +27,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the replica executes a request before one with a lower sequence number',
-      seen: skips,
+      seen: executesPastGap,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'the replica executes a duplicate request, or one older than the client’s latest',
-      seen: repeats,
+      seen: executesDuplicate,
     },
     {
       kind: 'trace',

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const numbering = 'gives each request that its client has signed a number';
+const assignmentTest = 'gives each request that its client has signed a number';
 
 export const mistake: Mistake = {
   id: 'L17-GAP',
@@ -22,8 +22,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the primary skips a sequence number',
       seen: ({ rows }) =>
-        rows({ test: numbering, tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } }).length >
-          0 || rows({ test: numbering, tag: 'client-retry', kind: 'sequence-gap' }).length > 0,
+        rows({ test: assignmentTest, tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } })
+          .length > 0 || rows({ test: assignmentTest, tag: 'client-retry', kind: 'sequence-gap' }).length > 0,
     },
   ],
 };

@@ -17,7 +17,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
-import { checkers, detections, reports, until } from './fuzz.ts';
+import { checkers, detectionTarget, reportTarget, until } from './fuzz.ts';
 
 type Behaviour = NonNullable<Scenario['adversaries']>[NodeId];
 
@@ -37,13 +37,13 @@ const underLoad: Omit<Scenario, 'name' | 'servers'> = {
 
 const mustComplete: Partial<Scenario> = { settleWithinMs: 8000, mustAnswer: true };
 
-const faulty = (
+const faultyScenario = (
   name: string,
   adversaries: Readonly<Record<NodeId, Behaviour>>,
-  more: Partial<Scenario> = mustComplete,
-): Scenario => ({ ...underLoad, name: `four replicas; ${name}`, servers: 4, adversaries, ...more });
+  overrides: Partial<Scenario> = mustComplete,
+): Scenario => ({ ...underLoad, name: `four replicas; ${name}`, servers: 4, adversaries, ...overrides });
 
-const haveEvidence = (nodes: readonly NodeId[], culprit: NodeId): ScriptStep =>
+const untilEvidence = (nodes: readonly NodeId[], culprit: NodeId): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'reported.0.first.signer', is: culprit })),
     `At least one of ${nodes.join(', ')} never gets evidence against ${culprit}`,
@@ -58,14 +58,22 @@ const [x, y] = [ballots(requestX), ballots(requestY)];
 const [x2, y2] = [ballots(requestX, { seq: 2 }), ballots(requestY, { seq: 2 })];
 const submitBoth = [invokes('C1', opX), invokes('C2', opY), wait(20)] as const;
 
-/** `node` sends only scripted messages. The requests are signed in advance, so no client has to submit them. */
-const puppet = (node: NodeId, name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario => ({
+/**
+ * Builds a scenario in which `node` sends only scripted messages. The requests are signed in advance, so no client has
+ * to submit them.
+ */
+const puppetScenario = (
+  node: NodeId,
+  name: string,
+  script: readonly ScriptStep[],
+  overrides: Partial<Scenario> = {},
+): Scenario => ({
   name,
   servers: 4,
   clients: 2,
   adversaries: { [node]: { do: 'puppet' } },
   script: [...script, wait(100)],
-  ...more,
+  ...overrides,
 });
 
 // No faulty replicas.
@@ -91,7 +99,7 @@ const gossipOf = (...relayed: readonly object[]): { readonly type: string; reado
   ballots: relayed,
 });
 
-const missigned = [
+const swappedSignatures = [
   { ...x.prePrepare(), signature: y.prePrepare().signature },
   { ...y.prePrepare(), signature: x.prePrepare().signature },
 ];
@@ -102,12 +110,12 @@ const equivocatingPrimary = (
   before: readonly ScriptStep[] = [],
   after: readonly ScriptStep[] = [],
 ): Scenario =>
-  puppet('S1', name, [
+  puppetScenario('S1', name, [
     ...before,
     ...say('S1', recipients.x, x.prePrepare()),
     ...say('S1', recipients.y, y.prePrepare()),
     ...after,
-    haveEvidence(['S2', 'S3', 'S4'], 'S1'),
+    untilEvidence(['S2', 'S3', 'S4'], 'S1'),
   ]);
 
 test('detects a primary that sends conflicting pre-prepares to the backups', async () => {
@@ -153,26 +161,30 @@ test('detects a primary that sends conflicting pre-prepares to the backups', asy
       equivocatingPrimary(
         'the primary equivocates, and sends each pre-prepare with an invalid signature first',
         { x: ['S2', 'S3'], y: ['S4'] },
-        say('S1', ['S2', 'S3', 'S4'], ...missigned),
+        say('S1', ['S2', 'S3', 'S4'], ...swappedSignatures),
       ),
-      puppet('S1', 'the primary proposes two requests normally, then proposes both again for sequence number 3', [
-        ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare(), y2.prePrepare()),
-        wait(1000),
-        ...say('S1', ['S2', 'S3'], ballots(requestX, { seq: 3 }).prePrepare()),
-        ...say('S1', ['S4'], ballots(requestY, { seq: 3 }).prePrepare()),
-        haveEvidence(['S2', 'S3', 'S4'], 'S1'),
-      ]),
-      puppet('S1', 'the primary behaves correctly for sequence number 1, then equivocates for 2', [
+      puppetScenario(
+        'S1',
+        'the primary proposes two requests normally, then proposes both again for sequence number 3',
+        [
+          ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare(), y2.prePrepare()),
+          wait(1000),
+          ...say('S1', ['S2', 'S3'], ballots(requestX, { seq: 3 }).prePrepare()),
+          ...say('S1', ['S4'], ballots(requestY, { seq: 3 }).prePrepare()),
+          untilEvidence(['S2', 'S3', 'S4'], 'S1'),
+        ],
+      ),
+      puppetScenario('S1', 'the primary behaves correctly for sequence number 1, then equivocates for 2', [
         ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare()),
         wait(1000),
         ...say('S1', ['S2', 'S3'], y2.prePrepare()),
         ...say('S1', ['S4'], ballots(requestOf('C1', 2), { seq: 2 }).prePrepare()),
-        haveEvidence(['S2', 'S3', 'S4'], 'S1'),
+        untilEvidence(['S2', 'S3', 'S4'], 'S1'),
       ]),
     ],
     2,
   );
-  await sample(detections, 3);
+  await sample(detectionTarget, 3);
 });
 
 const evidenceSpreads = (
@@ -181,24 +193,28 @@ const evidenceSpreads = (
   to: readonly NodeId[],
   ...signedMessages: readonly Signed<PbftBallot>[]
 ): Scenario =>
-  puppet(culprit, name, [
+  puppetScenario(culprit, name, [
     ...say(culprit, to, ...signedMessages),
-    haveEvidence(
+    untilEvidence(
       ['S1', 'S2', 'S3', 'S4'].filter((id) => id !== culprit),
       culprit,
     ),
   ]);
 
 /**
- * Every replica must forward evidence, because the one that found it may be slow, or Byzantine and inform only one
- * peer.
+ * Catches a replica that doesn't forward the evidence it receives. The replica that found the evidence may be slow, or
+ * may be Byzantine and inform only one peer.
  */
-const relayedEvidence = puppet('S4', 'S4 sends S2 two conflicting prepares; S2’s messages reach S1, but not yet S3', [
-  ...hold(['S2'], ['S3']),
-  ...say('S4', ['S2'], x.prepare('S4'), y.prepare('S4')),
-  haveEvidence(['S1', 'S2', 'S3'], 'S4'),
-  release,
-]);
+const relayedEvidence = puppetScenario(
+  'S4',
+  'S4 sends S2 two conflicting prepares; S2’s messages reach S1, but not yet S3',
+  [
+    ...hold(['S2'], ['S3']),
+    ...say('S4', ['S2'], x.prepare('S4'), y.prepare('S4')),
+    untilEvidence(['S1', 'S2', 'S3'], 'S4'),
+    release,
+  ],
+);
 
 const correctReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -210,7 +226,7 @@ const secondCulprit: Scenario = {
   adversaries: { S6: { do: 'puppet' }, S7: { do: 'puppet' } },
   script: [
     ...say('S6', ['S2'], x.prepare('S6'), y.prepare('S6')),
-    haveEvidence(correctReplicas, 'S6'),
+    untilEvidence(correctReplicas, 'S6'),
     ...say('S7', ['S2'], x.prepare('S7'), y.prepare('S7')),
     until(
       correctReplicas.map((node) => ({ node, field: 'reported.1.first.type', is: 'prepare' })),
@@ -244,7 +260,7 @@ test('spreads evidence to all correct replicas', async () => {
     ],
     2,
   );
-  await sample(reports, 6);
+  await sample(reportTarget, 6);
 });
 
 // Attempts to frame correct replicas.
@@ -286,9 +302,9 @@ const relayedForgeries: readonly { readonly type: string }[] = [
   ]),
 ];
 
-/** S4 sends `messages` after a correct primary has assigned sequence numbers 1 and 2 to the two requests. */
-const framing = (name: string, ...messages: readonly { readonly type: string }[]): Scenario =>
-  puppet('S4', name, [], {
+/** Builds a scenario in which a correct primary assigns sequence numbers 1 and 2, and then S4 sends `messages`. */
+const framingScenario = (name: string, ...messages: readonly { readonly type: string }[]): Scenario =>
+  puppetScenario('S4', name, [], {
     script: [
       invokes('C1', opX),
       wait(50),
@@ -302,10 +318,13 @@ const framing = (name: string, ...messages: readonly { readonly type: string }[]
 test('never accuses a correct replica, even if messages are forged', () =>
   runScenarios(
     [
-      framing('S4 sends invalid evidence', ...falseEvidence),
-      framing('S4 gossips and embeds forged ballots, and votes under other replicas’ names', ...relayedForgeries),
-      faulty('S4 flips a bit in every message', { S4: { do: 'bit-flip' } }),
-      faulty('S4 replays its own and other replicas’ messages', { S4: { do: 'replay' } }),
+      framingScenario('S4 sends invalid evidence', ...falseEvidence),
+      framingScenario(
+        'S4 gossips and embeds forged ballots, and votes under other replicas’ names',
+        ...relayedForgeries,
+      ),
+      faultyScenario('S4 flips a bit in every message', { S4: { do: 'bit-flip' } }),
+      faultyScenario('S4 replays its own and other replicas’ messages', { S4: { do: 'replay' } }),
     ],
     1,
   ));
@@ -313,14 +332,14 @@ test('never accuses a correct replica, even if messages are forged', () =>
 // Progress despite equivocation.
 
 /** Detection is not required here, because the conflicting messages may never reach the same replica. */
-const seenByFew: readonly Scenario[] = [
-  puppet(
+const undetectedEquivocation: readonly Scenario[] = [
+  puppetScenario(
     'S4',
     'S4 sends S2 a prepare for one request, and S3 a prepare for another',
     [...submitBoth, ...say('S4', ['S2'], x.prepare('S4')), ...say('S4', ['S3'], y.prepare('S4'))],
     mustComplete,
   ),
-  puppet(
+  puppetScenario(
     'S4',
     'S4 sends conflicting commits only to S2, whose messages are delayed',
     [
@@ -337,10 +356,14 @@ const seenByFew: readonly Scenario[] = [
 test('keeps agreement and makes progress while a replica equivocates', () =>
   runScenarios(
     [
-      faulty('S4 sends false messages to all replicas', { S4: { do: 'equivocate', to: ['S1', 'S2', 'S3'] } }),
-      faulty('S4 votes for every proposal', { S4: { do: 'double-vote' } }),
-      ...seenByFew,
-      faulty('the primary equivocates, sending S2 conflicting messages', { S1: { do: 'equivocate', to: ['S2'] } }, {}),
+      faultyScenario('S4 sends false messages to all replicas', { S4: { do: 'equivocate', to: ['S1', 'S2', 'S3'] } }),
+      faultyScenario('S4 votes for every proposal', { S4: { do: 'double-vote' } }),
+      ...undetectedEquivocation,
+      faultyScenario(
+        'the primary equivocates, sending S2 conflicting messages',
+        { S1: { do: 'equivocate', to: ['S2'] } },
+        {},
+      ),
       {
         name: 'seven replicas; S6 votes for every proposal, and S7 sends half of the others conflicting messages',
         servers: 7,
@@ -353,13 +376,13 @@ test('keeps agreement and makes progress while a replica equivocates', () =>
     1,
   ));
 
-/** The primary is first exposed, and then equivocates again at sequence number 2. */
+/** Builds a scenario in which the primary is caught equivocating, and then equivocates again at sequence number 2. */
 const equivocatesAgain = (
   name: string,
   recipients: { readonly x: readonly NodeId[]; readonly y: readonly NodeId[] },
   delays: readonly ScriptStep[],
 ): Scenario =>
-  puppet('S1', name, [
+  puppetScenario('S1', name, [
     ...say('S1', ['S2', 'S3'], x.prePrepare()),
     ...say('S1', ['S4'], y.prePrepare()),
     wait(100),
@@ -383,7 +406,7 @@ test('keeps agreement when one replica is accused and another is slow', () =>
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S2', 'S3', 'S4'], ['S2', 'S3', 'S4']),
       ),
-      puppet('S1', 'one request has more votes than the other, but no certificate', [
+      puppetScenario('S1', 'one request has more votes than the other, but no certificate', [
         ...hold(['S2', 'S3', 'S4'], ['S2', 'S3', 'S4']),
         ...say('S1', ['S2', 'S3'], x.prePrepare(), x.commit('S1')),
         ...say('S1', ['S4'], y.prePrepare(), y.commit('S1')),

@@ -1,7 +1,7 @@
 import { canonicalText, isSignedBy, type Call, type CheckResult } from '#harness/suite';
 import type { Evidence, NodeId } from '#tasks/task-18-equivocation';
 
-/** Delivers a message, and waits for the five seconds within which a solution must look for contradictions. */
+/** Delivers a message and waits five seconds, because a solution may take that long to check for conflicts. */
 export function deliver(message: unknown): Call {
   return { call: 'onMessage', with: message, thenMs: 5000 };
 }
@@ -18,7 +18,7 @@ export function reordered<T>(value: T): T {
 }
 
 /** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
-export function flawIn(result: unknown, culprit: NodeId): CheckResult {
+export function checkEvidence(result: unknown, culprit: NodeId): CheckResult {
   const { first, second } = (result ?? {}) as Partial<Evidence>;
   if (!first || !second)
     return {
@@ -31,8 +31,8 @@ export function flawIn(result: unknown, culprit: NodeId): CheckResult {
       kind: 'invalid-evidence',
       message: `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
     };
-  const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
-  return isSamePosition && first.digest !== second.digest
+  const isSamePhaseAndSlot = first.type === second.type && first.view === second.view && first.seq === second.seq;
+  return isSamePhaseAndSlot && first.digest !== second.digest
     ? undefined
     : {
         kind: 'invalid-evidence',

@@ -15,7 +15,7 @@ const canExecute = (node: NodeId): Goal => ({
   rule: pbftRules.progress,
 });
 
-const canProve = (node: NodeId): Goal => ({
+const canGetEvidence = (node: NodeId): Goal => ({
   node,
   when: [{ field: 'reported.0.first.signer', is: 'S1' }],
   otherwise: `${node} never gets evidence against the primary, whichever messages the primary sends`,
@@ -33,7 +33,7 @@ test('tolerates and detects an equivocating primary, regardless of message order
     may: [],
     anyTimerBut: [],
     lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
-    goals: [canExecute('S2'), canExecute('S3'), canProve('S2'), canProve('S3')],
+    goals: [canExecute('S2'), canExecute('S3'), canGetEvidence('S2'), canGetEvidence('S3')],
     checkers,
     statesMax: 200_000,
     // Limits the search to about a second for solutions that store and forward more.

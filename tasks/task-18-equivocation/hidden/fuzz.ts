@@ -32,7 +32,7 @@ import type {
   PbftBallot,
   Signed,
 } from '#tasks/task-18-equivocation';
-import { deliver, flawIn, reordered } from './evidence.ts';
+import { checkEvidence, deliver, reordered } from './evidence.ts';
 
 type Ballot = Signed<PbftBallot>;
 type Replica = ReturnType<typeof drawReplica>;
@@ -57,44 +57,56 @@ function drawReplica(random: Random) {
     high: low + 100,
     lastExecuted: low + random.pick([0, 0, 2, 90]),
   };
-  return { f, peers, liars: peers.slice(0, f), node: { self, servers, state } };
+  return { f, peers, byzantineIds: peers.slice(0, f), node: { self, servers, state } };
 }
 
-/** Stays between the watermarks and out of future views, because a solution may limit what a liar makes it store. */
-function drawPlace(random: Random, { node: { state } }: Replica): Pick<Ballot, 'view' | 'seq'> {
+/**
+ * Draws a view and a sequence number. It avoids future views and numbers outside the watermarks, because a solution may
+ * ignore those to limit how much a Byzantine replica can make it store.
+ */
+function drawSlot(random: Random, { node: { state } }: Replica): Pick<Ballot, 'view' | 'seq'> {
   const view = Math.min(state.view, random.pick([11, 11, 1, 0]));
   return { view, seq: state.low + random.pick([1, 2, 11, 100, random.between(1, 100)]) };
 }
 
-/** Draws two ballots that conflict, or that miss a conflict in one respect. Only liars sign two digests for a place. */
+/**
+ * Draws two ballots that conflict, or that only resemble a conflict. Only Byzantine replicas sign two digests for the
+ * same view and sequence number.
+ */
 function drawPair(random: Random, replica: Replica): readonly [Ballot, Ballot] {
-  const [place, kind] = [drawPlace(random, replica), random.pick(kinds)];
-  const [liar, peer] = [random.pick(replica.liars), random.pick(replica.peers)];
-  const [usual, rival] = [ballots(requests[0], place), ballots(random.pick(requests.slice(1)), place)];
-  const [own, others] = [usual[kind](liar), usual[kind](peer)];
+  const [slot, kind] = [drawSlot(random, replica), random.pick(kinds)];
+  const [byzantineId, peer] = [random.pick(replica.byzantineIds), random.pick(replica.peers)];
+  const [original, rival] = [ballots(requests[0], slot), ballots(random.pick(requests.slice(1)), slot)];
+  const [byzantineBallot, peerBallot] = [original[kind](byzantineId), original[kind](peer)];
   return random.pick<() => readonly [Ballot, Ballot]>([
-    () => [own, rival[kind](liar)],
-    () => [own, signedBy(liar, rival[kind](peer))],
-    () => [own, signedBy(liar, { ...own, digest: random.pick([rival.digest, '', `${own.digest.slice(0, -1)}x`]) })],
-    () => [own, signedBy(liar, { ...rival[kind](peer), digest: own.digest })],
-    () => [own, rival[random.pick(kinds)](liar)],
-    () => [own, ballots(requests[1], drawPlace(random, replica))[kind](liar)],
-    () => [others, reordered(others)],
-    () => [others, signedBy(liar, rival[kind](peer))],
-    () => [others, { ...others, digest: rival.digest }],
-    () => [others, { ...others, signature: rival[kind](liar).signature }],
+    () => [byzantineBallot, rival[kind](byzantineId)],
+    () => [byzantineBallot, signedBy(byzantineId, rival[kind](peer))],
+    () => [
+      byzantineBallot,
+      signedBy(byzantineId, {
+        ...byzantineBallot,
+        digest: random.pick([rival.digest, '', `${byzantineBallot.digest.slice(0, -1)}x`]),
+      }),
+    ],
+    () => [byzantineBallot, signedBy(byzantineId, { ...rival[kind](peer), digest: byzantineBallot.digest })],
+    () => [byzantineBallot, rival[random.pick(kinds)](byzantineId)],
+    () => [byzantineBallot, ballots(requests[1], drawSlot(random, replica))[kind](byzantineId)],
+    () => [peerBallot, reordered(peerBallot)],
+    () => [peerBallot, signedBy(byzantineId, rival[kind](peer))],
+    () => [peerBallot, { ...peerBallot, digest: rival.digest }],
+    () => [peerBallot, { ...peerBallot, signature: rival[kind](byzantineId).signature }],
   ])();
 }
 
 function drawBallots(random: Random, replica: Replica, pairsMax: number): readonly Ballot[] {
-  const more = drawList(random, random.pick([3, 10, pairsMax]), () => drawPair(random, replica));
-  return shuffled([...drawPair(random, replica), ...more.flat()], random);
+  const morePairs = drawList(random, random.pick([3, 10, pairsMax]), () => drawPair(random, replica));
+  return shuffled([...drawPair(random, replica), ...morePairs.flat()], random);
 }
 
 const keyOf = ({ signer, type, view, seq }: Ballot): string =>
   `${type}s from ${signer} for sequence number ${seq} of view ${view}`;
 
-/** Maps each conflict among the ballots to the position of the ballot that completes it. */
+/** Returns a map from the key of each conflict to the index of the ballot that first reveals it. */
 function conflictsIn(received: readonly Ballot[]): ReadonlyMap<string, number> {
   const [digests, conflicts] = [new Map<string, string>(), new Map<string, number>()];
   for (const [i, ballot] of received.entries()) {
@@ -113,13 +125,13 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
   const replica = drawReplica(random);
   const received = drawBallots(random, replica, 90);
   const conflicts = conflictsIn(received);
-  const judgeCall = ({ result }: CallOutcome<EvidenceState>, i: number): string | undefined => {
+  const checkCall = ({ result }: CallOutcome<EvidenceState>, i: number): string | undefined => {
     const ballot = received[i] as Ballot;
     const conflictAt = conflicts.get(keyOf(ballot)) ?? Infinity;
     if (i !== conflictAt && (result ?? null) === null) return undefined;
     if (i < conflictAt) return `call ${i + 1} returned ${canonicalText(result)}; expected null`;
     return (
-      flawIn(result, ballot.signer) &&
+      checkEvidence(result, ballot.signer) &&
       `call ${i + 1} returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`
     );
   };
@@ -127,7 +139,7 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
     ...replica.node,
     name: 'generated ballots',
     calls: received.map((ballot) => ({ call: 'observe', with: ballot })),
-    check: (outcomes) => outcomes.map(judgeCall).find((problem) => problem !== undefined),
+    check: (outcomes) => outcomes.map(checkCall).find((problem) => problem !== undefined),
     because:
       'Two validly signed ballots are evidence if they have the same signer, kind, view and sequence number, but different digests.',
   };
@@ -149,14 +161,20 @@ function drawVerifyRow(random: Random): Row<EvidenceState> {
 
 const deliverAndReport = (message: unknown): readonly Call[] => [deliver(message), { call: 'report' }];
 
-/** A design may ignore ways of relaying that it doesn't use, so only ballots that arrive directly must be noticed. */
+/**
+ * Builds a row that delivers random ballots, some directly and some relayed. Only conflicts between direct ballots must
+ * be reported, because a design may ignore the relay formats that it doesn't use.
+ */
 function drawReportRow(random: Random): Row<EvidenceState> {
   const replica = drawReplica(random);
   const direct = drawBallots(random, replica, 20);
   const relayed = drawList(random, 3, () => {
     const [first, second] = drawPair(random, replica);
-    const liar = random.pick(replica.liars);
-    const carrier = signedBy(liar, { ...ballots(requests[0], first).prepare(liar), embeds: [first, second] });
+    const byzantineId = random.pick(replica.byzantineIds);
+    const carrier = signedBy(byzantineId, {
+      ...ballots(requests[0], first).prepare(byzantineId),
+      embeds: [first, second],
+    });
     return random.pick([
       { type: 'evidence', evidence: { first, second } },
       { type: 'gossip', ballots: [first, second] },
@@ -168,65 +186,70 @@ function drawReportRow(random: Random): Row<EvidenceState> {
     ...replica.node,
     name: 'generated messages',
     calls: shuffled([...direct, ...relayed], random).flatMap(deliverAndReport),
-    check: (outcomes) => judgeReport(culpritsIn(direct), replica.liars, outcomes),
+    check: (outcomes) => checkReport(culpritsIn(direct), replica.byzantineIds, outcomes),
     because: 'A replica stores, reports and forwards evidence against every equivocator, and accuses no other replica.',
   };
 }
 
-function judgeReport(
+function checkReport(
   culprits: readonly NodeId[],
-  liars: readonly NodeId[],
+  byzantineIds: readonly NodeId[],
   outcomes: readonly CallOutcome<EvidenceState>[],
 ): string | undefined {
   const report = outcomes.at(-1)?.result;
   if (!Array.isArray(report)) return `report returned ${canonicalText(report)}; expected a list`;
-  const accused = report.map((evidence: Evidence) => liars.find((id) => flawIn(evidence, id) === undefined));
+  const accused = report.map((evidence: Evidence) =>
+    byzantineIds.find((id) => checkEvidence(evidence, id) === undefined),
+  );
   if (accused.includes(undefined))
     return `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`;
   const unreported = culprits.find((id) => !accused.includes(id));
   if (unreported !== undefined) return `its report has no evidence against ${unreported}`;
   const effects = outcomes.flatMap((outcome) => outcome.effects);
-  const exposed = culpritsIn(
+  const forwardedCulprits = culpritsIn(
     effects.flatMap((effect) => (effect.kind === 'send' ? ballotsIn(effect.message as Gossip) : [])),
   );
-  const concealed = culprits.find((id) => !exposed.includes(id));
-  return concealed && `it has not forwarded the evidence against ${concealed}`;
+  const unforwarded = culprits.find((id) => !forwardedCulprits.includes(id));
+  return unforwarded && `it has not forwarded the evidence against ${unforwarded}`;
 }
 
-/** Draws votes near the quorum, with the same verdict whether or not the votes of the `accused` count. */
+/**
+ * Draws a candidate whose number of votes is close to the quorum. The verdict is the same whether or not a solution
+ * counts the votes of the `accused` replicas.
+ */
 function drawCandidate(
   random: Random,
   { f, node }: Replica,
   accused: readonly NodeId[],
-  at: Pick<Candidate, 'phase' | 'seq'>,
+  target: Pick<Candidate, 'phase' | 'seq'>,
 ) {
-  const place = { view: node.state.view, seq: at.seq };
-  const [usual, rival] = [ballots(requests[0], place), ballots(requests[1], place)];
-  const primary = primaryOf(place.view, node.servers.length);
+  const slot = { view: node.state.view, seq: target.seq };
+  const [original, rival] = [ballots(requests[0], slot), ballots(requests[1], slot)];
+  const primary = primaryOf(slot.view, node.servers.length);
   const order = [
-    ...new Set([...(at.phase === 'prepared' ? [primary] : []), node.self, ...shuffled(node.servers, random)]),
+    ...new Set([...(target.phase === 'prepared' ? [primary] : []), node.self, ...shuffled(node.servers, random)]),
   ];
   const isCertified = random.chance(0.5);
-  const decisive = order.filter((id) => !accused.includes(id))[2 * f] as NodeId;
-  const supporters = order.slice(0, isCertified ? order.indexOf(decisive) + random.between(1, 2) : 2 * f);
+  const lastQuorumMember = order.filter((id) => !accused.includes(id))[2 * f] as NodeId;
+  const supporters = order.slice(0, isCertified ? order.indexOf(lastQuorumMember) + random.between(1, 2) : 2 * f);
   const dissenters = order.filter(
     (id) => id !== primary && (accused.includes(id) || !supporters.includes(id)) && random.chance(0.5),
   );
   const kindOf = (id: NodeId): (typeof kinds)[number] =>
-    at.phase === 'committed' ? 'commit' : id === primary ? 'prePrepare' : 'prepare';
+    target.phase === 'committed' ? 'commit' : id === primary ? 'prePrepare' : 'prepare';
   const [first, ...rest] = [
-    ...supporters.map((id) => usual[kindOf(id)](id)),
+    ...supporters.map((id) => original[kindOf(id)](id)),
     ...dissenters.map((id) => rival[kindOf(id)](id)),
   ];
-  const votes = at.phase === 'prepared' ? [first, ...shuffled(rest, random)] : shuffled([first, ...rest], random);
-  return { isCertified, support: supporters.length, candidate: { ...at, ...place, digest: usual.digest, votes } };
+  const votes = target.phase === 'prepared' ? [first, ...shuffled(rest, random)] : shuffled([first, ...rest], random);
+  return { isCertified, support: supporters.length, candidate: { ...target, ...slot, digest: original.digest, votes } };
 }
 
 function drawCertificateRow(random: Random): Row<EvidenceState> {
   const replica = drawReplica(random);
   const { view, lastExecuted } = replica.node.state;
-  const accused = replica.liars.slice(0, random.between(0, replica.f));
-  const lies = accused.flatMap((id) =>
+  const accused = replica.byzantineIds.slice(0, random.between(0, replica.f));
+  const conflictingCommits = accused.flatMap((id) =>
     requests.slice(1).map((request) => ballots(request, { view, seq: lastExecuted + 3 }).commit(id)),
   );
   const cases = [lastExecuted + 1, lastExecuted + 2].flatMap((seq) => {
@@ -239,10 +262,13 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
   return {
     ...replica.node,
     name: `generated votes of ${config.n} replicas`,
-    calls: [...lies.map(deliver), ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate }))],
+    calls: [
+      ...conflictingCommits.map(deliver),
+      ...cases.map(({ candidate }) => ({ call: 'isCertified', with: candidate })),
+    ],
     leaves: { config },
     check: (outcomes) => {
-      const wrong = cases.find(({ isCertified }, i) => outcomes[lies.length + i]?.result !== isCertified);
+      const wrong = cases.find(({ isCertified }, i) => outcomes[conflictingCommits.length + i]?.result !== isCertified);
       return (
         wrong &&
         `it did not return ${wrong.isCertified} for phase "${wrong.candidate.phase}" of number ${wrong.candidate.seq}, with ${wrong.support} votes for the digest`
@@ -252,8 +278,11 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
   };
 }
 
-/** After some honest proposals, the primary tells two groups different things. Other faulty replicas stay silent. */
-function checkDetection(random: Random): Promise<void> {
+/**
+ * Simulates a primary that makes some normal proposals, and then sends conflicting pre-prepares to two groups of
+ * backups. The other faulty replicas stay silent. Every correct replica must get evidence.
+ */
+function simulateDetection(random: Random): Promise<void> {
   const f = random.pick([1, 1, 1, 2, 3]);
   const servers = replicasOf(3 * f + 1);
   const [view, low] = [random.pick([0, 1, 2, 10]), random.pick([0, 8, 98])];
@@ -266,13 +295,13 @@ function checkDetection(random: Random): Promise<void> {
     ...say(primary, to, ballots(requestOf(client, seq), { view, seq }).prePrepare(primary)),
     wait(random.pick([0, 5, 100, 6000])),
   ];
-  const honest = drawList(random, 4 - f, (i) => propose(correct, 'C1', low + i + 1));
-  const seq = low + honest.length + random.pick([1, 2, 50]);
-  const split = random.between(1, correct.length - 1);
+  const normalProposals = drawList(random, 4 - f, (i) => propose(correct, 'C1', low + i + 1));
+  const seq = low + normalProposals.length + random.pick([1, 2, 50]);
+  const splitAt = random.between(1, correct.length - 1);
   const script = [
-    ...honest.flat(),
-    ...propose(correct.slice(0, split), 'C1', seq),
-    ...propose(correct.slice(split, random.between(split + 1, correct.length)), 'C2', seq),
+    ...normalProposals.flat(),
+    ...propose(correct.slice(0, splitAt), 'C1', seq),
+    ...propose(correct.slice(splitAt, random.between(splitAt + 1, correct.length)), 'C2', seq),
     until(
       correct.map((node) => ({ node, field: 'reported.0.first.signer', is: primary })),
       `At least one correct replica never gets evidence against ${primary}`,
@@ -293,13 +322,20 @@ function checkDetection(random: Random): Promise<void> {
   return simulate({ scenario, checkers, seeds: 1 });
 }
 
-export const observations = property({ rule: pbftRules.evidence, row: drawObserveRow });
-export const pairs = property({ rule: pbftRules.evidence, row: drawVerifyRow });
-export const reports = property({ rule: pbftRules.evidence, row: drawReportRow, weight: 6 });
-export const certificates = property({ rule: pbftRules.certificate, row: drawCertificateRow });
-export const detections: FuzzTarget = { weight: 3, check: checkDetection };
+export const observeTarget = property({ rule: pbftRules.evidence, row: drawObserveRow });
+export const verifyTarget = property({ rule: pbftRules.evidence, row: drawVerifyRow });
+export const reportTarget = property({ rule: pbftRules.evidence, row: drawReportRow, weight: 6 });
+export const certificateTarget = property({ rule: pbftRules.certificate, row: drawCertificateRow });
+export const detectionTarget: FuzzTarget = { weight: 3, check: simulateDetection };
 
 /** Gossiping every vote takes n³ messages per request, so clusters stay small. */
-const clusters = swarm({ ...pbftSpace, servers: [4, 4, 4, 7], base: { ...pbftSpace.base, checkers } });
+const clusterTarget = swarm({ ...pbftSpace, servers: [4, 4, 4, 7], base: { ...pbftSpace.base, checkers } });
 
-export const targets: readonly FuzzTarget[] = [clusters, detections, observations, pairs, reports, certificates];
+export const targets: readonly FuzzTarget[] = [
+  clusterTarget,
+  detectionTarget,
+  observeTarget,
+  verifyTarget,
+  reportTarget,
+  certificateTarget,
+];

@@ -13,8 +13,8 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Candidate, Evidence, EvidenceState, NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
-import { deliver, flawIn, reordered } from './evidence.ts';
-import { certificates, observations, pairs } from './fuzz.ts';
+import { checkEvidence, deliver, reordered } from './evidence.ts';
+import { certificateTarget, observeTarget, verifyTarget } from './fuzz.ts';
 
 type Outcome = CallOutcome<EvidenceState>;
 type ReplicaRow = Row<EvidenceState>;
@@ -29,7 +29,7 @@ const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
 const [a, b, c] = [ballots(requestA), ballots(requestB), ballots(requestOf('C3', 1))];
 const requestBAt = (position: { readonly view?: number; readonly seq?: number }) => ballots(requestB, position);
 
-const observed = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
+const observeCall = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
 
 const results = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
 
@@ -43,11 +43,11 @@ const row = (
 
 /** Requires the last `observe` call to return evidence against `culprit`. */
 const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
-  row(name, received.map(observed), because, (outcomes) => flawIn(results(outcomes).at(-1), culprit));
+  row(name, received.map(observeCall), because, (outcomes) => checkEvidence(results(outcomes).at(-1), culprit));
 
 /** Requires that no `observe` call returns evidence. */
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
-  row(name, received.map(observed), because, (outcomes) => {
+  row(name, received.map(observeCall), because, (outcomes) => {
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
     return found && { kind: 'false-accusation', message: `it returned ${canonicalText(found)}; expected no evidence` };
   });
@@ -65,7 +65,9 @@ const reportRow = (
     because,
     (outcomes) => {
       const list = results(outcomes).at(-1) as readonly Evidence[];
-      const missing = culprits.find((culprit) => !list.some((one) => flawIn(one, culprit) === undefined));
+      const missing = culprits.find(
+        (culprit) => !list.some((evidence) => checkEvidence(evidence, culprit) === undefined),
+      );
       return missing && `its report has no valid evidence against ${missing}`;
     },
     sevenReplicas,
@@ -124,8 +126,8 @@ test('detects two digests signed for the same view and sequence number', () =>
         ...row(
           'another replica verifies the evidence',
           [
-            observed(a.prepare('S4')),
-            observed(b.prepare('S4')),
+            observeCall(a.prepare('S4')),
+            observeCall(b.prepare('S4')),
             { call: 'verifyEvidence', resultOf: 1, stateless: true },
           ],
           'S4 signed both messages, so any replica can verify the evidence.',
@@ -322,7 +324,7 @@ test("remembers a replica's first ballot when other ballots arrive", async () =>
       ),
     ],
   });
-  await sample(observations, 10);
+  await sample(observeTarget, 10);
 });
 
 /** Calls `verifyEvidence` without any replica state. */
@@ -458,7 +460,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
       ),
     ],
   });
-  await sample(pairs, 40);
+  await sample(verifyTarget, 40);
 });
 
 // Certificates.
@@ -482,15 +484,15 @@ const certificateRow = (
     [...before, { call: 'isCertified', with: { phase, view: 0, seq: 1, digest: a.digest, votes } satisfies Candidate }],
     because,
     (outcomes) => {
-      const got = results(outcomes).at(-1);
-      return got === expected
+      const actual = results(outcomes).at(-1);
+      return actual === expected
         ? undefined
-        : typeof got === 'boolean'
+        : typeof actual === 'boolean'
           ? {
               kind: expected ? 'certificate-missed' : 'false-certificate',
-              message: `isCertified returned ${got} for request A and phase "${phase}"; expected ${expected}`,
+              message: `isCertified returned ${actual} for request A and phase "${phase}"; expected ${expected}`,
             }
-          : `isCertified returned ${canonicalText(got)}; expected ${expected}`;
+          : `isCertified returned ${canonicalText(actual)}; expected ${expected}`;
     },
     servers,
   );
@@ -628,5 +630,5 @@ test('still requires 2f + 1 votes after a replica is accused', async () => {
       }),
     ],
   });
-  await sample(certificates, 12);
+  await sample(certificateTarget, 12);
 });

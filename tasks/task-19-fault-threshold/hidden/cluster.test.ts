@@ -118,7 +118,7 @@ test('finds no attack when quorums are safe and live', () =>
 
 const { until } = stepsWithin(1000);
 
-/** The faulty replicas send request x to one half of the correct replicas and y to the other half. */
+/** Builds a scenario in which the faulty replicas send request x to half of the correct replicas, and y to the rest. */
 function equivocationScenario(n: number, f: number, quorum: number): Scenario {
   const all = replicasOf(n);
   const [faulty, correct] = [all.slice(0, f), all.slice(f)];
@@ -142,7 +142,7 @@ function silentReplicasScenario(n: number, f: number, quorum: number): Scenario 
     { n, f, quorum },
     `${n} replicas with quorums of ${quorum}; no messages arrive from ${faulty.join(' and ')}`,
   );
-  const execute = until(
+  const untilExecuted = until(
     all.slice(0, n - f).map((node) => ({ node, field: 'lastExecuted', is: 2 })),
     'No request is executed while f replicas are silent',
     pbftRules.progress,
@@ -152,13 +152,13 @@ function silentReplicasScenario(n: number, f: number, quorum: number): Scenario 
     script: [
       note(`all but ${faulty.join(' and ')} are correct, and hear each other`),
       ...(base.script ?? []).filter((step: ScriptStep) => step.do === 'ask'),
-      execute,
+      untilExecuted,
     ],
   };
 }
 
 test('chooses quorums that tolerate Byzantine and silent replicas', async () => {
-  const bounds = [
+  const clusters = [
     [4, 1],
     [5, 1],
     [6, 1],
@@ -166,15 +166,15 @@ test('chooses quorums that tolerate Byzantine and silent replicas', async () => 
   ] as const;
   await table({
     rule: thresholdRules.threshold,
-    rows: bounds.map(([n, f]) =>
+    rows: clusters.map(([n, f]) =>
       sizeRow({ n, f, because: 'A quorum size that is both safe and live exists if n > 3f.' }),
     ),
   });
   const ranges = await results({
     rule: thresholdRules.threshold,
-    calls: bounds.map((args) => ({ call: 'quorumRange', args })),
+    calls: clusters.map((args) => ({ call: 'quorumRange', args })),
   });
-  for (const [i, [n, f]] of bounds.entries()) {
+  for (const [i, [n, f]] of clusters.entries()) {
     const { least, most } = ranges[i]?.result as QuorumRange;
     await simulate({ scenario: equivocationScenario(n, f, least), checkers: ['BFT-AGREE'], seeds: 1 });
     await simulate({ scenario: silentReplicasScenario(n, f, most), checkers: ['BFT-AGREE'], seeds: 1 });

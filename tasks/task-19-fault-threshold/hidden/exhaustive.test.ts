@@ -15,7 +15,7 @@ import {
   verdictsRow,
 } from '#harness/suite';
 import type { QuorumRange } from '#tasks/task-19-fault-threshold';
-import { ranges } from './fuzz.ts';
+import { quorumRangeTarget } from './fuzz.ts';
 
 const upTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
 
@@ -35,7 +35,7 @@ test('computes the right bounds for every cluster of up to 13 replicas', async (
         ),
     ),
   });
-  await sample(ranges, 80);
+  await sample(quorumRangeTarget, 80);
 });
 
 test('verifies every quorum size for clusters of up to eight replicas', () =>

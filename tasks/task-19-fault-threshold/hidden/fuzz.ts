@@ -28,7 +28,7 @@ function drawSizes(random: Random, faultyMin: number, correctMin: number): Attac
   return { n, f, quorum, because };
 }
 
-export const faultCounts = property({
+export const maxFaultsTarget = property({
   rule: thresholdRules.threshold,
   weight: 1,
   row: (random) => {
@@ -43,31 +43,31 @@ export const faultCounts = property({
   },
 });
 
-export const ranges = property({
+export const quorumRangeTarget = property({
   rule: thresholdRules.threshold,
   weight: 4,
   row: (random) =>
     rangeRow({ ...drawSizes(random, 0, 1), because: 'A size Q is safe if 2Q − n ≥ f + 1, and live if Q ≤ n − f.' }),
 });
 
-const verdicts = (looksAt: 'safe' | 'live'): FuzzTarget =>
+const verdictTarget = (aspect: 'safe' | 'live'): FuzzTarget =>
   property({
-    rule: looksAt === 'safe' ? thresholdRules.overlap : thresholdRules.availability,
+    rule: aspect === 'safe' ? thresholdRules.overlap : thresholdRules.availability,
     row: (random) => {
       const sizes = drawSizes(random, 0, 1);
-      return verdictsRow({ ...sizes, looksAt, quorums: [sizes.quorum] });
+      return verdictsRow({ ...sizes, looksAt: aspect, quorums: [sizes.quorum] });
     },
   });
 
-export const safetyVerdicts = verdicts('safe');
-export const livenessVerdicts = verdicts('live');
+export const safetyTarget = verdictTarget('safe');
+export const livenessTarget = verdictTarget('live');
 
-const foundAttacks: FuzzTarget = {
+const attackTarget: FuzzTarget = {
   weight: 5,
   check: (random) => attacks({ rule: thresholdRules.attack, rows: [drawSizes(random, 1, 2)] }),
 };
 
-const models = property({
+const modelTarget = property({
   rule: thresholdRules.model,
   weight: 1,
   row: (random) => {
@@ -83,10 +83,10 @@ const models = property({
 });
 
 export const targets: readonly FuzzTarget[] = [
-  faultCounts,
-  ranges,
-  safetyVerdicts,
-  livenessVerdicts,
-  foundAttacks,
-  models,
+  maxFaultsTarget,
+  quorumRangeTarget,
+  safetyTarget,
+  livenessTarget,
+  attackTarget,
+  modelTarget,
 ];

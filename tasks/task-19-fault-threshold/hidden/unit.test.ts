@@ -1,5 +1,5 @@
 import { rangeRow, sample, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
-import { faultCounts, livenessVerdicts, safetyVerdicts } from './fuzz.ts';
+import { maxFaultsTarget, livenessTarget, safetyTarget } from './fuzz.ts';
 
 const maxFaultsRow = (n: number, f: number, because: string): Row => ({
   name: `n = ${n}`,
@@ -25,7 +25,7 @@ test('computes how many faults n replicas tolerate', async () => {
       maxFaultsRow(13, 4, 'Thirteen replicas tolerate four faults: 13 = 3 · 4 + 1.'),
     ],
   });
-  await sample(faultCounts, 40);
+  await sample(maxFaultsTarget, 40);
 });
 
 const quorumRangeRow = (n: number, f: number, because: string): Row => rangeRow({ n, f, because });
@@ -98,13 +98,13 @@ test('returns null when no quorum size is both safe and live', () =>
     ],
   }));
 
-const verdict =
-  (looksAt: 'safe' | 'live') =>
+const verdictRowFor =
+  (aspect: 'safe' | 'live') =>
   (n: number, f: number, quorum: number, because: string): Row =>
-    verdictsRow({ n, f, quorums: [quorum], looksAt, because });
+    verdictsRow({ n, f, quorums: [quorum], looksAt: aspect, because });
 
 test('checks that a quorum size is safe, or gives a counterexample', async () => {
-  const row = verdict('safe');
+  const row = verdictRowFor('safe');
   await table({
     rule: thresholdRules.overlap,
     rows: [
@@ -125,11 +125,11 @@ test('checks that a quorum size is safe, or gives a counterexample', async () =>
       row(10, 2, 10, 'Each quorum contains all ten replicas, and eight of them are correct.'),
     ],
   });
-  await sample(safetyVerdicts, 20);
+  await sample(safetyTarget, 20);
 });
 
 test('checks that a quorum size is live, or gives a counterexample', async () => {
-  const row = verdict('live');
+  const row = verdictRowFor('live');
   await table({
     rule: thresholdRules.availability,
     rows: [
@@ -146,7 +146,7 @@ test('checks that a quorum size is live, or gives a counterexample', async () =>
       row(11, 1, 9, 'Ten replicas remain if one is silent.'),
     ],
   });
-  await sample(livenessVerdicts, 20);
+  await sample(livenessTarget, 20);
 });
 
 const modelRow = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({

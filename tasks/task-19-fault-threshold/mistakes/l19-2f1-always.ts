@@ -9,8 +9,8 @@ const acceptedUnsafeQuorums = ({
   );
 
 /**
- * Whether all those sizes are at least 2f + 1, and 2f + 1 is accepted even where two such quorums can be disjoint.
- * Cases with f = 0 are ignored, because accepting exactly half looks the same there.
+ * Whether all wrongly accepted sizes are at least 2f + 1, and 2f + 1 is accepted even where two such quorums can be
+ * disjoint. Cases with f = 0 are ignored, because there this mistake looks the same as accepting exactly half.
  */
 const alwaysAccepts2fPlus1 = (evidence: Evidence): boolean => {
   const accepted = acceptedUnsafeQuorums(evidence).filter(({ f }) => f > 0);

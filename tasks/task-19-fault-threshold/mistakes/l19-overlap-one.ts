@@ -11,8 +11,8 @@ const acceptedUnsafeQuorums = ({
   );
 
 /**
- * Whether all those sizes are majorities, and some guarantee an overlap of fewer than f replicas, which rules out an
- * off-by-one error.
+ * Whether all wrongly accepted sizes are majorities, and some guarantee an overlap of fewer than f replicas. The second
+ * condition rules out an off-by-one error.
  */
 const acceptsAnyOverlap = (evidence: Evidence): boolean => {
   const accepted = acceptedUnsafeQuorums(evidence);

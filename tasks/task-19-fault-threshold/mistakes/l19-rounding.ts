@@ -11,8 +11,8 @@ const acceptedUnsafeQuorums = ({
   );
 
 /**
- * Whether all those sizes guarantee an overlap of exactly f replicas, one fewer than required. Cases with f = 0 are
- * ignored, because they only test for a simple majority.
+ * Whether all wrongly accepted sizes guarantee an overlap of exactly f replicas, one fewer than required. Cases with
+ * f = 0 are ignored, because they only test for a simple majority.
  */
 const isOverlapOneShort = (evidence: Evidence): boolean => {
   const accepted = acceptedUnsafeQuorums(evidence).filter(({ f }) => f > 0);
@@ -25,7 +25,8 @@ const returnsFractionalQuorum = ({ rows }: Evidence): boolean =>
   );
 
 /**
- * Whether every wrong result of `maxFaults` is n / 3 or (n - 1) / 3, rounded or not. It must be an integer below n / 3.
+ * Whether every wrong result of `maxFaults` is n / 3 or (n - 1) / 3, rounded or not. The correct result is the
+ * largest integer below n / 3.
  */
 const misroundsMaxFaults = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: maxFaultsTest });

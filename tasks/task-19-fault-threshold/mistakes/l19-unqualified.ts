@@ -1,9 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const models = 'knows in which models the bound holds';
+const systemModelsTest = 'knows in which models the bound holds';
 
-const holdsAlways = ({ rows }: Evidence): boolean => rows({ test: models, tag: 'bound-lifted' }).length > 0;
-const liftedByOne = ({ rows }: Evidence): boolean => rows({ test: models, tag: 'bound-holds' }).length > 0;
+const appliesBoundEverywhere = ({ rows }: Evidence): boolean =>
+  rows({ test: systemModelsTest, tag: 'bound-lifted' }).length > 0;
+const dropsBoundWrongly = ({ rows }: Evidence): boolean =>
+  rows({ test: systemModelsTest, tag: 'bound-holds' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L19-UNQUALIFIED',
@@ -24,13 +26,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'needsThirds returns true for a synchronous system with signatures',
-      seen: holdsAlways,
+      seen: appliesBoundEverywhere,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'needsThirds returns false for a system with only signatures, or only bounded delays',
-      seen: liftedByOne,
+      seen: dropsBoundWrongly,
     },
   ],
 };
