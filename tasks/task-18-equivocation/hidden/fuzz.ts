@@ -3,6 +3,7 @@ import {
   ballotsIn,
   canonicalText,
   drawList,
+  inSteps,
   isSignedBy,
   pbftRules,
   pbftSpace,
@@ -129,17 +130,21 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
     const ballot = received[i] as Ballot;
     const conflictAt = conflicts.get(keyOf(ballot)) ?? Infinity;
     if (i !== conflictAt && (result ?? null) === null) return undefined;
-    if (i < conflictAt) return `call ${i + 1} returned ${canonicalText(result)}; expected null`;
+    if (i < conflictAt) return `it returned ${canonicalText(result)}; expected null`;
     return (
       checkEvidence(result, ballot.signer) &&
-      `call ${i + 1} returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`
+      `it returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`
     );
   };
   return {
     ...replica.node,
     name: 'generated ballots',
-    calls: received.map((ballot) => ({ call: 'observe', with: ballot })),
-    check: (outcomes) => outcomes.map(checkCall).find((problem) => problem !== undefined),
+    ...inSteps<EvidenceState>(
+      received.map((ballot, i) => ({
+        calls: [{ call: 'observe', with: ballot }],
+        check: (outcome) => checkCall(outcome, i),
+      })),
+    ),
     because:
       'Two validly signed ballots are evidence if they have the same signer, kind, view and sequence number, but different digests.',
   };

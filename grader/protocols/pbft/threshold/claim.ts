@@ -2,6 +2,7 @@ import type { Scenario, ScriptStep } from '../../../harness/cluster/scenario.ts'
 import type { Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
+import { emissionOf } from '../../../harness/trace/typed-events.ts';
 import { replicasOf, type Attack, type AttackStep } from './attack.ts';
 import { ballots, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
@@ -95,12 +96,10 @@ export type AttackOutcome = 'agreement' | 'progress' | 'none';
 
 export function attackOutcomeOf({ broken, trace }: Run, { faulty }: Pick<Attack, 'faulty'>): AttackOutcome {
   if (broken) return 'agreement';
-  return trace.events.some(
-    // A `leave` event means that a node emitted an effect (its `departure`); `apply` is the execution of a command.
-    (event) => event.kind === 'leave' && event.departure.kind === 'apply' && !faulty.includes(event.node),
-  )
-    ? 'none'
-    : 'progress';
+  const hasExecuted = trace.events
+    .map(emissionOf)
+    .some((emission) => emission?.effect.kind === 'apply' && !faulty.includes(emission.node));
+  return hasExecuted ? 'none' : 'progress';
 }
 
 /** Checks the claim that no attack exists. Returns a problem if one does. */
