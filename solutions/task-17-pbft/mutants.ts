@@ -1,16 +1,16 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L17-PREPARED-COUNT
   {
     mistake: 'L17-PREPARED-COUNT',
-    edits: [{ find: ' || replica === ctx.primaryOf(view)) return;', replace: ' || view !== state.view) return;' }],
+    edits: [{ find: '  if (replica === ctx.primaryOf(view)) return;\n', replace: '' }],
   },
   {
     mistake: 'L17-PREPARED-COUNT',
     edits: [
       {
-        find: 'votesFor(slot.prepares, digest) >= state.config.quorum - 1',
-        replace: '1 + votesFor(slot.prepares, digest) >= state.config.quorum - 1',
+        find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
+        replace: '1 + votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
       },
     ],
   },
@@ -18,7 +18,7 @@ export const mutants = [
     mistake: 'L17-PREPARED-COUNT',
     edits: [
       {
-        find: '  addTo(slot.prepares, digest, replica);\n',
+        find: '  slot.prepares = withVote(slot.prepares, digest, replica);\n',
         replace: '  (slot.prepares[digest] ??= []).push(replica);\n',
       },
     ],
@@ -27,8 +27,8 @@ export const mutants = [
     mistake: 'L17-PREPARED-COUNT',
     edits: [
       {
-        find: 'votesFor(slot.prepares, digest) >= state.config.quorum - 1',
-        replace: 'votesFor(slot.prepares, digest) >= 2 * state.config.f - 1',
+        find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
+        replace: 'votersFor(slot.prepares, digest).length >= 2 * state.config.f - 1',
       },
     ],
   },
@@ -38,8 +38,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "count(state, 'prepare', prePrepare) >= state.config.quorum;",
-        replace: "count(state, 'prepare', prePrepare) >= 2 * state.config.f;",
+        find: "countVotes(state, 'prepare', prePrepare) >= state.config.quorum;",
+        replace: "countVotes(state, 'prepare', prePrepare) >= 2 * state.config.f;",
       },
     ],
   },
@@ -49,8 +49,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (message.signer !== ctx.primaryOf(message.view)) count(state, message, ctx);',
-        replace: '  count(state, message, ctx);',
+        find: '  if (message.signer !== ctx.primaryOf(message.view)) countVote(state, message, ctx);',
+        replace: '  countVote(state, message, ctx);',
       },
     ],
   },
@@ -64,7 +64,7 @@ export const mutants = [
     mistake: 'L17-PREPARED-COUNT',
     design: 'implicit-votes',
     second: true,
-    edits: [{ find: 'own + othersFor(', replace: 'own + 1 + othersFor(' }],
+    edits: [{ find: 'own + countPeerVotes(', replace: 'own + 1 + countPeerVotes(' }],
   },
   {
     mistake: 'L17-PREPARED-COUNT',
@@ -72,8 +72,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'message.signer !== ctx.primaryOf(message.view)) count',
-        replace: 'message.signer !== ctx.primaryOf(0)) count',
+        find: 'message.signer !== ctx.primaryOf(message.view)) countVote',
+        replace: 'message.signer !== ctx.primaryOf(0)) countVote',
       },
     ],
   },
@@ -83,16 +83,16 @@ export const mutants = [
     mistake: 'L17-UNPREPARED-COMMIT',
     edits: [
       { find: 'const { accepted, commits, isPrepared } = slotOf', replace: 'const { accepted, commits } = slotOf' },
-      { find: 'if (accepted === null || !isPrepared || votesFor', replace: 'if (accepted === null || votesFor' },
+      { find: 'if (accepted === null || !isPrepared || votersFor', replace: 'if (accepted === null || votersFor' },
     ],
   },
   {
     mistake: 'L17-UNPREPARED-COMMIT',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  addTo(slot.commits, digest, replica);\n',
+        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
         replace:
-          '  const slot = slotOf(state, message);\n  addTo(slot.commits, digest, replica);\n  if (votesFor(slot.commits, digest) >= state.config.quorum) slot.isPrepared = true;\n',
+          '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n  if (votersFor(slot.commits, digest).length >= state.config.quorum) slot.isPrepared = true;\n',
       },
     ],
   },
@@ -102,8 +102,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return place.committing === true && 1 + othersFor',
-        replace: 'return (place.committing === true ? 1 : 0) + othersFor',
+        find: 'return slot.committing === true && 1 + countPeerVotes',
+        replace: 'return (slot.committing === true ? 1 : 0) + countPeerVotes',
       },
     ],
   },
@@ -113,8 +113,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "if (!next || !certified(state, 'commit', next).has(ctx.id) || certified",
-        replace: 'if (!next || certified',
+        find: "if (!next || !votersFor(state, 'commit', next).has(ctx.id) || votersFor",
+        replace: 'if (!next || votersFor',
       },
     ],
   },
@@ -124,8 +124,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "one.seq === seq && isPrepared(state, one) && count(state, 'commit', one)",
-        replace: "one.seq === seq && count(state, 'commit', one)",
+        find: "accepted.seq === seq && isPrepared(state, accepted) && countVotes(state, 'commit', accepted)",
+        replace: "accepted.seq === seq && countVotes(state, 'commit', accepted)",
       },
     ],
   },
@@ -135,8 +135,8 @@ export const mutants = [
     mistake: 'L17-COMMIT-COUNT',
     edits: [
       {
-        find: 'votesFor(commits, accepted.digest) < state.config.quorum)',
-        replace: 'votesFor(commits, accepted.digest) < state.config.quorum - 1)',
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length < state.config.quorum - 1)',
       },
     ],
   },
@@ -144,8 +144,8 @@ export const mutants = [
     mistake: 'L17-COMMIT-COUNT',
     edits: [
       {
-        find: 'votesFor(commits, accepted.digest) < state.config.quorum)',
-        replace: 'votesFor(commits, accepted.digest) < state.config.f + 1)',
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length < state.config.f + 1)',
       },
     ],
   },
@@ -155,8 +155,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "1 + othersFor('commit', place) >= state.config.quorum;",
-        replace: "othersFor('commit', place) >= state.config.f;",
+        find: "1 + countPeerVotes('commit', slot) >= state.config.quorum;",
+        replace: "countPeerVotes('commit', slot) >= state.config.f;",
       },
     ],
   },
@@ -166,8 +166,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "certified(state, 'commit', next).size < state.config.quorum)",
-        replace: "certified(state, 'commit', next).size < 2 * state.config.f)",
+        find: "votersFor(state, 'commit', next).size < state.config.quorum)",
+        replace: "votersFor(state, 'commit', next).size < 2 * state.config.f)",
       },
     ],
   },
@@ -175,7 +175,7 @@ export const mutants = [
     mistake: 'L17-COMMIT-COUNT',
     edits: [
       {
-        find: '  addTo(slot.commits, digest, replica);\n',
+        find: '  slot.commits = withVote(slot.commits, digest, replica);\n',
         replace: '  (slot.commits[digest] ??= []).push(replica);\n',
       },
     ],
@@ -186,9 +186,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '!ctx.peers.includes(message.signer) || !ctx.verify(message)) return;\n  // Whoever',
+        find: '!ctx.peers.includes(message.signer) || !ctx.verify(message)) return;',
         replace:
-          "(message.signer === ctx.id ? message.type !== 'commit' : !ctx.peers.includes(message.signer)) || !ctx.verify(message)) return;\n  // Whoever",
+          "(message.signer === ctx.id ? message.type !== 'commit' : !ctx.peers.includes(message.signer)) || !ctx.verify(message)) return;",
       },
     ],
   },
@@ -197,18 +197,30 @@ export const mutants = [
   {
     mistake: 'L17-DIGEST',
     edits: [
-      { find: '  addTo(slot.prepares, digest, replica);\n', replace: "  addTo(slot.prepares, '', replica);\n" },
-      { find: '  addTo(slot.prepares, digest, ctx.id);\n', replace: "  addTo(slot.prepares, '', ctx.id);\n" },
-      { find: 'votesFor(slot.prepares, digest) >=', replace: "votesFor(slot.prepares, '') >=" },
+      {
+        find: '  slot.prepares = withVote(slot.prepares, digest, replica);\n',
+        replace: "  slot.prepares = withVote(slot.prepares, '', replica);\n",
+      },
+      {
+        find: '  slot.prepares = withVote(slot.prepares, digest, ctx.id);\n',
+        replace: "  slot.prepares = withVote(slot.prepares, '', ctx.id);\n",
+      },
+      { find: 'votersFor(slot.prepares, digest).length >=', replace: "votersFor(slot.prepares, '').length >=" },
       { find: '  const { view, digest, replica } = message;\n', replace: '  const { view, replica } = message;\n' },
     ],
   },
   {
     mistake: 'L17-DIGEST',
     edits: [
-      { find: '  addTo(slot.commits, digest, replica);\n', replace: "  addTo(slot.commits, '', replica);\n" },
-      { find: '    addTo(slot.commits, digest, ctx.id);\n', replace: "    addTo(slot.commits, '', ctx.id);\n" },
-      { find: 'votesFor(commits, accepted.digest) <', replace: "votesFor(commits, '') <" },
+      {
+        find: '  slot.commits = withVote(slot.commits, digest, replica);\n',
+        replace: "  slot.commits = withVote(slot.commits, '', replica);\n",
+      },
+      {
+        find: '    slot.commits = withVote(slot.commits, digest, ctx.id);\n',
+        replace: "    slot.commits = withVote(slot.commits, '', ctx.id);\n",
+      },
+      { find: 'votersFor(commits, accepted.digest).length <', replace: "votersFor(commits, '').length <" },
       { find: '  const { digest, replica } = message;\n', replace: '  const { replica } = message;\n' },
     ],
   },
@@ -217,7 +229,7 @@ export const mutants = [
     design: 'primary-prepares',
     second: true,
     edits: [
-      { find: 'one.seq === seq && one.digest === digest && (by', replace: 'one.seq === seq && (by' },
+      { find: 'stored.seq === seq && stored.digest === digest && (by', replace: 'stored.seq === seq && (by' },
       { find: '{ view, seq, digest }: PrePrepare, by?: NodeId', replace: '{ view, seq }: PrePrepare, by?: NodeId' },
     ],
   },
@@ -268,8 +280,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (prePrepares(state).some((one) => one.view === view && one.seq === seq)) return;\n',
-        replace: '  if (prePrepares(state).some((one) => one.signature === message.signature)) return;\n',
+        find: '  if (prePrepares(state).some((accepted) => accepted.view === view && accepted.seq === seq)) return;\n',
+        replace: '  if (prePrepares(state).some((accepted) => accepted.signature === message.signature)) return;\n',
       },
     ],
   },
@@ -277,9 +289,7 @@ export const mutants = [
     mistake: 'L17-SECOND-PP',
     design: 'implicit-votes',
     second: true,
-    edits: [
-      { find: '|| !isInOrder || place.prePrepare) return;', replace: '|| !isInOrder || place.committing) return;' },
-    ],
+    edits: [{ find: '|| !isValid || slot.prePrepare) return;', replace: '|| !isValid || slot.committing) return;' }],
   },
   {
     mistake: 'L17-SECOND-PP',
@@ -287,9 +297,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (waiting.some((one) => one.view === view && one.seq === seq)) return;\n',
+        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
         replace:
-          '  if (waiting.some((one) => one.view === view && one.seq === seq && one.digest === digest)) return;\n',
+          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq && prePrepare.digest === digest)) return;\n',
       },
     ],
   },
@@ -313,8 +323,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (waiting.some((one) => one.view === view && one.seq === seq)) return;\n',
-        replace: '  if (waiting.some((one) => one.view === view && one.seq === seq)) return;\n  await ctx.after(1);\n',
+        find: '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n',
+        replace:
+          '  if (accepted.some((prePrepare) => prePrepare.view === view && prePrepare.seq === seq)) return;\n  await ctx.after(1);\n',
       },
     ],
   },
@@ -331,9 +342,9 @@ export const mutants = [
     edits: [
       {
         find: '  executeInOrder(state, ctx);\n}',
-        replace: `  const done = (state.own['done'] ??= []) as number[];
-  if (slot.isPrepared && votesFor(slot.commits, digest) >= state.config.quorum && !done.includes(seq)) {
-    done.push(seq);
+        replace: `  const executed = (state.own['done'] ??= []) as number[];
+  if (slot.isPrepared && votersFor(slot.commits, digest).length >= state.config.quorum && !executed.includes(seq)) {
+    executed.push(seq);
     state.lastExecuted = Math.max(state.lastExecuted, seq);
     execute(state, slot.accepted.request, seq, ctx);
   } else if (seq < 0) executeInOrder(state, ctx);
@@ -373,11 +384,11 @@ export const mutants = [
       {
         find: 'view === state.view && seq === state.lastExecuted + 1);',
         replace:
-          "view === state.view && seq > state.lastExecuted && certified(state, 'commit', { view, seq, digest } as PrePrepare).size >= state.config.quorum);",
+          "view === state.view && seq > state.lastExecuted && votersFor(state, 'commit', { view, seq, digest } as PrePrepare).size >= state.config.quorum);",
       },
       {
-        find: 'waitingOf(state).find(({ view, seq }) => view',
-        replace: 'waitingOf(state).find(({ view, seq, digest }) => view',
+        find: 'acceptedOf(state).find(({ view, seq }) => view',
+        replace: 'acceptedOf(state).find(({ view, seq, digest }) => view',
       },
     ],
   },
@@ -387,8 +398,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'one.view === state.view && one.seq === seq && isPrepared',
-        replace: 'one.view === state.view && one.seq >= seq && isPrepared',
+        find: 'accepted.view === state.view && accepted.seq === seq && isPrepared',
+        replace: 'accepted.view === state.view && accepted.seq >= seq && isPrepared',
       },
     ],
   },
@@ -397,24 +408,22 @@ export const mutants = [
   {
     mistake: 'L17-ONE-REPLY',
     edits: [
-      { find: 'return equal.length > state.config.f ? { result }', replace: 'return equal.length > 0 ? { result }' },
-    ],
-  },
-  {
-    mistake: 'L17-ONE-REPLY',
-    edits: [
       {
-        find: '  const equal = addTo(replies, ctx.digest(result), replica);\n',
-        replace: "  const equal = addTo(replies, '', replica);\n",
+        find: 'votersFor(replies, digest).length >= state.config.f + 1',
+        replace: 'votersFor(replies, digest).length > 0',
       },
     ],
   },
   {
     mistake: 'L17-ONE-REPLY',
+    edits: [{ find: 'const digest = ctx.digest(result);', replace: "const digest = '';" }],
+  },
+  {
+    mistake: 'L17-ONE-REPLY',
     edits: [
       {
-        find: '  const equal = addTo(replies, ctx.digest(result), replica);\n',
-        replace: '  const equal = (replies[ctx.digest(result)] ??= []);\n  equal.push(replica);\n',
+        find: 'const replies = withVote(state.replies as Votes, digest, replica);',
+        replace: 'const replies = state.replies as Votes;\n  (replies[digest] ??= []).push(replica);',
       },
     ],
   },
@@ -428,8 +437,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: '|| client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;',
-        replace: '|| client !== ctx.id || timestamp > state.timestamp) return undefined;',
+        find: 'return undefined;\n  if (client !== ctx.id || timestamp !== state.request?.timestamp)',
+        replace: 'return undefined;\n  if (client !== ctx.id || timestamp > state.timestamp)',
       },
     ],
   },
@@ -437,7 +446,9 @@ export const mutants = [
     mistake: 'L17-ONE-REPLY',
     design: 'implicit-votes',
     second: true,
-    edits: [{ find: 'return equal.length > state.config.f ?', replace: 'return equal.length >= state.config.f ?' }],
+    edits: [
+      { find: 'return matching.length > state.config.f ?', replace: 'return matching.length >= state.config.f ?' },
+    ],
   },
   {
     mistake: 'L17-ONE-REPLY',
@@ -445,9 +456,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  return (said.get(key)?.size ?? 0) < state.config.f + 1 ? undefined : { result };',
+        find: '  return (repliers.get(key)?.size ?? 0) < state.config.f + 1 ? undefined : { result };',
         replace:
-          '  const heard = [...said.values()].reduce((sum, one) => sum + one.size, 0);\n  return heard < state.config.f + 1 ? undefined : { result };',
+          '  const replyCount = [...repliers.values()].reduce((sum, replicas) => sum + replicas.size, 0);\n  return replyCount < state.config.f + 1 ? undefined : { result };',
       },
     ],
   },
@@ -466,21 +477,23 @@ export const mutants = [
   // L17-CLAIMED-SENDER
   {
     mistake: 'L17-CLAIMED-SENDER',
-    edits: [{ find: ' && isOf(message.replica, message, ctx);', replace: ' && ctx.verify(message);' }],
+    edits: [{ find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && ctx.verify(message);' }],
   },
   {
     mistake: 'L17-CLAIMED-SENDER',
     edits: [
-      { find: ' && isOf(message.replica, message, ctx);', replace: ' && message.type !== undefined;' },
+      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.type !== undefined;' },
       {
-        find: 'isVote(message: Signed<{ readonly replica: NodeId }>',
-        replace: 'isVote(message: Signed<{ readonly type: string; readonly replica: NodeId }>',
+        find: 'isSignedByReplica(message: Signed<{ readonly replica: NodeId }>',
+        replace: 'isSignedByReplica(message: Signed<{ readonly type: string; readonly replica: NodeId }>',
       },
     ],
   },
   {
     mistake: 'L17-CLAIMED-SENDER',
-    edits: [{ find: ' && isOf(message.replica, message, ctx);', replace: ' && message.signer === message.replica;' }],
+    edits: [
+      { find: ' && isSignedBy(message.replica, message, ctx);', replace: ' && message.signer === message.replica;' },
+    ],
   },
   {
     mistake: 'L17-CLAIMED-SENDER',
@@ -488,8 +501,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '(place.votes[key] ??= {})[message.signer] = true;',
-        replace: '(place.votes[key] ??= {})[message.replica] = true;',
+        find: '(slot.votes[key] ??= {})[message.signer] = true;',
+        replace: '(slot.votes[key] ??= {})[message.replica] = true;',
       },
     ],
   },
@@ -499,8 +512,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'if (!isOfInterest(state, message) || !(await isAuthentic(message, message.replica, ctx))) return;',
-        replace: 'if (!isOfInterest(state, message) || !(await isAuthentic(message, message.signer, ctx))) return;',
+        find: 'if (!isCurrent(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;',
+        replace: 'if (!isCurrent(state, message) || !(await isSignedBy(message, message.signer, ctx))) return;',
       },
     ],
   },
@@ -525,9 +538,9 @@ export const mutants = [
     mistake: 'L17-EARLY',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  addTo(slot.commits, digest, replica);\n',
+        find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
         replace:
-          '  const slot = slotOf(state, message);\n  if (!slot.isPrepared) return;\n  addTo(slot.commits, digest, replica);\n',
+          '  const slot = slotOf(state, message);\n  if (!slot.isPrepared) return;\n  slot.commits = withVote(slot.commits, digest, replica);\n',
       },
     ],
   },
@@ -535,9 +548,9 @@ export const mutants = [
     mistake: 'L17-EARLY',
     edits: [
       {
-        find: '  const slot = slotOf(state, message);\n  addTo(slot.prepares, digest, replica);\n',
+        find: '  const slot = slotOf(state, message);\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
         replace:
-          '  const slot = slotOf(state, message);\n  if (slot.accepted === null) return;\n  addTo(slot.prepares, digest, replica);\n',
+          '  const slot = slotOf(state, message);\n  if (slot.accepted === null) return;\n  slot.prepares = withVote(slot.prepares, digest, replica);\n',
       },
     ],
   },
@@ -547,8 +560,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (!place || !ctx.peers.includes(message.signer)',
-        replace: '  if (!place?.prePrepare || !ctx.peers.includes(message.signer)',
+        find: '  if (!slot || !ctx.peers.includes(message.signer)',
+        replace: '  if (!slot?.prePrepare || !ctx.peers.includes(message.signer)',
       },
     ],
   },
@@ -560,7 +573,7 @@ export const mutants = [
       {
         find: 'export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n',
         replace:
-          "export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n  if (!certified(state, 'commit', message as unknown as PrePrepare).has(ctx.id)) return;\n",
+          "export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Promise<void> {\n  if (!votersFor(state, 'commit', message as unknown as PrePrepare).has(ctx.id)) return;\n",
       },
     ],
   },
@@ -570,9 +583,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  keep(state, message);\n  goOn',
+        find: '  storeVote(state, message);\n  advance',
         replace:
-          '  if (!prePrepares(state).some(({ view, seq }) => view === message.view && seq === message.seq)) return;\n  keep(state, message);\n  goOn',
+          '  if (!prePrepares(state).some(({ view, seq }) => view === message.view && seq === message.seq)) return;\n  storeVote(state, message);\n  advance',
       },
     ],
   },
@@ -581,10 +594,8 @@ export const mutants = [
   {
     mistake: 'L17-CLIENT-VOTES',
     edits: [
-      {
-        find: 'return (message.replica === ctx.id || ctx.peers.includes(message.replica)) && isOf(',
-        replace: 'return isOf(',
-      },
+      { find: 'return isReplica && isSignedBy(', replace: 'return isSignedBy(' },
+      { find: 'const isReplica = message.replica === ctx.id || ctx.peers.includes(message.replica);', replace: '' },
     ],
   },
   {
@@ -672,14 +683,11 @@ export const mutants = [
     design: 'implicit-votes',
     second: true,
     edits: [
+      { find: 'function slotOf(', replace: 'const known = new Map<string, Slot>();\n\nfunction slotOf(' },
       {
-        find: '/** Undefined for what is of no interest. */\n',
-        replace: 'const known = new Map<string, Place>();\n\n/** Undefined for what is of no interest. */\n',
-      },
-      {
-        find: '  return ((state.log as Record<string, Place>)[`v${view} n${seq}`] ??= { votes: {} });',
+        find: '  return ((state.log as Record<string, Slot>)[`v${view} n${seq}`] ??= { votes: {} });',
         replace:
-          '  const key = `v${view} n${seq}`;\n  const place = known.get(key) ?? { votes: {} };\n  known.set(key, place);\n  return place;',
+          '  const key = `v${view} n${seq}`;\n  const slot = known.get(key) ?? { votes: {} };\n  known.set(key, slot);\n  return slot;',
       },
     ],
   },
@@ -694,12 +702,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'waits between its look at the high watermark and the next number',
+    about: 'awaits between checking the high watermark and assigning the next number',
     design: 'certificates',
     edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
   },
   {
-    about: 'a client waits between its look at a reply’s timestamp and counting it',
+    about: 'a client awaits between checking a reply’s timestamp and counting the reply',
     design: 'implicit-votes',
     edits: [
       { find: 'export function onReply(', replace: 'export async function onReply(' },
@@ -711,7 +719,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a request that is too old becomes the last one of its client',
+    about: 'a stale request overwrites the last timestamp of its client',
     edits: [
       {
         find: '  if (last && timestamp <= last.timestamp) return;\n  const result',
@@ -721,7 +729,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'asks only of the number in hand whether it is prepared, and not of those that it executes after it',
+    about: 'checks that the current slot is prepared, but not the slots that it executes after it',
     edits: [
       { find: '  executeInOrder(state, ctx);', replace: '  if (slot.isPrepared) executeInOrder(state, ctx);' },
       { find: 'const { accepted, commits, isPrepared } =', replace: 'const { accepted, commits } =' },
@@ -729,18 +737,21 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes a number for used before it has looked at the request',
+    about: 'records a pre-prepare as accepted before it checks the request',
     edits: [
-      { find: '  if (!isOf(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n', replace: '' },
+      {
+        find: '  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;\n',
+        replace: '',
+      },
       {
         find: '  slot.accepted = message;\n',
         replace:
-          '  slot.accepted = message;\n  if (!isOf(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n',
+          '  slot.accepted = message;\n  if (!isSignedBy(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n',
       },
     ],
   },
   {
-    about: 'asks whether any number is prepared, and not this one',
+    about: 'checks whether any slot is prepared, instead of the slot to execute',
     edits: [
       {
         find: 'accepted === null || !isPrepared ||',
@@ -750,7 +761,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'goes through its numbers once, sorted as text',
+    about: 'makes one pass over the sequence numbers, sorted as strings',
     edits: [
       {
         find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n',
@@ -760,35 +771,35 @@ export const mutants = [
     ],
   },
   {
-    about: 'notes a request as seen before it checks the signature',
+    about: 'records a request as seen before it checks the signature',
     edits: [
       {
-        find: '  if (!isOf(message.client, message, ctx)) return;\n  const last',
+        find: '  if (!isSignedBy(message.client, message, ctx)) return;\n  const last',
         replace:
-          '  const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isOf(message.client, message, ctx)) return;\n  const last',
+          '  const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isSignedBy(message.client, message, ctx)) return;\n  const last',
       },
     ],
   },
   {
-    about: 'counts no commit at the high watermark',
+    about: 'ignores commits at the high watermark',
     edits: [
       {
-        find: '  if (!isCurrent(state, message) || !isVote(message, ctx)) return;',
-        replace: '  if (!isCurrent(state, message) || message.seq === state.high || !isVote(message, ctx)) return;',
+        find: 'const { digest, replica } = message;',
+        replace: 'const { digest, replica } = message;\n  if (message.seq === state.high) return;',
       },
     ],
   },
   {
-    about: 'verifies no signature again that it knows from a prepare',
+    about: 'doesn’t verify a commit whose signature it has seen on a prepare',
     edits: [
       {
-        find: '  if (!isCurrent(state, message) || !isVote(message, ctx)) return;',
+        find: 'const { digest, replica } = message;\n  if (!isCurrent(state, message) || !isSignedByReplica(message, ctx))',
         replace:
-          '  if (!isCurrent(state, message) || !(message.signature in state.sessions || isVote(message, ctx))) return;',
+          'const { digest, replica } = message;\n  if (!isCurrent(state, message) || !(message.signature in state.sessions || isSignedByReplica(message, ctx)))',
       },
       {
-        find: '  addTo(slot.prepares, digest, replica);\n',
-        replace: '  addTo(slot.prepares, digest, replica);\n  state.sessions[message.signature] = true;\n',
+        find: 'withVote(slot.prepares, digest, replica);',
+        replace: 'withVote(slot.prepares, digest, replica);\n  state.sessions[message.signature] = true;',
       },
     ],
   },
@@ -801,7 +812,7 @@ export const mutants = [
     edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
   },
   {
-    about: 'takes a vote of S1 for a duplicate if S10 has voted',
-    edits: [{ find: 'holders.includes(replica)', replace: 'holders.join().includes(replica)' }],
+    about: 'treats a vote from S1 as a duplicate if S10 has voted',
+    edits: [{ find: 'voters.includes(replica)', replace: 'voters.join().includes(replica)' }],
   },
 ];

@@ -1,3 +1,11 @@
+// Reference solution for task 18: Equivocation detection.
+//
+// A correct replica signs at most one digest per message type and slot, so two conflicting ballots prove that their
+// signer is Byzantine. Each replica stores the ballots that it receives, and sends conflicting pairs to its peers.
+// Backups embed the pre-prepare in their prepares, so that conflicting pre-prepares meet at one replica.
+//
+// Lesson steps: 1 verifyEvidence; 2 observe; 3 onMessage, accuse, report; 4 isCertified; 5 toEmbed.
+
 import {
   ballotsIn,
   type Candidate,
@@ -13,11 +21,11 @@ import {
   type Signed,
 } from '#harness';
 
-/** What is kept in `state.evidence`. */
+/** The contents of `state.evidence`. */
 interface Pool {
-  /** By signer, kind and place, the ballot that was heard first. */
-  heard?: Record<string, Signed<PbftBallot>>;
-  /** By culprit, the first evidence against it. */
+  /** The first verified ballot for each key; see `keyOf`. */
+  firstBallots?: Record<string, Signed<PbftBallot>>;
+  /** The first evidence against each signer. */
   found?: Record<NodeId, Evidence>;
 }
 
@@ -26,9 +34,12 @@ interface Pool {
  * if it contradicts an earlier ballot; null if not.
  */
 export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: EvidenceContext): Evidence | null {
+  // A forged ballot could frame a correct replica, or take the real ballot's place (Castro & Liskov 1999, §2).
   if (!ctx.verify(ballot)) return null;
-  const heard = (poolOf(state).heard ??= {});
-  const first = (heard[wordOf(ballot)] ??= ballot);
+  const firstBallots = (poolOf(state).heard ??= {});
+  // Never replace or delete the first ballot, because a conflicting ballot can arrive much later.
+  const first = (firstBallots[keyOf(ballot)] ??= ballot);
+  // Compare only the digests. Ballots that differ in other fields, such as `embeds`, don't conflict.
   return first.digest === ballot.digest ? null : { first, second: ballot };
 }
 
@@ -37,7 +48,10 @@ export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: E
  * else must be able to check it.
  */
 export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext): boolean {
-  return wordOf(first) === wordOf(second) && first.digest !== second.digest && ctx.verify(first) && ctx.verify(second);
+  const isConflict = keyOf(first) === keyOf(second) && first.digest !== second.digest;
+  // Verify both ballots. Otherwise a Byzantine replica could frame a correct replica by pairing a real ballot with a
+  // forged one (Haeberlen, Kouznetsov & Druschel 2007).
+  return isConflict && ctx.verify(first) && ctx.verify(second);
 }
 
 /** Every message of another replica comes here first, before PBFT sees it. */
@@ -46,6 +60,7 @@ export function onMessage(
   message: Signed<PbftMessage> | Gossip | EvidenceNotice,
   ctx: EvidenceContext,
 ): void {
+  // An evidence notice is not trusted: its two ballots go through `observe` like any others.
   for (const ballot of ballotsIn(message)) {
     const evidence = observe(state, ballot, ctx);
     if (evidence !== null) accuse(state, evidence, ctx);
@@ -58,6 +73,7 @@ export function toEmbed(
   { ballot, accepted }: Outgoing,
   _ctx: EvidenceContext,
 ): readonly Signed<PbftBallot>[] {
+  // An equivocating primary sends each backup only one of its pre-prepares. The prepares bring them together.
   return ballot.type === 'prepare' ? [accepted] : [];
 }
 
@@ -67,6 +83,8 @@ export function toEmbed(
  */
 export function isCertified(state: EvidenceState, { digest, votes }: Candidate, _ctx: EvidenceContext): boolean {
   const voters = new Set(votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer));
+  // Keep the full quorum even if a replica is accused. Two smaller quorums might share only that Byzantine replica,
+  // and certify different digests (Castro & Liskov 1999, §4.2).
   return voters.size >= state.config.quorum;
 }
 
@@ -75,21 +93,26 @@ export function report(state: EvidenceState, _ctx: EvidenceContext): readonly Ev
   return Object.values(poolOf(state).found ?? {});
 }
 
-/** All are told of it, once. */
+/** Stores the evidence and sends it to all peers, unless this replica already has evidence against that signer. */
 function accuse(state: EvidenceState, evidence: Evidence, ctx: EvidenceContext): void {
   const found = (poolOf(state).found ??= {});
-  const culprit = evidence.first.signer;
-  if (found[culprit]) return;
-  found[culprit] = evidence;
+  const offender = evidence.first.signer;
+  // Send only once per signer, or the notices would circulate forever.
+  if (found[offender]) return;
+  found[offender] = evidence;
   const notice: EvidenceNotice = { type: 'evidence', evidence };
+  // Forward evidence that came from a peer too, because that peer may have sent it only to this replica.
   for (const peer of ctx.peers) ctx.send(peer, notice);
 }
 
-/** Where a correct replica has one word and no other. */
-function wordOf({ signer, type, view, seq }: Signed<PbftBallot>): string {
+/** Returns the key under which a ballot is stored. Only ballots with the same key can conflict. */
+function keyOf({ signer, type, view, seq }: Signed<PbftBallot>): string {
+  // A correct replica signs at most one digest per key. If the key lacked a field, that replica could be accused
+  // (Castro & Liskov 1999, §4.2). Use `signer`, because a Byzantine replica can write any name into `replica`.
   return `${signer} ${type} ${view} ${seq}`;
 }
 
+/** Returns `state.evidence` with its type. */
 function poolOf(state: EvidenceState): Pool {
   return state.evidence;
 }

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L18-CROSS-VIEW
   {
@@ -17,7 +17,10 @@ export const mutants = [
       breaks: 'ACCURACY',
     },
     edits: [
-      { find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${view + 0 * seq}`;' },
+      {
+        find: '): string {\n  return `${signer} ${type} ${view} ${seq}`;',
+        replace: '): string {\n  return `${signer} ${type} ${view + 0 * seq}`;',
+      },
     ],
   },
   {
@@ -33,8 +36,8 @@ export const mutants = [
     mistake: 'L18-CROSS-VIEW',
     edits: [
       {
-        find: 'return wordOf(first) === wordOf(second) && first.digest',
-        replace: 'return first.signer === second.signer && first.type === second.type && first.digest',
+        find: '= keyOf(first) === keyOf(second) && first.digest',
+        replace: '= first.signer === second.signer && first.type === second.type && first.digest',
       },
     ],
   },
@@ -98,9 +101,9 @@ export const mutants = [
         replace: "return `${type === 'pre-prepare' ? signer : replica} ${type} ${view} ${seq}`;",
       },
       {
-        find: 'function wordOf({ signer, type, view, seq }: Signed<PbftBallot>)',
+        find: 'function keyOf({ signer, type, view, seq }: Signed<PbftBallot>)',
         replace:
-          'function wordOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })',
+          'function keyOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })',
       },
     ],
   },
@@ -149,8 +152,8 @@ export const mutants = [
     mistake: 'L18-OVERWRITE',
     edits: [
       {
-        find: 'const first = (heard[wordOf(ballot)] ??= ballot);',
-        replace: 'const first = (heard[wordOf(ballot)] = ballot);',
+        find: 'const first = (firstBallots[keyOf(ballot)] ??= ballot);',
+        replace: 'const first = (firstBallots[keyOf(ballot)] = ballot);',
       },
     ],
   },
@@ -158,9 +161,9 @@ export const mutants = [
     mistake: 'L18-OVERWRITE',
     edits: [
       {
-        find: '  const first = (heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
+        find: '  const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
         replace:
-          '  const first = heard[ballot.signer] ?? ballot;\n  heard[ballot.signer] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
+          '  const first = firstBallots[ballot.signer] ?? ballot;\n  firstBallots[ballot.signer] = ballot;\n  return keyOf(first) !== keyOf(ballot) || first.digest === ballot.digest ? null',
       },
     ],
   },
@@ -168,9 +171,9 @@ export const mutants = [
     mistake: 'L18-OVERWRITE',
     edits: [
       {
-        find: '  const first = (heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
+        find: '  const first = (firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
         replace:
-          '  const first = heard[ballot.signer + ballot.type] ?? ballot;\n  heard[ballot.signer + ballot.type] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
+          '  const first = firstBallots[ballot.signer + ballot.type] ?? ballot;\n  firstBallots[ballot.signer + ballot.type] = ballot;\n  return keyOf(first) !== keyOf(ballot) || first.digest === ballot.digest ? null',
       },
     ],
   },
@@ -180,9 +183,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const other = same.find((one) => one.digest !== ballot.digest);',
+        find: 'const other = sameKey.find((stored) => stored.digest !== ballot.digest);',
         replace:
-          'const last = ballots.filter(({ signer, digest }) => signer === ballot.signer && digest !== ballot.digest).at(-1);\n  const other = same.find((one) => one === last);',
+          'const last = ballots.filter(({ signer, digest }) => signer === ballot.signer && digest !== ballot.digest).at(-1);\n  const other = sameKey.find((stored) => stored === last);',
       },
     ],
   },
@@ -194,7 +197,7 @@ export const mutants = [
       {
         find: '  (log[ballot.signer] ??= []).push(ballot);\n',
         replace:
-          "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((one) => contradictionIn(one, ballot) === 'nothing to do with each other'), ballot];\n",
+          "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((other) => relationOf(other, ballot) === 'unrelated'), ballot];\n",
       },
     ],
   },
@@ -204,13 +207,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'words[ballot.signer] ??= {})[slotOf(ballot)] ??= {});',
+        find: 'words[ballot.signer] ??= {})[keyOf(ballot)] ??= {});',
         replace:
           'words[ballot.signer] ??= {})[ballot.type] ??= {});\n  for (const [digest, { view, seq }] of Object.entries(byDigest)) if (view !== ballot.view || seq !== ballot.seq) Reflect.deleteProperty(byDigest, digest);',
       },
       {
-        find: "const slot = slotOf({ ...ballot, type: 'prepare' });",
-        replace: "const slot = ballot.type.replace('commit', 'prepare');",
+        find: "const key = keyOf({ ...ballot, type: 'prepare' });",
+        replace: "const key = ballot.type.replace('commit', 'prepare');",
       },
     ],
   },
@@ -263,9 +266,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return [...new Set(holders)].length >= state.config.quorum;',
+        find: 'return [...new Set(voters)].length >= state.config.quorum;',
         replace:
-          'const rivals = new Map<string, number>();\n  for (const { digest } of candidate.votes) rivals.set(digest, (rivals.get(digest) ?? 0) + 1);\n  return holders.length >= state.config.f + 1 && holders.length === Math.max(...rivals.values());',
+          'const rivals = new Map<string, number>();\n  for (const { digest } of candidate.votes) rivals.set(digest, (rivals.get(digest) ?? 0) + 1);\n  return voters.length >= state.config.f + 1 && voters.length === Math.max(...rivals.values());',
       },
     ],
   },
@@ -275,8 +278,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return heard.size >= state.config.quorum;',
-        replace: 'return heard.size > Math.max(1, votes.length - heard.size);',
+        find: 'return voters.size >= state.config.quorum;',
+        replace: 'return voters.size > Math.max(1, votes.length - voters.size);',
       },
     ],
   },
@@ -305,9 +308,9 @@ export const mutants = [
     mistake: 'L18-SHRINK-QUORUM',
     edits: [
       {
-        find: '  found[culprit] = evidence;\n',
+        find: '  found[offender] = evidence;\n',
         replace:
-          '  found[culprit] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n',
+          '  found[offender] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n',
       },
     ],
   },
@@ -330,9 +333,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return [...new Set(holders)].length >= state.config.quorum;',
+        find: 'return [...new Set(voters)].length >= state.config.quorum;',
         replace:
-          'const live = state.config.n - report(state).length;\n  return [...new Set(holders)].length >= (live < state.config.n ? Math.floor(live / 2) + 1 : state.config.quorum);',
+          'const live = state.config.n - report(state).length;\n  return [...new Set(voters)].length >= (live < state.config.n ? Math.floor(live / 2) + 1 : state.config.quorum);',
       },
     ],
   },
@@ -342,8 +345,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return heard.size >= state.config.quorum;',
-        replace: 'return heard.size >= Math.ceil((2 * (state.config.n - Object.keys(culprits).length)) / 3);',
+        find: 'return voters.size >= state.config.quorum;',
+        replace: 'return voters.size >= Math.ceil((2 * (state.config.n - Object.keys(culprits).length)) / 3);',
       },
     ],
   },
@@ -363,7 +366,7 @@ export const mutants = [
     edits: [
       {
         find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n',
-        replace: '  if (ctx.peers.length === 0) ctx.send(culprit, notice);\n',
+        replace: '  if (ctx.peers.length === 0) ctx.send(offender, notice);\n',
       },
     ],
   },
@@ -379,7 +382,7 @@ export const mutants = [
   {
     mistake: 'L18-NO-GOSSIP',
     edits: [
-      { find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(culprit, notice);\n' },
+      { find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(offender, notice);\n' },
     ],
   },
   {
@@ -451,29 +454,29 @@ export const mutants = [
       {
         find: 'function logOf(state: EvidenceState): Log {\n  return state.evidence as Log;',
         replace:
-          'const everything: Log = {};\n\nfunction logOf(state: EvidenceState): Log {\n  return state.seq < 0 ? (state.evidence as Log) : everything;',
+          'const sharedLog: Log = {};\n\nfunction logOf(state: EvidenceState): Log {\n  return state.seq < 0 ? (state.evidence as Log) : sharedLog;',
       },
     ],
   },
 
-  // Known by no name.
+  // Bugs that match no named mistake.
   {
-    about: 'the timer for gossip is set only once',
+    about: 'sets the gossip timer only once',
     design: 'gossip',
     edits: [
       {
-        find: "if (before === 0 && news.length > 0) ctx.setTimer('pass on', passOnAfterMs);",
+        find: "if (before === 0 && news.length > 0) ctx.setTimer('pass on', GOSSIP_DELAY_MS);",
         replace:
           "if (!state.evidence['isSet'] && news.length > before) {\n    state.evidence['isSet'] = true;\n    ctx.setTimer('pass on', 250);\n  }",
       },
     ],
   },
   {
-    about: 'only the first pre-prepare is embedded',
+    about: 'embeds only the first pre-prepare',
     edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
   },
   {
-    about: 'only the evidence against the first culprit is passed on',
+    about: 'spreads only the evidence against the first accused replica',
     edits: [
       {
         find: 'for (const peer of ctx.peers)',
@@ -482,7 +485,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'evidence from others is believed without a look at its kinds and views',
+    about: 'accepts evidence from peers without comparing its types and views',
     edits: [
       {
         find: '  for (const ballot of ballotsIn(message)) {',
@@ -492,7 +495,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a liar gets away by putting another name into its second vote',
+    about: 'rejects evidence whose second vote names a replica other than its signer',
     edits: [
       {
         find: '&& ctx.verify(second);',
@@ -501,7 +504,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'gossips a pre-prepare only if it is new, and not if it came as gossip',
+    about: 'doesn’t forward a pre-prepare that arrived as gossip',
     design: 'gossip',
     edits: [
       {
@@ -511,7 +514,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'ignores a vote that names another replica than its signer',
+    about: 'ignores a vote that names a replica other than its signer',
     edits: [
       {
         find: '  if (!ctx.verify(ballot)) return null;',
@@ -520,18 +523,18 @@ export const mutants = [
     ],
   },
   {
-    about: 'gossips each digest once, at whichever number',
+    about: 'gossips each digest only once, even if it has several sequence numbers',
     design: 'gossip',
     edits: [
       {
-        find: "if (ballot.type === 'pre-prepare' || same.length > 0)",
+        find: "if (ballot.type === 'pre-prepare' || sameKey.length > 0)",
         replace:
-          "if ((ballot.type === 'pre-prepare' && !ballots.some((one) => one.seq < ballot.seq && one.digest === ballot.digest)) || same.length > 0)",
+          "if ((ballot.type === 'pre-prepare' && !ballots.some((stored) => stored.seq < ballot.seq && stored.digest === ballot.digest)) || sameKey.length > 0)",
       },
     ],
   },
   {
-    about: 'ignores the votes of whoever is named in the evidence, and not of who has signed it',
+    about: 'ignores the votes of the replica that the evidence names, instead of its signer',
     design: 'timed-audit',
     edits: [
       {
@@ -541,7 +544,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'ignores ballots for numbers that it has executed',
+    about: 'observe ignores ballots for executed sequence numbers',
     edits: [
       {
         find: '  if (!ctx.verify(ballot)) return null;',
@@ -550,17 +553,17 @@ export const mutants = [
     ],
   },
   {
-    about: 'keeps one ballot for a number, of whichever view came first',
+    about: 'keeps one ballot per sequence number, from the first view that it sees',
     edits: [
       {
-        find: '(heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
+        find: '(firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
         replace:
-          '(heard[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?',
+          '(firstBallots[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?',
       },
     ],
   },
   {
-    about: 'notes a pre-prepare as passed on before it has verified it',
+    about: 'records a pre-prepare as forwarded before it verifies it',
     design: 'gossip',
     edits: [
       {
@@ -568,11 +571,11 @@ export const mutants = [
         replace:
           "  const key = `passed on ${ballot.view} ${ballot.seq} ${ballot.digest}`;\n  const isNew = ballot.type === 'pre-prepare' && state.evidence[key] === undefined;\n  if (isNew) state.evidence[key] = true;\n  if (!ctx.verify(ballot)) return null;\n",
       },
-      { find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: 'if (isNew || same.length > 0)' },
+      { find: "if (ballot.type === 'pre-prepare' || sameKey.length > 0)", replace: 'if (isNew || sameKey.length > 0)' },
     ],
   },
   {
-    about: 'looks at no ballot of a number that is executed',
+    about: 'onMessage skips ballots for executed sequence numbers',
     edits: [
       {
         find: '    const evidence = observe(state, ballot, ctx);',
@@ -581,12 +584,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'forgets all ballots once it has many',
+    about: 'forgets all ballots once it has more than 40',
     edits: [
       {
-        find: '  const heard = (poolOf',
+        find: '  const firstBallots = (poolOf',
         replace:
-          '  if (Object.keys(poolOf(state).heard ?? {}).length > 40) poolOf(state).heard = {};\n  const heard = (poolOf',
+          '  if (Object.keys(poolOf(state).heard ?? {}).length > 40) poolOf(state).heard = {};\n  const firstBallots = (poolOf',
       },
     ],
   },

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L19-2F1-ALWAYS
   {
@@ -66,8 +66,8 @@ export const mutants = [
     edits: [
       { find: 'return shared > f && n - f >= quorum;', replace: 'return shared > 0 && n - f >= quorum;' },
       {
-        find: 'const other = quorums.find((group) => (one & group & ~faulty) === 0);',
-        replace: 'const other = quorums.find((group) => (one & group) === 0);',
+        find: 'const second = quorums.find((group) => (first & group & ~faulty) === 0);',
+        replace: 'const second = quorums.find((group) => (first & group) === 0);',
       },
     ],
   },
@@ -100,8 +100,8 @@ export const mutants = [
     edits: [
       { find: 'while (least + least <= n + f) least++;', replace: 'while (least + least < n + f) least++;' },
       {
-        find: 'filter((id) => one.includes(id)).length <= f);',
-        replace: 'filter((id) => one.includes(id)).length < f);',
+        find: 'filter((id) => first.includes(id)).length <= f);',
+        replace: 'filter((id) => first.includes(id)).length < f);',
       },
     ],
   },
@@ -121,7 +121,7 @@ export const mutants = [
     mistake: 'L19-STALL-IS-SPLIT',
     edits: [
       {
-        find: 'if (!safe) return splitBy(replicas.slice(0, f), replicas.slice(f));',
+        find: 'if (!safe) return splitAttack(replicas.slice(0, f), replicas.slice(f));',
         replace: "if (!safe) return { breaks: 'progress', faulty: replicas.slice(n - f), steps: [] };",
       },
     ],
@@ -132,9 +132,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "{ breaks: 'progress', faulty: everybody.filter((id) => id !== 'S1').slice(0, f), steps: [] }",
+        find: "{ breaks: 'progress', faulty: replicas.filter((id) => id !== 'S1').slice(0, f), steps: [] }",
         replace:
-          "{ breaks: 'agreement', faulty: everybody.slice(0, f), steps: everybody.slice(f).map((id, i) => ({ liar: 'S1', says: 'pre-prepare', request: i % 2 === 0 ? 'x' : 'y', to: [id] })) }",
+          "{ breaks: 'agreement', faulty: replicas.slice(0, f), steps: replicas.slice(f).map((id, i) => ({ liar: 'S1', says: 'pre-prepare', request: i % 2 === 0 ? 'x' : 'y', to: [id] })) }",
       },
     ],
   },
@@ -165,7 +165,7 @@ export const mutants = [
     edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
   },
   {
-    about: 'finds who is in both quorums by comparing names as text',
+    about: 'finds the replicas in both quorums by comparing names as strings',
     design: 'formula',
     edits: [
       {
@@ -175,16 +175,16 @@ export const mutants = [
     ],
   },
   {
-    about: 'takes those for correct whose names come after the last liar’s, as texts',
+    about: 'finds the correct replicas by comparing names as strings with the last faulty replica’s',
     edits: [
       {
-        find: 'splitBy(replicas.slice(0, f), replicas.slice(f))',
-        replace: 'splitBy(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))',
+        find: 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
+        replace: 'splitAttack(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))',
       },
     ],
   },
   {
-    about: 'tells x to as many correct replicas as there are faulty ones, plus one',
+    about: 'sends x to at most f + 1 correct replicas',
     edits: [
       { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
     ],

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L20-GE
   {
@@ -29,8 +29,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: 'return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
-        replace: 'return 2 * powerOf(voters ?? [], ctx) >= ctx.totalPower;',
+        find: '): boolean {\n  return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;',
+        replace: '): boolean {\n  return 2 * powerOf(voters ?? [], ctx) >= ctx.totalPower;',
       },
     ],
   },
@@ -62,8 +62,8 @@ export const mutants = [
     mistake: 'L20-TRUST-VR',
     edits: [
       {
-        find: 'if (validRound >= round || (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx))) continue;',
-        replace: 'if (validRound >= round) continue;',
+        find: 'if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;',
+        replace: '',
       },
     ],
   },
@@ -71,16 +71,16 @@ export const mutants = [
     mistake: 'L20-TRUST-VR',
     edits: [
       {
-        find: '(validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx))) continue;',
-        replace: '(validRound >= 0 && (roundOf(state, validRound).prevotes[id] ?? []).length === 0)) continue;',
+        find: '!isQuorum(roundOf(state, validRound).prevotes[id], ctx)',
+        replace: '(roundOf(state, validRound).prevotes[id] ?? []).length === 0',
       },
     ],
   },
   {
     mistake: 'L20-TRUST-VR',
     edits: [
-      { find: 'if (validRound >= round || (validRound >= 0', replace: 'if ((validRound >= 0' },
-      { find: 'ctx))) continue;', replace: 'ctx) && validRound < round)) continue;' },
+      { find: 'if (validRound >= round) continue;', replace: '' },
+      { find: 'validRound).prevotes[id], ctx))', replace: 'validRound).prevotes[id], ctx) && validRound < round)' },
     ],
   },
 
@@ -89,8 +89,8 @@ export const mutants = [
     mistake: 'L20-OLD-POLKA',
     edits: [
       {
-        find: 'const isFree = validRound >= 0 ? lockedRound <= validRound : lockedRound === -1;',
-        replace: 'const isFree = validRound >= 0 || lockedRound === -1;',
+        find: 'const canVoteFreely = validRound >= 0 ? lockedRound <= validRound : lockedRound === -1;',
+        replace: 'const canVoteFreely = validRound >= 0 || lockedRound === -1;',
       },
     ],
   },
@@ -107,14 +107,15 @@ export const mutants = [
     },
     edits: [
       {
-        find: "  Object.assign(state, { round, step: 'propose' });\n",
-        replace: "  Object.assign(state, { round, step: 'propose', lockedValue: null, lockedRound: -1 });\n",
+        find: "const { height } = state;\n  state.round = round;\n  state.step = 'propose';",
+        replace:
+          "const { height } = state;\n  state.round = round;\n  state.step = 'propose';\n  state.lockedValue = null;\n  state.lockedRound = -1;",
       },
     ],
   },
   {
     mistake: 'L20-LOCK-RESET',
-    edits: [{ find: '    Object.assign(state, { lockedValue: value, lockedRound: round });\n', replace: '' }],
+    edits: [{ find: '      state.lockedValue = value;\n      state.lockedRound = round;\n', replace: '' }],
   },
   {
     mistake: 'L20-LOCK-RESET',
@@ -136,7 +137,9 @@ export const mutants = [
       goal: 'Make a validator send two conflicting votes in the same round.',
       breaks: 'TM-NO-EQUIV',
     },
-    edits: [{ find: '  void ctx.persist();\n  ctx.broadcast(message);\n', replace: '  ctx.broadcast(message);\n' }],
+    edits: [
+      { find: '  store(state, message, ctx);\n  void ctx.persist();\n', replace: '  store(state, message, ctx);\n' },
+    ],
   },
   {
     mistake: 'L20-RESIGN',
@@ -159,7 +162,7 @@ export const mutants = [
   {
     mistake: 'L20-RESIGN',
     edits: [
-      { find: '  state.step = type satisfies Step;\n  say(', replace: '  say(' },
+      { find: '  state.step = type satisfies Step;\n  signAndBroadcast(', replace: '  signAndBroadcast(' },
       {
         find: 'round: state.round, id }, ctx);\n',
         replace: 'round: state.round, id }, ctx);\n  state.step = type satisfies Step;\n',
@@ -172,14 +175,14 @@ export const mutants = [
     mistake: 'L20-UNSENT',
     edits: [
       {
-        find: '    keep(state, message, ctx);\n    ctx.broadcast(message);\n',
-        replace: '    keep(state, message, ctx);\n',
+        find: '    store(state, message, ctx);\n    ctx.broadcast(message);\n',
+        replace: '    store(state, message, ctx);\n',
       },
     ],
   },
   {
     mistake: 'L20-UNSENT',
-    edits: [{ find: '    keep(state, message, ctx);\n    ctx.broadcast(message);\n', replace: '' }],
+    edits: [{ find: '    store(state, message, ctx);\n    ctx.broadcast(message);\n', replace: '' }],
   },
   {
     mistake: 'L20-UNSENT',
@@ -191,7 +194,7 @@ export const mutants = [
     mistake: 'L20-UNSENT',
     design: 'awaited-writes',
     second: true,
-    edits: [{ find: '  for (const message of said) ctx.broadcast(message);\n', replace: '' }],
+    edits: [{ find: '  for (const message of signed) ctx.broadcast(message);\n', replace: '' }],
   },
   {
     mistake: 'L20-UNSENT',
@@ -199,7 +202,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  for (const happening of log) if (happening.kind === 'message' && happening.message.signer === ctx.id) ctx.broadcast(happening.message);\n",
+        find: "  for (const entry of log) if (entry.kind === 'message' && entry.message.signer === ctx.id) ctx.broadcast(entry.message);\n",
         replace: '',
       },
     ],
@@ -220,9 +223,9 @@ export const mutants = [
     mistake: 'L20-LOCK-VOLATILE',
     edits: [
       {
-        find: "    Object.assign(state, { lockedValue: value, lockedRound: round });\n    vote(state, 'precommit', id, ctx);\n",
+        find: "      state.lockedValue = value;\n      state.lockedRound = round;\n      vote(state, 'precommit', id, ctx);\n",
         replace:
-          "    vote(state, 'precommit', id, ctx);\n    Object.assign(state, { lockedValue: value, lockedRound: round });\n",
+          "      vote(state, 'precommit', id, ctx);\n      state.lockedValue = value;\n      state.lockedRound = round;\n",
       },
     ],
   },
@@ -264,9 +267,9 @@ export const mutants = [
     mistake: 'L20-ARRIVAL-ONLY',
     edits: [
       {
-        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  keep(state, message, ctx);\n  advance(state, ctx);',
+        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  tryRules(state, ctx);',
         replace:
-          'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  keep(state, message, ctx);\n  prevoteProposal(state, ctx);',
+          'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  prevoteRule(state, ctx);',
       },
     ],
   },
@@ -274,9 +277,9 @@ export const mutants = [
     mistake: 'L20-ARRIVAL-ONLY',
     edits: [
       {
-        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  keep(state, message, ctx);\n  advance(state, ctx);',
+        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  tryRules(state, ctx);',
         replace:
-          "export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  keep(state, message, ctx);\n  if (message.round > state.round) skipRounds(state, ctx);\n  if (!setValid(state, ctx)) precommitNil(state, ctx);\n  waitInStep(state, 'prevote', ctx);",
+          "export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (message.round > state.round) skipRule(state, ctx);\n  if (!lockRule(state, ctx)) nilRule(state, ctx);\n  startVoteTimeout(state, 'prevote', ctx);",
       },
     ],
   },
@@ -320,7 +323,10 @@ export const mutants = [
       breaks: 'TM-NO-EQUIV',
     },
     edits: [
-      { find: "if (step === 'propose' && state.step === 'propose') vote", replace: "if (step === 'propose') vote" },
+      {
+        find: "return;\n  if (step === 'propose' && state.step === 'propose') vote",
+        replace: "return;\n  if (step === 'propose') vote",
+      },
     ],
   },
   {
@@ -330,7 +336,7 @@ export const mutants = [
     ],
   },
 
-  // Second plants, by which the signs are proven.
+  // The same mistakes in the accepted designs, to test the diagnosis.
   {
     mistake: 'L20-GE',
     design: 'locked-first',
@@ -373,9 +379,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  if (state.step === 'prevote' && isMost(here.prevote.power[nothing], ctx)) return",
+        find: "  if (state.step === 'prevote' && isQuorum(current.prevote.power[NIL], ctx)) return",
         replace:
-          "  if (isMost(here.prevote.power[nothing], ctx)) state.lockedRound = -1;\n  if (state.step === 'prevote' && isMost(here.prevote.power[nothing], ctx)) return",
+          "  if (isQuorum(current.prevote.power[NIL], ctx)) state.lockedRound = -1;\n  if (state.step === 'prevote' && isQuorum(current.prevote.power[NIL], ctx)) return",
       },
     ],
   },
@@ -385,7 +391,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  return validRound === -1 || (validRound < round && isMost(bookOf(state, validRound).prevote.power[ctx.idOf(value)], ctx));',
+        find: '  return validRound === -1 || (validRound < round && isQuorum(roundLogOf(state, validRound).prevote.power[ctx.idOf(value)], ctx));',
         replace: '  return validRound < round && (validRound < state.lockedRound || ctx.isValid(value));',
       },
     ],
@@ -484,9 +490,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  if (state.step === 'propose') await enterRound(state, state.round, ctx);\n  await goOn",
+        find: "  if (state.step === 'propose') await enterRound(state, state.round, ctx);\n  await tryRules",
         replace:
-          "  state.lockedRound = -1;\n  if (state.step === 'propose') await enterRound(state, state.round, ctx);\n  await goOn",
+          "  state.lockedRound = -1;\n  if (state.step === 'propose') await enterRound(state, state.round, ctx);\n  await tryRules",
       },
     ],
   },
@@ -496,9 +502,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "    state.lockedValue = shown.value;\n    state.lockedRound = state.round;\n    return vote(state, 'precommit', ctx.idOf(shown.value), ctx);",
+        find: "    state.lockedValue = prevoted.value;\n    state.lockedRound = state.round;\n    return vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);",
         replace:
-          "    const { round } = state;\n    await vote(state, 'precommit', ctx.idOf(shown.value), ctx);\n    state.lockedValue = shown.value;\n    state.lockedRound = round;\n    return;",
+          "    const { round } = state;\n    await vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);\n    state.lockedValue = prevoted.value;\n    state.lockedRound = round;\n    return;",
       },
     ],
   },
@@ -531,9 +537,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "![...rounds].some((round) => isMost(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))",
+        find: "![...rounds].some((round) => isQuorum(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))",
         replace:
-          "!isMost(new Set([...rounds].flatMap((round) => [...votersFor(state, 'precommit', round, ctx.idOf(value))])), ctx)",
+          "!isQuorum(new Set([...rounds].flatMap((round) => [...votersFor(state, 'precommit', round, ctx.idOf(value))])), ctx)",
       },
     ],
   },
@@ -543,8 +549,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'books.some(({ precommit }) => isMost(precommit.power[ctx.idOf(value)], ctx))',
-        replace: 'isMost(books.reduce((sum, { precommit }) => sum + (precommit.power[ctx.idOf(value)] ?? 0), 0), ctx)',
+        find: 'roundLogs.some(({ precommit }) => isQuorum(precommit.power[ctx.idOf(value)], ctx))',
+        replace:
+          'isQuorum(roundLogs.reduce((sum, { precommit }) => sum + (precommit.power[ctx.idOf(value)] ?? 0), 0), ctx)',
       },
     ],
   },
@@ -565,13 +572,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  count(state, message, ctx);\n  await proceed(state, ctx);\n}\n\nexport async function onPrevote',
+        find: '  store(state, message, ctx);\n  await tryRules(state, ctx);\n}\n\nexport async function onPrevote',
         replace:
-          "  count(state, message, ctx);\n  const first = bookOf(state, state.round).proposals[0];\n  if (state.step === 'propose' && first && isShown(state, first, ctx)) await vote(state, 'prevote', mayPrevote(state, first, ctx) ? ctx.idOf(first.value) : null, ctx);\n}\n\nexport async function onPrevote",
+          "  store(state, message, ctx);\n  const first = roundLogOf(state, state.round).proposals[0];\n  if (state.step === 'propose' && first && isJustified(state, first, ctx)) await vote(state, 'prevote', mayPrevote(state, first, ctx) ? ctx.idOf(first.value) : null, ctx);\n}\n\nexport async function onPrevote",
       },
       {
-        find: '  await say(state, { type, height, round, id }, ctx);\n  await proceed(state, ctx);',
-        replace: '  await say(state, { type, height, round, id }, ctx);\n  patience(state, ctx);',
+        find: '  await signAndBroadcast(state, { type, height, round, id }, ctx);\n  await tryRules(state, ctx);',
+        replace: '  await signAndBroadcast(state, { type, height, round, id }, ctx);\n  startVoteTimeouts(state, ctx);',
       },
     ],
   },
@@ -581,9 +588,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (!messages.some(({ signature }) => signature === message.signature)) messages.push(message);\n  await goOn',
+        find: '  if (!messages.some(({ signature }) => signature === message.signature)) messages.push(message);\n  await tryRules',
         replace:
-          "  if (message.type !== 'proposal' && message.round === state.round && state.step === 'propose') return;\n  if (!messages.some(({ signature }) => signature === message.signature)) messages.push(message);\n  await goOn",
+          "  if (message.type !== 'proposal' && message.round === state.round && state.step === 'propose') return;\n  if (!messages.some(({ signature }) => signature === message.signature)) messages.push(message);\n  await tryRules",
       },
     ],
   },
@@ -593,9 +600,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  if (happening.kind === 'message') hear(state, happening.message, ctx);\n",
+        find: "  if (entry.kind === 'message') store(state, entry.message, ctx);\n",
         replace:
-          "  if (happening.kind === 'message' && happening.message.round > state.round) return;\n  if (happening.kind === 'message') hear(state, happening.message, ctx);\n",
+          "  if (entry.kind === 'message' && entry.message.round > state.round) return;\n  if (entry.kind === 'message') store(state, entry.message, ctx);\n",
       },
     ],
   },
@@ -639,9 +646,9 @@ export const mutants = [
     mistake: 'L20-ONE-VOTE',
     edits: [
       {
-        find: '  const voters = (roundOf(state, round)',
+        find: '  const messages = roundOf(state, round);\n',
         replace:
-          '  if (Object.values(roundOf(state, round)[`${type}s`]).some((others) => others.includes(signer))) return;\n  const voters = (roundOf(state, round)',
+          '  const messages = roundOf(state, round);\n  if (Object.values(messages[`${type}s`]).some((voters) => voters.includes(signer))) return;\n',
       },
     ],
   },
@@ -678,7 +685,7 @@ export const mutants = [
     mistake: 'L20-VALID-LOCKED',
     design: 'awaited-writes',
     second: true,
-    edits: [{ find: '  if (shown) {\n', replace: "  if (shown && state.step === 'prevote') {\n" }],
+    edits: [{ find: '  if (prevoted) {\n', replace: "  if (prevoted && state.step === 'prevote') {\n" }],
   },
   {
     mistake: 'L20-VALID-LOCKED',
@@ -692,13 +699,13 @@ export const mutants = [
     ],
   },
 
-  // Known by no name.
+  // Bugs that match no named mistake.
   {
-    about: 'later rounds wait no longer',
-    edits: [{ find: '=> 100 + round * 60;', replace: '=> 100 + round * 0;' }],
+    about: 'timeouts don’t grow with the round',
+    edits: [{ find: 'TIMEOUT_INCREMENT_MS = 60;', replace: 'TIMEOUT_INCREMENT_MS = 0;' }],
   },
   {
-    about: 'later rounds wait no longer for prevotes',
+    about: 'the prevote and precommit timeouts don’t grow',
     edits: [
       {
         find: '  state.own[key] = true;\n  ctx.schedule({ step, height, round }, timeoutMs(round));',
@@ -707,7 +714,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a proposal names the last round as its valid round, whichever it was',
+    about: 'a proposal always names the previous round as its validRound',
     edits: [
       {
         find: "type: 'proposal', height, round, value, validRound }",
@@ -716,7 +723,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'the prevotes by which a value is valid are looked for in the last round, whichever was named',
+    about: 'looks for the proposal’s quorum of prevotes in the previous round, instead of in its validRound',
     edits: [
       {
         find: '!isQuorum(roundOf(state, validRound).prevotes[id], ctx)',
@@ -725,17 +732,17 @@ export const mutants = [
     ],
   },
   {
-    about: 'precommits of nil begin the next round without a wait',
+    about: 'a quorum of precommits for nil starts the next round without a timeout',
     edits: [
       {
-        find: "  waitInStep(state, 'precommit', ctx);\n",
+        find: "  startVoteTimeout(state, 'precommit', ctx);\n",
         replace:
-          "  waitInStep(state, 'precommit', ctx);\n  if (isQuorum(roundOf(state, state.round).precommits[NIL], ctx)) startRound(state, state.round + 1, ctx);\n",
+          "  startVoteTimeout(state, 'precommit', ctx);\n  if (isQuorum(roundOf(state, state.round).precommits[NIL], ctx)) startRound(state, state.round + 1, ctx);\n",
       },
     ],
   },
   {
-    about: 'after a restart in a later round it begins with round 0',
+    about: 'starts round 0 after a restart in a later round',
     edits: [
       {
         find: "  if (state.step === 'propose') startRound(state, state.round, ctx);\n",
@@ -744,11 +751,11 @@ export const mutants = [
     ],
   },
   {
-    about: 'just a third ahead is enough to leave a round',
+    about: 'skips to a round that exactly a third of the power has reached',
     edits: [{ find: 'ctx) > ctx.totalPower);', replace: 'ctx) >= ctx.totalPower);' }],
   },
   {
-    about: 'a timeout that was started is remembered on disk, so that it is not started again after a restart',
+    about: 'persists that a timeout was started, and so doesn’t start it again after a restart',
     edits: [
       { find: 'key in state.own) return;', replace: 'state.signed[`timeout ${key}`]) return;' },
       {
@@ -763,48 +770,48 @@ export const mutants = [
     ],
   },
   {
-    about: 'after a restart only the wait for a proposal begins again',
+    about: 'starts only the propose timeout again after a restart',
     design: 'awaited-writes',
     edits: [
       {
-        find: "  await (state.step === 'propose' ? begin(state, state.round, ctx) : proceed(state, ctx));\n",
+        find: "  await (state.step === 'propose' ? startRound(state, state.round, ctx) : tryRules(state, ctx));\n",
         replace:
-          "  if (state.step === 'propose') return begin(state, state.round, ctx);\n  for (const step of ['prevote', 'precommit']) state.own[`${state.round} ${step}`] = true;\n  await proceed(state, ctx);\n",
+          "  if (state.step === 'propose') return startRound(state, state.round, ctx);\n  for (const step of ['prevote', 'precommit']) state.own[`${state.round} ${step}`] = true;\n  await tryRules(state, ctx);\n",
       },
     ],
   },
   {
-    about: 'it decides by its own precommit, and writes that to disk afterwards',
+    about: 'decides with its own precommit before it persists that precommit',
     edits: [
       {
-        find: '  keep(state, message, ctx);\n  void ctx.persist();\n',
+        find: '  store(state, message, ctx);\n  void ctx.persist();\n',
         replace:
-          "  keep(state, message, ctx);\n  if (content.type === 'precommit') decide(state, ctx);\n  void ctx.persist();\n",
+          "  store(state, message, ctx);\n  if (content.type === 'precommit') decideRule(state, ctx);\n  void ctx.persist();\n",
       },
     ],
   },
   {
-    about: 'its own vote counts towards a decision while it is still being written',
+    about: 'counts its own vote towards a decision while the write is in flight',
     design: 'awaited-writes',
     edits: [
       {
-        find: '  await ctx.persist();\n  ctx.broadcast(message);\n  count(state, message, ctx);\n',
+        find: '  await ctx.persist();\n  ctx.broadcast(message);\n  store(state, message, ctx);\n',
         replace:
-          '  count(state, message, ctx);\n  const decided = decidedValue(state, ctx);\n  await (decided ? nextHeight(state, decided.value, ctx) : ctx.persist());\n  ctx.broadcast(message);\n',
+          '  store(state, message, ctx);\n  const decided = decidedValue(state, ctx);\n  await (decided ? startNextHeight(state, decided.value, ctx) : ctx.persist());\n  ctx.broadcast(message);\n',
       },
     ],
   },
   {
-    about: 'the next height is on disk with the round and step of the last one',
+    about: 'persists the next height with the round and step of the previous height',
     edits: [
       {
-        find: '      startRound(state, 0, ctx);\n      void ctx.persist();\n',
-        replace: '      void ctx.persist();\n      startRound(state, 0, ctx);\n',
+        find: '  startRound(state, 0, ctx);\n  void ctx.persist();\n',
+        replace: '  void ctx.persist();\n  startRound(state, 0, ctx);\n',
       },
     ],
   },
   {
-    about: 'it waits for a proposal only where none has come yet, though it may be one that nobody can vote on',
+    about: 'starts no propose timeout if the round has a proposal, even one that it can’t vote on',
     edits: [
       {
         find: '  if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule(',
@@ -814,17 +821,17 @@ export const mutants = [
     ],
   },
   {
-    about: 'it begins the next height when that is written, whatever it has done there meanwhile',
+    about: 'starts round 0 after persisting the next height, even if it has moved on during the write',
     design: 'awaited-writes',
     edits: [
       {
-        find: "  if (state.height === height && state.round === 0 && state.step === 'propose') await begin(",
-        replace: '  if (state.height === height) await begin(',
+        find: "  if (state.height === height && state.round === 0 && state.step === 'propose') await startRound(",
+        replace: '  if (state.height === height) await startRound(',
       },
     ],
   },
   {
-    about: 'a restart resets the valid value',
+    about: 'a restart resets validValue',
     edits: [
       {
         find: "  if (state.step === 'propose') startRound(state, state.round, ctx);",
@@ -834,54 +841,54 @@ export const mutants = [
     ],
   },
   {
-    about: 'a message waits for its turn, and then counts at whichever height the validator is',
+    about: 'a message waits for a mutex, and then counts even if the height has changed',
     design: 'awaited-writes',
     edits: [
       { find: '  if (message.height !== state.height) return;\n', replace: '' },
       ...['Proposal', 'Prevote', 'Precommit'].map((type) => ({
-        find: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  count(state, message, ctx);\n  await proceed(state, ctx);`,
-        replace: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  await ctx.runExclusive(() => {\n    count(state, message, ctx);\n    return proceed(state, ctx);\n  });`,
+        find: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  await tryRules(state, ctx);`,
+        replace: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  await ctx.runExclusive(() => {\n    store(state, message, ctx);\n    return tryRules(state, ctx);\n  });`,
       })),
     ],
   },
   {
-    about: 'keeps the round of its lock when it locks the same value again',
+    about: 'keeps the old lockedRound when it locks the same value again',
     edits: [
       {
-        find: '    Object.assign(state, { lockedValue: value, lockedRound: round });',
+        find: 'state.lockedValue = value;\n      state.lockedRound = round;',
         replace:
-          '    if (state.lockedRound < 0 || ctx.idOf(state.lockedValue) !== id) Object.assign(state, { lockedValue: value, lockedRound: round });',
+          'if (state.lockedRound < 0 || ctx.idOf(state.lockedValue) !== id) {\n        state.lockedValue = value;\n        state.lockedRound = round;\n      }',
       },
     ],
   },
   {
-    about: 'locks after its precommit, and writes the lock by itself',
+    about: 'locks after its precommit, and persists the lock in a separate write',
     edits: [
       {
-        find: "    Object.assign(state, { lockedValue: value, lockedRound: round });\n    vote(state, 'precommit', id, ctx);",
+        find: "      state.lockedValue = value;\n      state.lockedRound = round;\n      vote(state, 'precommit', id, ctx);",
         replace:
-          "    vote(state, 'precommit', id, ctx);\n    Object.assign(state, { lockedValue: value, lockedRound: round });\n    void ctx.persist();",
+          "      vote(state, 'precommit', id, ctx);\n      state.lockedValue = value;\n      state.lockedRound = round;\n    void ctx.persist();",
       },
     ],
   },
   {
-    about: 'sets the valid value only when its precommit is written, if it is still in that round',
+    about: 'sets validValue only after its precommit is persisted, if it is still in that round',
     design: 'awaited-writes',
-    edits: [{ find: '  if (shown) {\n', replace: "  if (shown && state.step === 'precommit') {\n" }],
+    edits: [{ find: '  if (prevoted) {\n', replace: "  if (prevoted && state.step === 'precommit') {\n" }],
   },
   {
-    about: 'notes on disk which timeouts it has started',
+    about: 'records the started timeouts in its persistent state',
     edits: [
-      { find: '|| key in state.own) return;', replace: '|| `started ${key}` in state.signed) return;' },
+      { find: 'if (key in state.own) return;', replace: 'if (`started ${key}` in state.signed) return;' },
       { find: '  state.own[key] = true;', replace: '  state.signed[`started ${key}`] = null;' },
       {
-        find: '    keep(state, message, ctx);\n    ctx.broadcast(message);',
-        replace: '    if (!message) continue;\n    keep(state, message, ctx);\n    ctx.broadcast(message);',
+        find: '    store(state, message, ctx);\n    ctx.broadcast(message);',
+        replace: '    if (!message) continue;\n    store(state, message, ctx);\n    ctx.broadcast(message);',
       },
     ],
   },
   {
-    about: 'only the last vote of each kind is kept on disk',
+    about: 'persists only the last vote of each kind',
     edits: [
       {
         find: 'state.signed[`${content.type} ${content.round}`] = message;',
@@ -891,14 +898,14 @@ export const mutants = [
   },
   {
     about: 'keeps the messages that it signed at earlier heights',
-    edits: [{ find: '        signed: {},\n', replace: '' }],
+    edits: [{ find: '  state.signed = {};\n', replace: '' }],
   },
   {
     about: 'skips rounds by counting validators instead of power',
     edits: [
       {
-        find: '3 * powerOf(votersIn(roundOf(state, round)), ctx) > ctx.totalPower',
-        replace: '3 * votersIn(roundOf(state, round)).length > ctx.peers.length + 1',
+        find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
+        replace: '3 * signersIn(roundOf(state, round)).length > ctx.peers.length + 1',
       },
     ],
   },
@@ -906,8 +913,8 @@ export const mutants = [
     about: 'does not send its proposal again after a restart',
     edits: [
       {
-        find: '    keep(state, message, ctx);\n    ctx.broadcast(message);',
-        replace: "    keep(state, message, ctx);\n    if (message.type !== 'proposal') ctx.broadcast(message);",
+        find: '    store(state, message, ctx);\n    ctx.broadcast(message);',
+        replace: "    store(state, message, ctx);\n    if (message.type !== 'proposal') ctx.broadcast(message);",
       },
     ],
   },
@@ -921,12 +928,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'discards rounds that are long past',
+    about: 'discards the messages of rounds more than three rounds back',
     edits: [
       {
-        find: "  Object.assign(state, { round, step: 'propose' });",
+        find: "  state.step = 'propose';",
         replace:
-          "  Object.assign(state, { round, step: 'propose' });\n  for (const old of Object.keys(state.log)) if (Number(old) < round - 3) delete state.log[old];",
+          "  state.step = 'propose';\n  for (const old of Object.keys(state.log)) if (Number(old) < round - 3) delete state.log[old];",
       },
     ],
   },

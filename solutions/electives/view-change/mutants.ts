@@ -1,4 +1,4 @@
-/** Edits that introduce each common mistake into the reference. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'VC-OMITTED',
@@ -19,14 +19,14 @@ export const mutants = [
       },
     ],
   },
-  { mistake: 'VC-NESTED', edits: [{ find: 'ctx.verify(one) && ', replace: '' }] },
+  { mistake: 'VC-NESTED', edits: [{ find: 'ctx.verify(vote) && ', replace: '' }] },
   {
     mistake: 'VC-NESTED',
     second: true,
     edits: [{ find: ' && isValidCertificate(state, certificate, ctx)', replace: '' }],
   },
   { mistake: 'VC-COUNT', edits: [{ find: 'countSigners(votes)', replace: 'votes.length' }] },
-  { mistake: 'VC-COUNT', second: true, edits: [{ find: ' && one.signer !== ctx.primaryOf(view)', replace: '' }] },
+  { mistake: 'VC-COUNT', second: true, edits: [{ find: ' && vote.signer !== ctx.primaryOf(view)', replace: '' }] },
   { mistake: 'VC-NOT-HIGHEST', edits: [{ find: '!known || prePrepare.view > known.view', replace: '!known' }] },
   {
     mistake: 'VC-NOT-HIGHEST',
@@ -40,7 +40,9 @@ export const mutants = [
   {
     mistake: 'VC-GAP',
     second: true,
-    edits: [{ find: 'seq = stable + 1', replace: 'seq = Math.max(stable + 1, Math.min(...latest.keys()))' }],
+    edits: [
+      { find: 'seq = checkpointSeq + 1', replace: 'seq = Math.max(checkpointSeq + 1, Math.min(...latest.keys()))' },
+    ],
   },
   {
     mistake: 'VC-CHECKPOINT',
@@ -75,13 +77,13 @@ export const mutants = [
   {
     mistake: 'VC-QUORUM',
     second: true,
-    edits: [{ find: 'one.view === view && isValidViewChange', replace: 'isValidViewChange' }],
+    edits: [{ find: 'report.view === view && isValidViewChange', replace: 'isValidViewChange' }],
   },
   { mistake: 'VC-FORCED', edits: [{ find: '[state.config.f] ?? 0', replace: '[state.config.f - 1] ?? 0' }] },
   {
     mistake: 'VC-FORCED',
     second: true,
-    edits: [{ find: 'moveTo(state, supported, ctx)', replace: 'moveTo(state, Math.max(...views), ctx)' }],
+    edits: [{ find: 'moveTo(state, supportedView, ctx)', replace: 'moveTo(state, Math.max(...views), ctx)' }],
   },
   {
     mistake: 'VC-REENTER',

@@ -1,4 +1,4 @@
-/** Edits that introduce each common mistake into the reference. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'VR-LONGEST',
@@ -81,7 +81,12 @@ export const mutants = [
       breaks: 'OPERATION-KEPT',
       setup: [{ do: 'ask', node: 'S1' }],
     },
-    edits: [{ find: " && state.status !== 'recovering') {", replace: ') {' }],
+    edits: [
+      {
+        find: "): boolean {\n  if (view > state.view && state.status !== 'recovering') {",
+        replace: '): boolean {\n  if (view > state.view) {',
+      },
+    ],
   },
   {
     mistake: 'VR-PARTICIPATES',
@@ -98,7 +103,7 @@ export const mutants = [
   },
   { mistake: 'VR-COUNTS-ITSELF', edits: [{ find: 'responses.size <= ctx.f', replace: 'responses.size < ctx.f' }] },
   { mistake: 'VR-COUNTS-ITSELF', second: true, edits: [{ find: 'if (responses.size <= ctx.f) return;', replace: '' }] },
-  { mistake: 'VR-OLD-PRIMARY', edits: [{ find: 'primary?.view === view', replace: 'primary' }] },
+  { mistake: 'VR-OLD-PRIMARY', edits: [{ find: 'fromPrimary?.view !== view', replace: '!fromPrimary' }] },
   {
     mistake: 'VR-OLD-PRIMARY',
     second: true,
@@ -119,17 +124,17 @@ export const mutants = [
       {
         find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
         replace:
-          "enter(_state, { view, log: _state.log.slice(0, _state.commitNumber), commitNumber: 0 });\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
+          "enterView(_state, { view, log: _state.log.slice(0, _state.commitNumber), commitNumber: 0 });\nctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
       },
     ],
   },
   {
-    about: 'answers a recovery during a view change',
+    about: 'responds to a Recovery during a view change',
     edits: [{ find: "state.status !== 'normal'", replace: "state.status === 'recovering'" }],
   },
   {
     about: 'ignores its own log',
-    edits: [{ find: '[ownReport(state), ...logs.values()]', replace: '[...logs.values()]' }],
+    edits: [{ find: '[makeDoViewChange(state), ...logs.values()]', replace: '[...logs.values()]' }],
   },
   {
     about: 'lowers its commit number',

@@ -1,3 +1,12 @@
+// Reference solution for the elective: Viewstamped Replication.
+//
+// A new primary collects the logs of a majority and adopts the most recent one. Majorities overlap, so that log has
+// every committed operation. There is no disk, so a restarted replica fetches a log from the latest primary. Section
+// numbers refer to Viewstamped Replication Revisited (Liskov & Cowling 2012), unless another paper is named.
+//
+// Lesson steps: 1 joinViewChange, onTimeout, onStartViewChange; 2 onDoViewChange, enterView; 3 onStartView,
+// onMissedView; 4 onTimeout, onRecovery; 5 onRecoveryResponse; 6 onPeerRestarted.
+
 import type {
   DoViewChange,
   NodeId,
@@ -10,8 +19,9 @@ import type {
   VrState,
 } from '#harness';
 
-/** What the other replicas have sent for the current view change or recovery. */
+/** The messages that other replicas have sent for the current view change or recovery, by sender. */
 interface Collected {
+  /** The senders of a StartViewChange. */
   readonly joined: Set<NodeId>;
   readonly logs: Map<NodeId, DoViewChange>;
   readonly responses: Map<NodeId, RecoveryResponse>;
@@ -19,99 +29,132 @@ interface Collected {
 
 /** Called after 200 ms without an active primary, and right after a restart. */
 export function onTimeout(state: VrState, ctx: VrContext): void {
+  // A Recovery or its responses may be lost, so ask again on every timeout (§4.3).
   if (state.status === 'recovering') ctx.broadcast({ type: 'Recovery', nonce: state.nonce });
-  else join(state, state.view + 1, ctx);
+  else joinViewChange(state, state.view + 1, ctx);
 }
 
 /** Handles another replica's announcement that it has moved to a view. */
 export function onStartViewChange(state: VrState, message: Received<StartViewChange>, ctx: VrContext): void {
-  if (!join(state, message.view, ctx)) return;
+  // A message for another view must not count towards this view's majority (§4.2, step 1).
+  if (!joinViewChange(state, message.view, ctx)) return;
   const { joined } = collected(state);
   joined.add(message.replica);
   const primary = ctx.primaryOf(state.view);
-  if (joined.size === ctx.f && primary !== ctx.id) ctx.send(primary, ownReport(state));
+  // f other replicas and this one are a majority (§4.2, step 2). The new primary reads its own log directly.
+  if (joined.size === ctx.f && primary !== ctx.id) ctx.send(primary, makeDoViewChange(state));
 }
 
 /** Handles a log that was sent to this replica as the primary of `message.view`. */
 export function onDoViewChange(state: VrState, message: Received<DoViewChange>, ctx: VrContext): void {
-  if (!join(state, message.view, ctx)) return;
+  // A log sent for an earlier view may be stale. A late message must not start the same view again (§4.2, step 3).
+  if (!joinViewChange(state, message.view, ctx)) return;
   const { logs } = collected(state);
   logs.set(message.replica, message);
+  // Wait for f logs besides this replica's own. Fewer than f + 1 logs could all lack a committed operation.
   if (logs.size < ctx.f) return;
-  const reports = [ownReport(state), ...logs.values()];
-  const best = reports.reduce((a, b) => (isMoreRecent(b, a) ? b : a));
+  const reports = [makeDoViewChange(state), ...logs.values()];
+  const mostRecent = reports.reduce((a, b) => (isMoreRecent(b, a) ? b : a));
+  // The replica with the most recent log may not know the highest commit number.
   const commitNumber = Math.max(...reports.map((report) => report.commitNumber));
-  const start: StartView = { type: 'StartView', view: state.view, log: best.log, commitNumber };
-  enter(state, start);
-  ctx.broadcast(start);
+  const startView: StartView = { type: 'StartView', view: state.view, log: mostRecent.log, commitNumber };
+  enterView(state, startView);
+  ctx.broadcast(startView);
 }
 
 /** Handles a primary's log, which may be late or a duplicate. */
 export function onStartView(state: VrState, message: Received<StartView>, _ctx: VrContext): void {
+  // A stale StartView could lack committed operations. A recovering replica has forgotten its view, so it can't tell
+  // whether the message is stale (§4.2, step 5, and §4.3).
   if (state.status === 'recovering' || message.view < state.view) return;
-  if (message.view > state.view || state.status === 'view-change') enter(state, message);
+  // Don't enter a view twice. A duplicate's log lacks the operations that this replica has acknowledged since then.
+  if (message.view > state.view || state.status === 'view-change') enterView(state, message);
 }
 
 /** Called when `view` has started, and this replica has not entered it. */
 export function onMissedView(_state: VrState, view: number, ctx: VrContext): void {
+  // Keep the log until the StartView arrives, because another view change may need it first. §5.2 truncates the log
+  // here, which can lose committed operations (Vanlightly 2022).
   ctx.send(ctx.primaryOf(view), { type: 'GetState', view });
 }
 
 /** Handles the request of a replica that has restarted. */
 export function onRecovery(state: VrState, message: Received<Recovery>, ctx: VrContext): void {
+  // In any other status, the log may be stale or empty, and the view may never have started (§4.3).
   if (state.status !== 'normal') return;
   const { view, log, commitNumber } = state;
   const response: RecoveryResponse = { type: 'RecoveryResponse', view, nonce: message.nonce };
+  // Only the primary is sure to hold every operation that the restarted replica acknowledged in this view.
   ctx.send(message.replica, ctx.primaryOf(view) === ctx.id ? { ...response, log, commitNumber } : response);
 }
 
 /** Handles a response to this or an earlier recovery. */
 export function onRecoveryResponse(state: VrState, message: Received<RecoveryResponse>, ctx: VrContext): void {
+  // A response to an earlier or finished recovery could lack operations that this replica acknowledged later (§4.3).
   if (state.status !== 'recovering' || message.nonce !== state.nonce) return;
   const { responses } = collected(state);
+  // Responses can overtake each other. Keep each sender's response with the highest view.
   if (message.view < (responses.get(message.replica)?.view ?? 0)) return;
   responses.set(message.replica, message);
+  // This replica remembers nothing, so it can't count itself. Among f + 1 other replicas, at least one took part in the
+  // latest completed view change (§4.3).
   if (responses.size <= ctx.f) return;
   const view = Math.max(...[...responses.values()].map((response) => response.view));
-  const primary = responses.get(ctx.primaryOf(view));
-  if (primary?.view === view) enter(state, { view, log: primary.log ?? [], commitNumber: primary.commitNumber ?? 0 });
+  const fromPrimary = responses.get(ctx.primaryOf(view));
+  // One replica can be the primary of several views. Its response for an earlier view may have a stale log (§4.3).
+  if (fromPrimary?.view !== view) return;
+  // The defaults only satisfy the types: a primary's response has both fields.
+  enterView(state, { view, log: fromPrimary.log ?? [], commitNumber: fromPrimary.commitNumber ?? 0 });
 }
 
 /** Called when `replica` turns out to have restarted since it sent its earlier messages. */
 export function onPeerRestarted(state: VrState, replica: NodeId, _ctx: VrContext): void {
+  // The peer has forgotten its DoViewChange. It may have recovered into the old view and acknowledged more operations
+  // there, so the log that it sent may be incomplete (Michael et al. 2017, §4, §6).
   if (state.status === 'view-change') collected(state).logs.delete(replica);
+  // Its response also describes a state that the crash has erased, so it no longer counts towards the f + 1.
   if (state.status === 'recovering') collected(state).responses.delete(replica);
 }
 
-/** Moves to `view` if it is higher. Returns whether this replica is now changing to it. */
-function join(state: VrState, view: number, ctx: VrContext): boolean {
+/** Moves to `view` if it is higher. Returns whether this replica is now changing to `view`. */
+function joinViewChange(state: VrState, view: number, ctx: VrContext): boolean {
+  // A recovering replica has lost its log. A majority that included it could lack a committed operation (§4.3).
   if (view > state.view && state.status !== 'recovering') {
     state.view = view;
     state.status = 'view-change';
+    // Messages for an earlier view must not count towards this view's majority.
     delete state.own['collected'];
     ctx.broadcast({ type: 'StartViewChange', view });
   }
   return view === state.view && state.status === 'view-change';
 }
 
-function enter(state: VrState, source: Omit<StartView, 'type'>): void {
+/** Enters a view in normal status, with the given log. Discards the collected messages. */
+function enterView(state: VrState, source: Omit<StartView, 'type'>): void {
   state.view = source.view;
   state.lastNormalView = source.view;
   state.status = 'normal';
+  // Keep the operations beyond the commit number too. They may be committed without this replica knowing it.
   state.log = source.log;
+  // Never lower the commit number, because the node may already have applied those operations.
   state.commitNumber = Math.max(state.commitNumber, source.commitNumber);
   state.own = {};
 }
 
-function ownReport({ view, log, lastNormalView, commitNumber }: VrState): DoViewChange {
+/** Returns this replica's DoViewChange for its current view, with its whole log. */
+function makeDoViewChange({ view, log, lastNormalView, commitNumber }: VrState): DoViewChange {
   return { type: 'DoViewChange', view, log, lastNormalView, commitNumber };
 }
 
+/** Whether the log of `a` is more recent than the log of `b` (§4.2, step 3). */
 function isMoreRecent(a: DoViewChange, b: DoViewChange): boolean {
+  // Compare the views first. A primary that was cut off can have a longer log that lacks committed operations.
   if (a.lastNormalView !== b.lastNormalView) return a.lastNormalView > b.lastNormalView;
+  // Logs of one view come from one primary, so the longer log contains the shorter one.
   return a.log.length > b.log.length;
 }
 
+/** Returns the collected messages, and creates the empty collections on first use. */
 function collected(state: VrState): Collected {
   return (state.own['collected'] ??= { joined: new Set(), logs: new Map(), responses: new Map() }) as Collected;
 }

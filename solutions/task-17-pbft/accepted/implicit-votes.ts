@@ -1,3 +1,8 @@
+// A replica doesn't store its own votes: they follow from what it has accepted and prepared. It counts a vote for its
+// `signer`, ignoring `replica`, and counts only each signer's first vote per phase and slot. The primary has one
+// request in flight at a time, and queues the others (Castro & Liskov 1999, §4.2). A client that retries gets its last
+// reply again.
+
 import type {
   NodeId,
   PbftClientState,
@@ -12,12 +17,8 @@ import type {
   Signed,
 } from '#harness';
 
-// Own votes are not stored: they follow from what was accepted and prepared. Votes are counted by signer, whatever replica they
-// name, and of a replica's votes at one place the first one alone. The primary has one request under way at a time,
-// and the others wait for a number (§4.2); the last result is sent again to whoever asks again.
-
-/** By digest, and by kind of vote, who has signed one: all of it belongs to one view and number. */
-interface Place {
+/** The record of one sequence number in one view. `votes` holds the signers, by vote type and digest. */
+interface Slot {
   prePrepare?: PrePrepare;
   committing?: true;
   votes: Record<string, Record<NodeId, true>>;
@@ -32,31 +33,31 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
     ctx.send(client, last);
     return;
   }
-  if (ctx.primaryOf(state.view) === ctx.id) assign(state, message, ctx);
+  if (ctx.primaryOf(state.view) === ctx.id) assignNumber(state, message, ctx);
 }
 
 export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {
-  const place = placeOf(state, message);
+  const slot = slotOf(state, message);
   const { request } = message;
-  const isInOrder =
+  const isValid =
     ctx.verify(message) &&
     message.signer === ctx.primaryOf(state.view) &&
     ctx.verify(request) &&
     request.signer === request.client &&
     ctx.digest(request) === message.digest;
-  if (!place || !isInOrder || place.prePrepare) return;
-  place.prePrepare = message;
-  tellAll('prepare', message, ctx);
-  goOn(state, place, ctx);
+  if (!slot || !isValid || slot.prePrepare) return;
+  slot.prePrepare = message;
+  multicastVote('prepare', message, ctx);
+  advance(state, slot, ctx);
 }
 
 export function onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: PbftContext): void {
-  // The primary has said what it has to say.
-  if (message.signer !== ctx.primaryOf(message.view)) count(state, message, ctx);
+  // The pre-prepare is already the primary's vote.
+  if (message.signer !== ctx.primaryOf(message.view)) countVote(state, message, ctx);
 }
 
 export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): void {
-  count(state, message, ctx);
+  countVote(state, message, ctx);
 }
 
 export function onReply(
@@ -72,69 +73,70 @@ export function onReply(
     !ctx.verify(message)
   )
     return undefined;
-  // A replica's first word counts.
+  // Only a replica's first reply counts.
   state.replies[signer] ??= ctx.digest(result);
-  const equal = Object.values(state.replies).filter((one) => one === ctx.digest(result));
-  return equal.length > state.config.f ? { result } : undefined;
+  const matching = Object.values(state.replies).filter((digest) => digest === ctx.digest(result));
+  return matching.length > state.config.f ? { result } : undefined;
 }
 
-function assign(state: PbftState, request: Signed<PbftRequest>, ctx: PbftContext): void {
+function assignNumber(state: PbftState, request: Signed<PbftRequest>, ctx: PbftContext): void {
   const { view } = state;
   const digest = ctx.digest(request);
-  const given = (state.own['given'] ??= {}) as Record<string, number>;
-  if (given[digest] !== undefined) return;
+  const assigned = (state.own['given'] ??= {}) as Record<string, number>;
+  if (assigned[digest] !== undefined) return;
   if (state.seq >= state.high || state.seq > state.lastExecuted) {
     (
       (state.own['queue'] as Signed<PbftRequest>[] | undefined) ?? (state.own['queue'] = [] as Signed<PbftRequest>[])
     ).push(request);
     return;
   }
-  given[digest] = ++state.seq;
+  assigned[digest] = ++state.seq;
   const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view, seq: state.seq, digest, request });
-  const place = placeOf(state, prePrepare);
-  if (place) place.prePrepare = prePrepare;
+  const slot = slotOf(state, prePrepare);
+  if (slot) slot.prePrepare = prePrepare;
   for (const backup of ctx.peers) ctx.send(backup, prePrepare);
 }
 
-function count(state: PbftState, message: Signed<PbftPrepare | PbftCommit>, ctx: PbftContext): void {
-  const place = placeOf(state, message);
-  // What comes back of its own is counted already.
-  if (!place || !ctx.peers.includes(message.signer) || !ctx.verify(message)) return;
-  // Whoever has said something else before is faulty, and 2f + 1 others are not.
-  if (Object.entries(place.votes).some(([said, by]) => said.startsWith(message.type) && message.signer in by)) return;
+function countVote(state: PbftState, message: Signed<PbftPrepare | PbftCommit>, ctx: PbftContext): void {
+  const slot = slotOf(state, message);
+  // This replica's own votes are counted implicitly, so ignore a copy that comes back.
+  if (!slot || !ctx.peers.includes(message.signer) || !ctx.verify(message)) return;
+  // A replica that votes for a second digest is Byzantine. The 2f + 1 correct replicas form a quorum without it.
+  if (Object.entries(slot.votes).some(([key, signers]) => key.startsWith(message.type) && message.signer in signers))
+    return;
   const key = `${message.type} ${message.digest}`;
-  (place.votes[key] ??= {})[message.signer] = true;
-  goOn(state, place, ctx);
+  (slot.votes[key] ??= {})[message.signer] = true;
+  advance(state, slot, ctx);
 }
 
-function goOn(state: PbftState, place: Place, ctx: PbftContext): void {
-  const { prePrepare } = place;
-  if (prePrepare && !place.committing && isPrepared(state, place, ctx)) {
-    place.committing = true;
-    tellAll('commit', prePrepare, ctx);
+function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {
+  const { prePrepare } = slot;
+  if (prePrepare && !slot.committing && isPrepared(state, slot, ctx)) {
+    slot.committing = true;
+    multicastVote('commit', prePrepare, ctx);
   }
   for (;;) {
-    const next = placeOf(state, { view: state.view, seq: state.lastExecuted + 1 });
+    const next = slotOf(state, { view: state.view, seq: state.lastExecuted + 1 });
     if (!next?.prePrepare || !isCommitted(state, next)) return;
     state.lastExecuted += 1;
     execute(state, next.prePrepare, ctx);
     for (const request of (state.own['queue'] as Signed<PbftRequest>[] | undefined)?.splice(0) ?? [])
-      assign(state, request, ctx);
+      assignNumber(state, request, ctx);
   }
 }
 
-/** Others' prepares, and its own if it is a backup: 2f. */
-function isPrepared(state: PbftState, place: Place, ctx: PbftContext): boolean {
+/** Whether the slot has 2f prepares, including this replica's own if it is a backup. */
+function isPrepared(state: PbftState, slot: Slot, ctx: PbftContext): boolean {
   const own = ctx.primaryOf(state.view) === ctx.id ? 0 : 1;
-  return own + othersFor('prepare', place) >= state.config.quorum - 1;
+  return own + countPeerVotes('prepare', slot) >= state.config.quorum - 1;
 }
 
-/** Others' commits, and its own: 2f + 1. */
-function isCommitted(state: PbftState, place: Place): boolean {
-  return place.committing === true && 1 + othersFor('commit', place) >= state.config.quorum;
+/** Whether the slot has 2f + 1 commits, including this replica's own. */
+function isCommitted(state: PbftState, slot: Slot): boolean {
+  return slot.committing === true && 1 + countPeerVotes('commit', slot) >= state.config.quorum;
 }
 
-function othersFor(type: 'prepare' | 'commit', { prePrepare, votes }: Place): number {
+function countPeerVotes(type: 'prepare' | 'commit', { prePrepare, votes }: Slot): number {
   return Object.keys(votes[`${type} ${prePrepare?.digest ?? ''}`] ?? {}).length;
 }
 
@@ -153,13 +155,13 @@ function execute(state: PbftState, { view, seq, request }: PrePrepare, ctx: Pbft
   ctx.send(client, reply);
 }
 
-function tellAll(type: 'prepare' | 'commit', { view, seq, digest }: PrePrepare, ctx: PbftContext): void {
+function multicastVote(type: 'prepare' | 'commit', { view, seq, digest }: PrePrepare, ctx: PbftContext): void {
   const message = ctx.sign({ type, view, seq, digest, replica: ctx.id });
   for (const peer of ctx.peers) ctx.send(peer, message);
 }
 
-/** Undefined for what is of no interest. */
-function placeOf(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): Place | undefined {
+/** Returns undefined for another view, or for a number outside the watermarks. */
+function slotOf(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): Slot | undefined {
   if (view !== state.view || seq <= state.low || seq > state.high) return undefined;
-  return ((state.log as Record<string, Place>)[`v${view} n${seq}`] ??= { votes: {} });
+  return ((state.log as Record<string, Slot>)[`v${view} n${seq}`] ??= { votes: {} });
 }

@@ -1,3 +1,6 @@
+// The primary multicasts a prepare like any backup, so a request needs 2f + 1 prepares from any replicas. All votes,
+// including this replica's own, are stored in one record, by signature.
+
 import type {
   NodeId,
   PbftClientState,
@@ -11,8 +14,6 @@ import type {
   PrePrepare,
   Signed,
 } from '#harness';
-
-// The primary multicasts a prepare like everybody else, and 2f + 1 prepares of any replicas are needed. Every vote, its own too, lies in one record, by its signature.
 
 type Vote = Signed<PbftPrepare> | Signed<PbftCommit>;
 
@@ -32,7 +33,7 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
   if (session && session.timestamp >= message.timestamp) return;
   if (ctx.primaryOf(state.view) !== ctx.id) return;
   const digest = ctx.digest(message);
-  const isKnown = prePrepares(state).some((one) => one.digest === digest);
+  const isKnown = prePrepares(state).some((accepted) => accepted.digest === digest);
   if (isKnown || state.seq + 1 > state.high) return;
   state.seq += 1;
   const prePrepare = ctx.sign({
@@ -43,7 +44,7 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
     request: message,
   });
   multicast(prePrepare, ctx);
-  take(state, prePrepare, ctx);
+  accept(state, prePrepare, ctx);
 }
 
 export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {
@@ -51,16 +52,16 @@ export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx:
   if (view !== state.view || seq <= state.low || seq > state.high) return;
   if (message.signer !== ctx.primaryOf(view) || !ctx.verify(message)) return;
   if (request.signer !== request.client || !ctx.verify(request) || ctx.digest(request) !== message.digest) return;
-  if (prePrepares(state).some((one) => one.view === view && one.seq === seq)) return;
-  take(state, message, ctx);
+  if (prePrepares(state).some((accepted) => accepted.view === view && accepted.seq === seq)) return;
+  accept(state, message, ctx);
 }
 
 export function onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: PbftContext): void {
-  hear(state, message, ctx);
+  onVote(state, message, ctx);
 }
 
 export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): void {
-  hear(state, message, ctx);
+  onVote(state, message, ctx);
 }
 
 export function onReply(
@@ -73,40 +74,40 @@ export function onReply(
   if (message.client !== ctx.id || message.timestamp !== state.request?.timestamp) return undefined;
   const results = state.replies as Record<NodeId, string>;
   results[message.replica] = ctx.digest(message.result);
-  const equal = Object.values(results).filter((one) => one === ctx.digest(message.result)).length;
-  return equal >= state.config.f + 1 ? { result: message.result } : undefined;
+  const matchCount = Object.values(results).filter((digest) => digest === ctx.digest(message.result)).length;
+  return matchCount >= state.config.f + 1 ? { result: message.result } : undefined;
 }
 
-/** This replica vouches for a pre-prepare, whether it has made it or got it. */
-function take(state: PbftState, prePrepare: Signed<PrePrepare>, ctx: PbftContext): void {
+/** Accepts a pre-prepare, which may be this replica's own, and votes for it. */
+function accept(state: PbftState, prePrepare: Signed<PrePrepare>, ctx: PbftContext): void {
   (state.log as Log).prePrepares = [...prePrepares(state), prePrepare];
   const { view, seq, digest } = prePrepare;
   vote(state, ctx.sign({ type: 'prepare' as const, view, seq, digest, replica: ctx.id }), ctx);
-  goOn(state, ctx);
+  advance(state, ctx);
 }
 
 function vote(state: PbftState, own: Vote, ctx: PbftContext): void {
   multicast(own, ctx);
-  keep(state, own);
+  storeVote(state, own);
 }
 
-function hear(state: PbftState, message: Vote, ctx: PbftContext): void {
+function onVote(state: PbftState, message: Vote, ctx: PbftContext): void {
   if (message.view !== state.view || message.seq <= state.low || message.seq > state.high) return;
   if (message.replica !== message.signer || !ctx.verify(message) || !replicas(ctx).includes(message.signer)) return;
-  keep(state, message);
-  goOn(state, ctx);
+  storeVote(state, message);
+  advance(state, ctx);
 }
 
-function keep(state: PbftState, message: Vote): void {
+function storeVote(state: PbftState, message: Vote): void {
   const log = state.log as Log;
   (log.votes ??= {})[message.signature] = message;
 }
 
-/** Whatever has come about meanwhile: commits to send, and requests to execute. */
-function goOn(state: PbftState, ctx: PbftContext): void {
-  for (const one of prePrepares(state)) {
-    if (!isPrepared(state, one) || count(state, 'commit', one, ctx.id) > 0) continue;
-    const { view, seq, digest } = one;
+/** Sends a commit for each newly prepared request, and executes the committed requests in order. */
+function advance(state: PbftState, ctx: PbftContext): void {
+  for (const accepted of prePrepares(state)) {
+    if (!isPrepared(state, accepted) || countVotes(state, 'commit', accepted, ctx.id) > 0) continue;
+    const { view, seq, digest } = accepted;
     vote(state, ctx.sign({ type: 'commit' as const, view, seq, digest, replica: ctx.id }), ctx);
   }
   let next = committedAt(state, state.lastExecuted + 1);
@@ -117,16 +118,16 @@ function goOn(state: PbftState, ctx: PbftContext): void {
 }
 
 function isPrepared(state: PbftState, prePrepare: PrePrepare): boolean {
-  return count(state, 'prepare', prePrepare) >= state.config.quorum;
+  return countVotes(state, 'prepare', prePrepare) >= state.config.quorum;
 }
 
 function committedAt(state: PbftState, seq: number): PrePrepare | undefined {
   return prePrepares(state).find(
-    (one) =>
-      one.view === state.view &&
-      one.seq === seq &&
-      isPrepared(state, one) &&
-      count(state, 'commit', one) >= state.config.quorum,
+    (accepted) =>
+      accepted.view === state.view &&
+      accepted.seq === seq &&
+      isPrepared(state, accepted) &&
+      countVotes(state, 'commit', accepted) >= state.config.quorum,
   );
 }
 
@@ -141,15 +142,15 @@ function execute(state: PbftState, { view, seq, request }: PrePrepare, ctx: Pbft
   ctx.send(client, reply);
 }
 
-/** How many replicas, or whether this one, have voted for just this. */
-function count(state: PbftState, type: Vote['type'], { view, seq, digest }: PrePrepare, by?: NodeId): number {
+/** Counts the replicas that have cast this vote for the pre-prepare. With `by`, counts only that replica. */
+function countVotes(state: PbftState, type: Vote['type'], { view, seq, digest }: PrePrepare, by?: NodeId): number {
   const matching = votes(state).filter(
-    (one) =>
-      one.type === type &&
-      one.view === view &&
-      one.seq === seq &&
-      one.digest === digest &&
-      (by === undefined || one.signer === by),
+    (stored) =>
+      stored.type === type &&
+      stored.view === view &&
+      stored.seq === seq &&
+      stored.digest === digest &&
+      (by === undefined || stored.signer === by),
   );
   return new Set(matching.map(({ signer }) => signer)).size;
 }

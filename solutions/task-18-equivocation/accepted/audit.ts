@@ -1,4 +1,5 @@
-// Everything is logged, and what may matter to others passed on at once; who contradicted itself is worked out when somebody asks.
+// A replica logs ballots, and at once gossips new pre-prepares and the ballots of equivocating signers. It stores no
+// evidence: `report` searches the log for conflicts.
 import {
   ballotsIn,
   type Candidate,
@@ -15,32 +16,29 @@ import {
 
 type Ballot = Signed<PbftBallot>;
 
-/** By signer, all that was heard of it: for each word the first ballot of each digest, two at most. */
+/** Each signer's ballots. For each type and slot, the log keeps the first ballot of at most two digests. */
 type Log = Record<NodeId, Ballot[]>;
 
 function logOf(state: EvidenceState): Log {
   return state.evidence as Log;
 }
 
-/** True for what is new. */
-function note(log: Log, ballot: Ballot, ctx: EvidenceContext): boolean {
-  const known = (log[ballot.signer] ?? []).filter(
-    (one) => contradictionIn(one, ballot) !== 'nothing to do with each other',
-  );
+/** Logs a ballot if it is valid and new. Returns whether it was logged. */
+function addToLog(log: Log, ballot: Ballot, ctx: EvidenceContext): boolean {
+  const known = (log[ballot.signer] ?? []).filter((other) => relationOf(other, ballot) !== 'unrelated');
   if (known.length > 1 || known.some(({ digest }) => digest === ballot.digest) || !ctx.verify(ballot)) return false;
   (log[ballot.signer] ??= []).push(ballot);
   return true;
 }
 
-function contradictionIn(a: Ballot, b: Ballot): 'contradiction' | 'repetition' | 'nothing to do with each other' {
-  if (a.signer !== b.signer || a.type !== b.type || a.view !== b.view || a.seq !== b.seq)
-    return 'nothing to do with each other';
-  return a.digest === b.digest ? 'repetition' : 'contradiction';
+function relationOf(a: Ballot, b: Ballot): 'conflict' | 'duplicate' | 'unrelated' {
+  if (a.signer !== b.signer || a.type !== b.type || a.view !== b.view || a.seq !== b.seq) return 'unrelated';
+  return a.digest === b.digest ? 'duplicate' : 'conflict';
 }
 
-function firstPair(ballots: readonly Ballot[]): Evidence | null {
+function findEquivocation(ballots: readonly Ballot[]): Evidence | null {
   for (const [i, second] of ballots.entries()) {
-    const first = ballots.slice(0, i).find((one) => contradictionIn(one, second) === 'contradiction');
+    const first = ballots.slice(0, i).find((other) => relationOf(other, second) === 'conflict');
     if (first) return { first, second };
   }
   return null;
@@ -48,16 +46,14 @@ function firstPair(ballots: readonly Ballot[]): Evidence | null {
 
 export function observe(state: EvidenceState, ballot: Ballot, ctx: EvidenceContext): Evidence | null {
   const log = logOf(state);
-  return note(log, ballot, ctx)
-    ? firstPair(
-        (log[ballot.signer] ?? []).filter((one) => contradictionIn(one, ballot) !== 'nothing to do with each other'),
-      )
+  return addToLog(log, ballot, ctx)
+    ? findEquivocation((log[ballot.signer] ?? []).filter((other) => relationOf(other, ballot) !== 'unrelated'))
     : null;
 }
 
 export function verifyEvidence(evidence: Evidence, ctx: EvidenceContext): boolean {
   return (
-    contradictionIn(evidence.first, evidence.second) === 'contradiction' &&
+    relationOf(evidence.first, evidence.second) === 'conflict' &&
     ctx.verify(evidence.first) &&
     ctx.verify(evidence.second)
   );
@@ -69,12 +65,12 @@ export async function onMessage(
   ctx: EvidenceContext,
 ): Promise<void> {
   const log = logOf(state);
-  const fresh = ballotsIn(message).filter((ballot) => note(log, ballot, ctx));
-  const isContradicted = (ballot: Ballot): boolean =>
-    (log[ballot.signer] ?? []).some((one) => contradictionIn(one, ballot) === 'contradiction');
-  // Votes of those who are at one with themselves are passed on to nobody.
+  const fresh = ballotsIn(message).filter((ballot) => addToLog(log, ballot, ctx));
+  const hasConflict = (ballot: Ballot): boolean =>
+    (log[ballot.signer] ?? []).some((other) => relationOf(other, ballot) === 'conflict');
+  // Forward a signer's prepares and commits only if that signer has equivocated.
   const ballots = fresh.flatMap((ballot) =>
-    isContradicted(ballot) ? (log[ballot.signer] ?? []) : ballot.type === 'pre-prepare' ? [ballot] : [],
+    hasConflict(ballot) ? (log[ballot.signer] ?? []) : ballot.type === 'pre-prepare' ? [ballot] : [],
   );
   if (ballots.length > 0) for (const peer of ctx.peers) ctx.send(peer, { type: 'gossip', ballots });
   await Promise.resolve();
@@ -85,10 +81,10 @@ export function toEmbed(): readonly Ballot[] {
 }
 
 export function isCertified(state: EvidenceState, candidate: Candidate): boolean {
-  const holders = candidate.votes.flatMap((vote) => (vote.digest === candidate.digest ? [vote.signer] : []));
-  return [...new Set(holders)].length >= state.config.quorum;
+  const voters = candidate.votes.flatMap((vote) => (vote.digest === candidate.digest ? [vote.signer] : []));
+  return [...new Set(voters)].length >= state.config.quorum;
 }
 
 export function report(state: EvidenceState): readonly Evidence[] {
-  return Object.values(logOf(state)).flatMap((ballots) => firstPair(ballots) ?? []);
+  return Object.values(logOf(state)).flatMap((ballots) => findEquivocation(ballots) ?? []);
 }

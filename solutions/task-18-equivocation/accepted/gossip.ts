@@ -1,4 +1,4 @@
-// Pre-prepares are passed on, now and then, and so is what proves somebody faulty.
+// A replica embeds nothing. Instead, it gossips new pre-prepares and conflicting ballots in batches, on a timer.
 import {
   ballotsIn,
   type Candidate,
@@ -13,10 +13,11 @@ import {
   type Signed,
 } from '#harness';
 
-const passOnAfterMs = 15;
+const GOSSIP_DELAY_MS = 15;
 
 interface Memory {
   readonly ballots: Signed<PbftBallot>[];
+  /** The ballots to send in the next batch. */
   readonly news: Signed<PbftBallot>[];
   readonly proofs: Evidence[];
 }
@@ -24,18 +25,18 @@ interface Memory {
 export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: EvidenceContext): Evidence | null {
   const { ballots, news } = memoryOf(state);
   if (!ctx.verify(ballot)) return null;
-  const same = ballots.filter((one) => isSameWord(one, ballot));
-  // One that contradicts it is enough, and is kept, too: a third would prove nothing more.
-  if (same.length < 2 && !same.some((one) => one.digest === ballot.digest)) {
+  const sameKey = ballots.filter((stored) => haveSameKey(stored, ballot));
+  // Store at most two digests per type and slot, because a third proves nothing more.
+  if (sameKey.length < 2 && !sameKey.some((stored) => stored.digest === ballot.digest)) {
     ballots.push(ballot);
-    if (ballot.type === 'pre-prepare' || same.length > 0) news.push(...same, ballot);
+    if (ballot.type === 'pre-prepare' || sameKey.length > 0) news.push(...sameKey, ballot);
   }
-  const other = same.find((one) => one.digest !== ballot.digest);
+  const other = sameKey.find((stored) => stored.digest !== ballot.digest);
   return other === undefined ? null : { first: other, second: ballot };
 }
 
 export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext): boolean {
-  if (!isSameWord(first, second) || first.digest === second.digest) return false;
+  if (!haveSameKey(first, second) || first.digest === second.digest) return false;
   return [first, second].every((ballot) => ctx.verify(ballot));
 }
 
@@ -50,7 +51,7 @@ export function onMessage(
     const evidence = observe(state, ballot, ctx);
     if (evidence && !proofs.some(({ first }) => first.signer === ballot.signer)) proofs.push(evidence);
   }
-  if (before === 0 && news.length > 0) ctx.setTimer('pass on', passOnAfterMs);
+  if (before === 0 && news.length > 0) ctx.setTimer('pass on', GOSSIP_DELAY_MS);
 }
 
 export function onTimer(state: EvidenceState, _name: string, ctx: EvidenceContext): void {
@@ -73,7 +74,7 @@ export function report(state: EvidenceState): readonly Evidence[] {
   return memoryOf(state).proofs;
 }
 
-function isSameWord(a: Signed<PbftBallot>, b: Signed<PbftBallot>): boolean {
+function haveSameKey(a: Signed<PbftBallot>, b: Signed<PbftBallot>): boolean {
   return a.signer === b.signer && a.type === b.type && a.view === b.view && a.seq === b.seq;
 }
 

@@ -1,4 +1,5 @@
-// Halves meet in prepares and in commits, which carry their prepares along; a culprit's votes are not heard any more.
+// Prepares embed the pre-prepare, and commits embed prepares. Once a replica has evidence against a signer, it ignores
+// that signer's ballots and doesn't count its votes.
 import {
   ballotsIn,
   type Candidate,
@@ -16,15 +17,15 @@ import {
 
 type Ballot = Signed<PbftBallot>;
 
-interface Kept {
-  /** Ballots by digest, within kind and place, within signer. */
+interface Store {
+  /** Ballots by signer, then by type and slot, then by digest. */
   readonly words: Record<NodeId, Record<string, Record<string, Ballot>>>;
   readonly culprits: Record<NodeId, Evidence>;
 }
 
 export function observe(state: EvidenceState, ballot: Ballot, ctx: EvidenceContext): Evidence | null {
-  const { words } = keptIn(state);
-  const byDigest = ((words[ballot.signer] ??= {})[slotOf(ballot)] ??= {});
+  const { words } = storeOf(state);
+  const byDigest = ((words[ballot.signer] ??= {})[keyOf(ballot)] ??= {});
   if (!(ballot.digest in byDigest)) {
     if (!ctx.verify(ballot)) return null;
     byDigest[ballot.digest] = ballot;
@@ -34,8 +35,8 @@ export function observe(state: EvidenceState, ballot: Ballot, ctx: EvidenceConte
 }
 
 export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext): boolean {
-  const isOneWord = first.signer === second.signer && slotOf(first) === slotOf(second);
-  return isOneWord && first.digest !== second.digest && ctx.verify(second) && ctx.verify(first);
+  const isSameKey = first.signer === second.signer && keyOf(first) === keyOf(second);
+  return isSameKey && first.digest !== second.digest && ctx.verify(second) && ctx.verify(first);
 }
 
 export function onMessage(
@@ -43,7 +44,7 @@ export function onMessage(
   message: Signed<PbftMessage> | Gossip | EvidenceNotice,
   ctx: EvidenceContext,
 ): void {
-  const { culprits } = keptIn(state);
+  const { culprits } = storeOf(state);
   for (const ballot of ballotsIn(message)) {
     if (ballot.signer in culprits) continue;
     const evidence = observe(state, ballot, ctx);
@@ -56,33 +57,33 @@ export function onMessage(
 
 export function toEmbed(state: EvidenceState, { ballot, accepted }: Outgoing): readonly Ballot[] {
   if (ballot.type === 'prepare') return [accepted];
-  const { words } = keptIn(state);
-  const slot = slotOf({ ...ballot, type: 'prepare' });
-  // Without what these carry along themselves.
+  const { words } = storeOf(state);
+  const key = keyOf({ ...ballot, type: 'prepare' });
+  // Leave out prepares that embed ballots themselves.
   return Object.values(words)
-    .flatMap((slots) => Object.values(slots[slot] ?? {}))
+    .flatMap((byKey) => Object.values(byKey[key] ?? {}))
     .filter((prepare) => prepare.type !== 'prepare' || prepare.embeds === undefined);
 }
 
 export function isCertified(state: EvidenceState, { digest, votes }: Candidate): boolean {
-  const { culprits } = keptIn(state);
-  const heard = new Set(
+  const { culprits } = storeOf(state);
+  const voters = new Set(
     votes
       .filter(({ signer }) => !(signer in culprits))
       .filter((vote) => vote.digest === digest)
       .map((vote) => vote.signer),
   );
-  return heard.size >= state.config.quorum;
+  return voters.size >= state.config.quorum;
 }
 
 export function report(state: EvidenceState): readonly Evidence[] {
-  return Object.values(keptIn(state).culprits);
+  return Object.values(storeOf(state).culprits);
 }
 
-function slotOf({ type, view, seq }: PbftBallot): string {
+function keyOf({ type, view, seq }: PbftBallot): string {
   return JSON.stringify([type, view, seq]);
 }
 
-function keptIn(state: EvidenceState): Kept {
-  return (state.evidence['kept'] ??= { words: {}, culprits: {} }) as Kept;
+function storeOf(state: EvidenceState): Store {
+  return (state.evidence['kept'] ??= { words: {}, culprits: {} }) as Store;
 }

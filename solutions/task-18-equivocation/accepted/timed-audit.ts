@@ -1,3 +1,6 @@
+// A replica queues incoming ballots, and checks them in an audit that runs on a timer. It stores no evidence: `report`
+// derives the evidence from the stored ballots.
+
 import {
   ballotsIn,
   type Candidate,
@@ -12,10 +15,10 @@ import {
   type Signed,
 } from '#harness';
 
-// By place, kind and signer, the first ballot for each digest. Evidence is never stored: it is wherever there are two digests.
+/** Ballots by type, slot and signer, and then by digest. An entry with two digests is evidence. */
 type Ledger = Map<string, Map<string, Signed<PbftBallot>>>;
 const ledger = (state: EvidenceState): Ledger => (state.evidence['ledger'] ??= new Map()) as Ledger;
-const told = (state: EvidenceState): Set<string> => (state.evidence['told'] ??= new Set()) as Set<string>;
+const announced = (state: EvidenceState): Set<string> => (state.evidence['told'] ??= new Set()) as Set<string>;
 const keyFor = ({ type, view, seq, signer }: Signed<PbftBallot>): string => [type, view, seq, signer].join(' ');
 
 export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: EvidenceContext): Evidence | null {
@@ -32,7 +35,7 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
   return keyFor(first) === keyFor(second) && first.digest !== second.digest && ctx.verify(first) && ctx.verify(second);
 }
 
-/** Only keeps what arrives. An audit looks at all of it five seconds later. */
+/** Only queues the ballots. The next audit, at most five seconds later, checks them. */
 export function onMessage(
   state: EvidenceState,
   message: Signed<PbftMessage> | Gossip | EvidenceNotice,
@@ -47,13 +50,13 @@ export function onTimer(state: EvidenceState, _name: string, ctx: EvidenceContex
   for (const ballot of (state.evidence['inbox'] as Signed<PbftBallot>[]).splice(0)) observe(state, ballot, ctx);
   for (const evidence of report(state, ctx)) {
     const key = keyFor(evidence.first);
-    if (told(state).has(key)) continue;
-    told(state).add(key);
+    if (announced(state).has(key)) continue;
+    announced(state).add(key);
     for (const peer of ctx.peers) ctx.send(peer, { type: 'evidence', evidence });
   }
 }
 
-/** Both prepares and commits show the pre-prepare that they answer. */
+/** Both prepares and commits embed the accepted pre-prepare. */
 export function toEmbed(
   _state: EvidenceState,
   { accepted }: Outgoing,
@@ -62,11 +65,11 @@ export function toEmbed(
   return [accepted];
 }
 
-/** The votes of whoever is known to lie are left out; the others must make a whole quorum. */
+/** Ignores the votes of accused replicas. The other replicas must form a full quorum. */
 export function isCertified(state: EvidenceState, { digest, votes }: Candidate, ctx: EvidenceContext): boolean {
-  const liars = new Set(report(state, ctx).map(({ first }) => first.signer));
+  const accused = new Set(report(state, ctx).map(({ first }) => first.signer));
   const voters = new Set(votes.filter((vote) => vote.digest === digest).map((vote) => vote.signer));
-  return [...voters].filter((voter) => !liars.has(voter)).length >= state.config.quorum;
+  return [...voters].filter((voter) => !accused.has(voter)).length >= state.config.quorum;
 }
 
 export function report(state: EvidenceState, _ctx: EvidenceContext): readonly Evidence[] {

@@ -1,13 +1,15 @@
+// Enumerates the cases instead of solving the inequalities. A set of replicas is a bit mask.
+
 import type { Attack, AttackStep, NodeId, QuorumRange, QuorumVerdict, SystemModel } from '#harness';
 
-/** Another correct design: no formula at all. Groups of replicas are bits of a number, and everything is tried. */
+/** Returns every set of `size` replicas, as a bit mask. */
 function groups(n: number, size: number): readonly number[] {
   const found: number[] = [];
-  for (let group = 0; group < 2 ** n; group++) if (count(group) === size) found.push(group);
+  for (let group = 0; group < 2 ** n; group++) if (countBits(group) === size) found.push(group);
   return found;
 }
 
-function count(group: number): number {
+function countBits(group: number): number {
   let ones = 0;
   for (let rest = group; rest > 0; rest &= rest - 1) ones++;
   return ones;
@@ -25,37 +27,37 @@ export function maxFaults(n: number): number {
   return f;
 }
 
-/** Which replicas there are doesn't matter, so the first quorum may be that of the lowest bits. */
+/** The replicas are interchangeable, so the first quorum can be the one with the lowest bits. */
 export function quorumRange(n: number, f: number): QuorumRange | null {
-  const isFine = (quorum: number): boolean => {
+  const isSafeAndLive = (quorum: number): boolean => {
     const first = 2 ** quorum - 1;
     let shared = quorum;
-    // The other one takes in as many as it can of those that the first one leaves.
+    // The second quorum includes as many replicas from outside the first quorum as it can.
     for (let outside = 0; outside <= n - quorum; outside++)
-      if (outside <= quorum) shared = Math.min(shared, count(first) - outside);
+      if (outside <= quorum) shared = Math.min(shared, countBits(first) - outside);
     return shared > f && n - f >= quorum;
   };
-  const fine: number[] = [];
-  for (let quorum = 1; quorum <= n; quorum++) if (isFine(quorum)) fine.push(quorum);
-  const [least] = fine;
-  const most = fine[fine.length - 1];
+  const sizes: number[] = [];
+  for (let quorum = 1; quorum <= n; quorum++) if (isSafeAndLive(quorum)) sizes.push(quorum);
+  const [least] = sizes;
+  const most = sizes[sizes.length - 1];
   return least === undefined || most === undefined ? null : { least, most };
 }
 
 export function verify(n: number, f: number, quorum: number): QuorumVerdict {
   const quorums = groups(n, quorum);
-  const liars = groups(n, f);
+  const faultySets = groups(n, f);
   let split: QuorumVerdict['split'] = null;
-  for (const faulty of liars) {
-    for (const one of split ? [] : quorums) {
-      // Whoever is in both must be faulty.
-      const other = quorums.find((group) => (one & group & ~faulty) === 0);
-      if (other === undefined) continue;
-      split = { quorums: [namesIn(one), namesIn(other)], faulty: namesIn(faulty) };
+  for (const faulty of faultySets) {
+    for (const first of split ? [] : quorums) {
+      // Every replica in both quorums must be faulty.
+      const second = quorums.find((group) => (first & group & ~faulty) === 0);
+      if (second === undefined) continue;
+      split = { quorums: [namesIn(first), namesIn(second)], faulty: namesIn(faulty) };
       break;
     }
   }
-  const silent = liars.find((faulty) => !quorums.some((group) => (group & faulty) === 0));
+  const silent = faultySets.find((faulty) => !quorums.some((group) => (group & faulty) === 0));
   return {
     safe: split === null,
     live: silent === undefined,
@@ -64,22 +66,22 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
   };
 }
 
-/** The same attack with other names: the replicas that two quorums share are the first ones. */
+/** The replicas are interchangeable, so the attack on agreement uses the first f as the faulty ones. */
 export function findAttack(n: number, f: number, quorum: number): Attack | null {
   const { split, silent } = verify(n, f, quorum);
-  const everybody = namesIn(2 ** n - 1);
+  const replicas = namesIn(2 ** n - 1);
   if (split) {
-    const faulty = everybody.slice(0, f);
-    const others = everybody.slice(f);
+    const faulty = replicas.slice(0, f);
+    const correct = replicas.slice(f);
     const steps: AttackStep[] = [];
-    const halves = [others.filter((_, i) => i % 2 === 0), others.filter((_, i) => i % 2 === 1)];
+    const halves = [correct.filter((_, i) => i % 2 === 0), correct.filter((_, i) => i % 2 === 1)];
     for (const says of ['pre-prepare', 'commit', 'prepare'] as const) {
       for (const liar of faulty)
         halves.forEach((to, i) => steps.push({ liar, says, request: i === 0 ? 'x' : 'y', to }));
     }
     return { breaks: 'agreement', faulty, steps };
   }
-  return silent ? { breaks: 'progress', faulty: everybody.filter((id) => id !== 'S1').slice(0, f), steps: [] } : null;
+  return silent ? { breaks: 'progress', faulty: replicas.filter((id) => id !== 'S1').slice(0, f), steps: [] } : null;
 }
 
 export function needsThirds({ isSynchronous, isSigned }: SystemModel): boolean {

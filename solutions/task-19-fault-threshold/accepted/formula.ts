@@ -1,3 +1,6 @@
+// Uses only arithmetic, and no search. Two quorums overlap least if one takes the first replicas and the other takes
+// the last.
+
 import {
   replicasOf,
   type Attack,
@@ -8,7 +11,6 @@ import {
   type SystemModel,
 } from '#harness';
 
-/** Another correct design: by arithmetic alone. Two quorums share least if one is taken from the front and the other from the back. */
 export function maxFaults(n: number): number {
   return Math.ceil(n / 3) - 1;
 }
@@ -35,20 +37,22 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
 
 export function findAttack(n: number, f: number, quorum: number): Attack | null {
   const replicas = replicasOf(n);
-  if (2 * quorum <= n + f) return { breaks: 'agreement', faulty: replicas.slice(0, f), steps: doubleTalk(replicas, f) };
+  if (2 * quorum <= n + f) return { breaks: 'agreement', faulty: replicas.slice(0, f), steps: equivocate(replicas, f) };
   if (quorum > n - f) return { breaks: 'progress', faulty: replicas.slice(1, f + 1), steps: [] };
   return null;
 }
 
-/** One after the other: those in odd places are told of x, those in even places of y. */
-function doubleTalk(replicas: readonly NodeId[], f: number): readonly AttackStep[] {
+/** Sends x to every second correct replica and y to the others, one recipient per step. */
+function equivocate(replicas: readonly NodeId[], f: number): readonly AttackStep[] {
   return replicas.slice(f).flatMap((to, i) => {
     const request = i % 2 === 0 ? 'x' : 'y';
-    const say = (liar: NodeId, says: AttackStep['says']): AttackStep => ({ liar, says, request, to: [to] });
+    const step = (liar: NodeId, says: AttackStep['says']): AttackStep => ({ liar, says, request, to: [to] });
     return replicas
       .slice(0, f)
       .flatMap((liar) =>
-        liar === 'S1' ? [say(liar, 'pre-prepare'), say(liar, 'commit')] : [say(liar, 'prepare'), say(liar, 'commit')],
+        liar === 'S1'
+          ? [step(liar, 'pre-prepare'), step(liar, 'commit')]
+          : [step(liar, 'prepare'), step(liar, 'commit')],
       );
   });
 }

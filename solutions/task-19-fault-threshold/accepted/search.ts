@@ -1,3 +1,5 @@
+// Searches for attacks: it tries ways to divide the correct replicas into a group that gets x and a group that gets y.
+
 import {
   replicasOf,
   subsetsOf,
@@ -9,14 +11,13 @@ import {
   type SystemModel,
 } from '#harness';
 
-/** Another correct design: attacks are searched. What matters is which correct replicas are told of x, and which of y. */
 export function maxFaults(n: number): number {
   let f = n - 1;
   while (f > 0 && quorumRange(n, f) === null) f--;
   return f;
 }
 
-/** Counts up from one replica to all, and keeps what is neither too small nor too large. */
+/** Counts up to the smallest safe size, and down to the largest live size. */
 export function quorumRange(n: number, f: number): QuorumRange | null {
   let least = 1;
   while (least + least <= n + f) least++;
@@ -28,36 +29,38 @@ export function quorumRange(n: number, f: number): QuorumRange | null {
 export function verify(n: number, f: number, quorum: number): QuorumVerdict {
   const replicas = replicasOf(n);
   const quorums = subsetsOf(replicas, quorum);
-  // All quorums are alike, so one of the two may be the first.
-  const [one = []] = quorums;
-  const other = quorums.find((group) => group.filter((id) => one.includes(id)).length <= f);
-  const split = other ? { quorums: [one, other] as const, faulty: other.filter((id) => one.includes(id)) } : null;
+  // The replicas are interchangeable, so one of the two quorums can be the first in the list.
+  const [first = []] = quorums;
+  const second = quorums.find((group) => group.filter((id) => first.includes(id)).length <= f);
+  const split = second
+    ? { quorums: [first, second] as const, faulty: second.filter((id) => first.includes(id)) }
+    : null;
   const silent = replicas.slice(0, n - quorum + 1);
   return { safe: !split, live: silent.length > f, split, silent: silent.length > f ? null : silent };
 }
 
-/** First who may keep silent, the fewest that are enough; then who may be told what. */
+/** Looks for the smallest set of silent backups that stalls PBFT, and then for a split. */
 export function findAttack(n: number, f: number, quorum: number): Attack | null {
   const [primary = 'S1', ...backups] = replicasOf(n);
   for (let silent = 1; silent <= f; silent++) {
     if (1 + backups.length - silent < quorum)
       return { breaks: 'progress', faulty: backups.slice(0, silent), steps: [] };
   }
-  for (const accomplices of subsetsOf(backups, f - 1)) {
-    const faulty = [primary, ...accomplices];
-    const told = sidesAmong(
+  for (const faultyBackups of subsetsOf(backups, f - 1)) {
+    const faulty = [primary, ...faultyBackups];
+    const sides = findSides(
       backups.filter((id) => !faulty.includes(id)),
       ({ x, y }) => f + x >= quorum && f + y >= quorum,
     );
-    if (told) return { breaks: 'agreement', faulty, steps: lies(faulty, told) };
+    if (sides) return { breaks: 'agreement', faulty, steps: attackSteps(faulty, sides) };
   }
   return null;
 }
 
 type Sides = Readonly<Record<'x' | 'y', readonly NodeId[]>>;
 
-/** Tells each to x, to y or to nobody, until both sides are as wanted and nobody is there in vain. */
-function sidesAmong(
+/** Assigns the correct replicas to x or y, one at a time, until both groups are large enough. */
+function findSides(
   correct: readonly NodeId[],
   isEnough: (size: Readonly<Record<'x' | 'y', number>>) => boolean,
   sides: Sides = { x: [], y: [] },
@@ -66,15 +69,15 @@ function sidesAmong(
   if (x.length > 0 && y.length > 0 && isEnough({ x: x.length, y: y.length })) return sides;
   const [next, ...rest] = correct;
   if (next === undefined) return undefined;
-  return sidesAmong(rest, isEnough, { x: [...x, next], y }) ?? sidesAmong(rest, isEnough, { x, y: [...y, next] });
+  return findSides(rest, isEnough, { x: [...x, next], y }) ?? findSides(rest, isEnough, { x, y: [...y, next] });
 }
 
-/** Votes for both go to everybody: only what is proposed makes the difference. They come before it. */
-function lies(faulty: readonly NodeId[], sides: Sides): readonly AttackStep[] {
-  const everybody = [...sides.x, ...sides.y];
+/** Sends votes for both requests to both groups, and then the pre-prepares. Only the pre-prepares differ. */
+function attackSteps(faulty: readonly NodeId[], sides: Sides): readonly AttackStep[] {
+  const recipients = [...sides.x, ...sides.y];
   const votes = faulty.flatMap((liar) =>
     (['prepare', 'commit'] as const).flatMap((says) =>
-      (['x', 'y'] as const).map((request): AttackStep => ({ liar, says, request, to: everybody })),
+      (['x', 'y'] as const).map((request): AttackStep => ({ liar, says, request, to: recipients })),
     ),
   );
   return [

@@ -1,3 +1,7 @@
+// Uses the paper's locking rule, and adds up voting power as votes arrive. It awaits each write before sending, so
+// handlers overlap, and it counts its own vote only after that write. Skipping to a later round needs more than two
+// thirds of the power. It ignores a 'prevote' or 'precommit' timeout unless it remembers starting it.
+
 import type {
   Plain,
   Precommit,
@@ -12,30 +16,29 @@ import type {
   TendermintVote,
 } from '#harness';
 
-// The paper's rule with tallies of power, kept as votes come. Each write is awaited before what it covers is sent, so handlers overlap;
-// a later round is entered with more than two thirds there, and own votes take the way of everybody else's.
-// It heeds only those timeouts of votes that it remembers having started.
-
-/** Power by what was voted for, and who has been counted. */
+/**
+ * The votes of one kind in one round: the power for each id, the signers and votes already counted, and the total
+ * power.
+ */
 interface Tally {
   readonly power: Record<string, number>;
   readonly counted: Record<string, true>;
   total: number;
 }
 
-interface Book {
+interface RoundLog {
   readonly proposals: Proposal[];
   readonly prevote: Tally;
   readonly precommit: Tally;
 }
 
-const nothing = '-';
+const NIL = '-';
 
 export async function onStart(state: ValidatorState, ctx: TendermintContext): Promise<void> {
-  const said = Object.values(state.signed) as Signed<TendermintMessage>[];
-  for (const message of said) count(state, message, ctx);
-  for (const message of said) ctx.broadcast(message);
-  await (state.step === 'propose' ? begin(state, state.round, ctx) : proceed(state, ctx));
+  const signed = Object.values(state.signed) as Signed<TendermintMessage>[];
+  for (const message of signed) store(state, message, ctx);
+  for (const message of signed) ctx.broadcast(message);
+  await (state.step === 'propose' ? startRound(state, state.round, ctx) : tryRules(state, ctx));
 }
 
 export async function onProposal(
@@ -43,8 +46,8 @@ export async function onProposal(
   message: Signed<Proposal>,
   ctx: TendermintContext,
 ): Promise<void> {
-  count(state, message, ctx);
-  await proceed(state, ctx);
+  store(state, message, ctx);
+  await tryRules(state, ctx);
 }
 
 export async function onPrevote(
@@ -52,8 +55,8 @@ export async function onPrevote(
   message: Signed<Prevote>,
   ctx: TendermintContext,
 ): Promise<void> {
-  count(state, message, ctx);
-  await proceed(state, ctx);
+  store(state, message, ctx);
+  await tryRules(state, ctx);
 }
 
 export async function onPrecommit(
@@ -61,68 +64,69 @@ export async function onPrecommit(
   message: Signed<Precommit>,
   ctx: TendermintContext,
 ): Promise<void> {
-  count(state, message, ctx);
-  await proceed(state, ctx);
+  store(state, message, ctx);
+  await tryRules(state, ctx);
 }
 
 export async function onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): Promise<void> {
   if (timeout.height !== state.height || timeout.round !== state.round) return;
   if (timeout.step !== 'propose' && state.own[`${timeout.round} ${timeout.step}`] !== true) return;
-  if (timeout.step === 'precommit') return begin(state, timeout.round + 1, ctx);
+  if (timeout.step === 'precommit') return startRound(state, timeout.round + 1, ctx);
   if (timeout.step === state.step) await vote(state, timeout.step === 'propose' ? 'prevote' : 'precommit', null, ctx);
 }
 
-async function begin(state: ValidatorState, round: number, ctx: TendermintContext): Promise<void> {
+async function startRound(state: ValidatorState, round: number, ctx: TendermintContext): Promise<void> {
   state.round = round;
   state.step = 'propose';
   const { height, validRound, validValue } = state;
-  const isMine = ctx.proposer(height, round) === ctx.id;
-  if (!isMine) ctx.schedule({ step: 'propose', height, round }, wait(round));
+  const isProposer = ctx.proposer(height, round) === ctx.id;
+  if (!isProposer) ctx.schedule({ step: 'propose', height, round }, timeoutMs(round));
   else if (!(`${round} proposal` in state.signed))
-    await say(
+    await signAndBroadcast(
       state,
       { type: 'proposal', height, round, validRound, value: validRound === -1 ? ctx.getValue() : validValue },
       ctx,
     );
-  await proceed(state, ctx);
+  await tryRules(state, ctx);
 }
 
-function wait(round: number): number {
+function timeoutMs(round: number): number {
   return Math.round(90 * 1.4 ** round);
 }
 
-/** One step at a time: each of them comes back here, with the state as it is then. */
-async function proceed(state: ValidatorState, ctx: TendermintContext): Promise<void> {
+/** Applies one rule. Each action calls this function again, so that it reads the state afresh after every `await`. */
+async function tryRules(state: ValidatorState, ctx: TendermintContext): Promise<void> {
   const decided = decidedValue(state, ctx);
-  if (decided) return nextHeight(state, decided.value, ctx);
+  if (decided) return startNextHeight(state, decided.value, ctx);
   const ahead = laterRound(state, ctx);
-  if (ahead !== undefined) return begin(state, ahead, ctx);
-  const here = bookOf(state, state.round);
+  if (ahead !== undefined) return startRound(state, ahead, ctx);
+  const current = roundLogOf(state, state.round);
   if (state.step === 'propose') {
-    const proposal = here.proposals.find((one) => isShown(state, one, ctx));
-    if (!proposal) patience(state, ctx);
+    const proposal = current.proposals.find((candidate) => isJustified(state, candidate, ctx));
+    if (!proposal) startVoteTimeouts(state, ctx);
     return proposal && vote(state, 'prevote', mayPrevote(state, proposal, ctx) ? ctx.idOf(proposal.value) : null, ctx);
   }
-  const shown = here.proposals.find(
-    ({ value }) => ctx.isValid(value) && isMost(here.prevote.power[ctx.idOf(value)], ctx),
+  const prevoted = current.proposals.find(
+    ({ value }) => ctx.isValid(value) && isQuorum(current.prevote.power[ctx.idOf(value)], ctx),
   );
-  if (shown) {
-    state.validValue = shown.value;
+  if (prevoted) {
+    state.validValue = prevoted.value;
     state.validRound = state.round;
   }
-  if (state.step === 'prevote' && shown) {
-    state.lockedValue = shown.value;
+  if (state.step === 'prevote' && prevoted) {
+    state.lockedValue = prevoted.value;
     state.lockedRound = state.round;
-    return vote(state, 'precommit', ctx.idOf(shown.value), ctx);
+    return vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);
   }
-  if (state.step === 'prevote' && isMost(here.prevote.power[nothing], ctx)) return vote(state, 'precommit', null, ctx);
+  if (state.step === 'prevote' && isQuorum(current.prevote.power[NIL], ctx)) return vote(state, 'precommit', null, ctx);
   await Promise.resolve();
-  patience(state, ctx);
+  startVoteTimeouts(state, ctx);
 }
 
-function isShown(state: ValidatorState, { value, validRound, round }: Proposal, ctx: TendermintContext): boolean {
+function isJustified(state: ValidatorState, { value, validRound, round }: Proposal, ctx: TendermintContext): boolean {
   return (
-    validRound === -1 || (validRound < round && isMost(bookOf(state, validRound).prevote.power[ctx.idOf(value)], ctx))
+    validRound === -1 ||
+    (validRound < round && isQuorum(roundLogOf(state, validRound).prevote.power[ctx.idOf(value)], ctx))
   );
 }
 
@@ -137,14 +141,15 @@ function mayPrevote(
 }
 
 function decidedValue(state: ValidatorState, ctx: TendermintContext): { readonly value: Plain } | undefined {
-  const books = Object.values(booksOf(state));
-  const proposals = books.flatMap((book) => book.proposals);
+  const roundLogs = Object.values(roundLogsOf(state));
+  const proposals = roundLogs.flatMap((roundLog) => roundLog.proposals);
   return proposals.find(
-    ({ value }) => ctx.isValid(value) && books.some(({ precommit }) => isMost(precommit.power[ctx.idOf(value)], ctx)),
+    ({ value }) =>
+      ctx.isValid(value) && roundLogs.some(({ precommit }) => isQuorum(precommit.power[ctx.idOf(value)], ctx)),
   );
 }
 
-async function nextHeight(state: ValidatorState, value: Plain, ctx: TendermintContext): Promise<void> {
+async function startNextHeight(state: ValidatorState, value: Plain, ctx: TendermintContext): Promise<void> {
   ctx.commit(value);
   Object.assign(state, {
     height: state.height + 1,
@@ -156,32 +161,32 @@ async function nextHeight(state: ValidatorState, value: Plain, ctx: TendermintCo
     validRound: -1,
   });
   Object.assign(state, { signed: {}, log: {}, own: {} });
-  const written = ctx.persist();
+  const heightPersisted = ctx.persist();
   const { height } = state;
-  await written;
-  // Another handler may have begun by now.
-  if (state.height === height && state.round === 0 && state.step === 'propose') await begin(state, 0, ctx);
+  await heightPersisted;
+  // Another handler may have moved on during the write.
+  if (state.height === height && state.round === 0 && state.step === 'propose') await startRound(state, 0, ctx);
 }
 
 function laterRound(state: ValidatorState, ctx: TendermintContext): number | undefined {
-  const rounds = Object.keys(booksOf(state)).map(Number);
+  const rounds = Object.keys(roundLogsOf(state)).map(Number);
   return rounds.find((round) => {
-    const { prevote, precommit } = bookOf(state, round);
-    return round > state.round && (isMost(prevote.total, ctx) || isMost(precommit.total, ctx));
+    const { prevote, precommit } = roundLogOf(state, round);
+    return round > state.round && (isQuorum(prevote.total, ctx) || isQuorum(precommit.total, ctx));
   });
 }
 
-function patience(state: ValidatorState, ctx: TendermintContext): void {
+function startVoteTimeouts(state: ValidatorState, ctx: TendermintContext): void {
   const { height, round } = state;
   for (const step of ['prevote', 'precommit'] as const) {
     if (
       (step === 'prevote' && state.step !== step) ||
-      !isMost(bookOf(state, round)[step].total, ctx) ||
+      !isQuorum(roundLogOf(state, round)[step].total, ctx) ||
       state.own[`${round} ${step}`] === true
     )
       continue;
     state.own[`${round} ${step}`] = true;
-    ctx.schedule({ step, height, round }, wait(round));
+    ctx.schedule({ step, height, round }, timeoutMs(round));
   }
 }
 
@@ -193,28 +198,32 @@ async function vote(
 ): Promise<void> {
   const { height, round } = state;
   state.step = type;
-  await say(state, { type, height, round, id }, ctx);
-  await proceed(state, ctx);
+  await signAndBroadcast(state, { type, height, round, id }, ctx);
+  await tryRules(state, ctx);
 }
 
-async function say(state: ValidatorState, content: TendermintMessage, ctx: TendermintContext): Promise<void> {
+async function signAndBroadcast(
+  state: ValidatorState,
+  content: TendermintMessage,
+  ctx: TendermintContext,
+): Promise<void> {
   const message = ctx.sign(content);
   state.signed[`${content.round} ${content.type}`] = message;
   await ctx.persist();
   ctx.broadcast(message);
-  count(state, message, ctx);
+  store(state, message, ctx);
 }
 
-function count(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext): void {
+function store(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext): void {
   if (message.height !== state.height) return;
-  const book = bookOf(state, message.round);
+  const roundLog = roundLogOf(state, message.round);
   if (message.type === 'proposal') {
-    const isNew = !book.proposals.some(({ value }) => ctx.idOf(value) === ctx.idOf(message.value));
-    if (isNew && message.signer === ctx.proposer(message.height, message.round)) book.proposals.push(message);
+    const isNew = !roundLog.proposals.some(({ value }) => ctx.idOf(value) === ctx.idOf(message.value));
+    if (isNew && message.signer === ctx.proposer(message.height, message.round)) roundLog.proposals.push(message);
     return;
   }
-  const tally = book[message.type];
-  const id = message.id ?? nothing;
+  const tally = roundLog[message.type];
+  const id = message.id ?? NIL;
   const { signer } = message;
   if (!(signer in tally.counted)) tally.total += ctx.power(signer);
   tally.counted[signer] = true;
@@ -223,15 +232,15 @@ function count(state: ValidatorState, message: Signed<TendermintMessage>, ctx: T
   tally.power[id] = (tally.power[id] ?? 0) + ctx.power(signer);
 }
 
-function booksOf(state: ValidatorState): Record<number, Book> {
-  return (state.log['books'] ??= {}) as Record<number, Book>;
+function roundLogsOf(state: ValidatorState): Record<number, RoundLog> {
+  return (state.log['books'] ??= {}) as Record<number, RoundLog>;
 }
 
-function bookOf(state: ValidatorState, round: number): Book {
+function roundLogOf(state: ValidatorState, round: number): RoundLog {
   const tally = (): Tally => ({ power: {}, counted: {}, total: 0 });
-  return (booksOf(state)[round] ??= { proposals: [], prevote: tally(), precommit: tally() });
+  return (roundLogsOf(state)[round] ??= { proposals: [], prevote: tally(), precommit: tally() });
 }
 
-function isMost(power: number | undefined, ctx: TendermintContext): boolean {
+function isQuorum(power: number | undefined, ctx: TendermintContext): boolean {
   return (power ?? 0) * 3 > 2 * ctx.totalPower;
 }

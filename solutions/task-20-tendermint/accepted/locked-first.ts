@@ -1,3 +1,8 @@
+// Uses the older locking rule (Kwon 2014). A locked validator always prevotes for its locked value, and a later quorum
+// of prevotes for another value or for nil unlocks it. That is safe because locked validators never prevote nil, so a
+// quorum for nil shows that the value was not decided. All messages are in one list, and the handlers are async.
+// Skipping to a later round needs a quorum of one kind of vote.
+
 import type {
   NodeId,
   Plain,
@@ -12,17 +17,13 @@ import type {
   TendermintVote,
 } from '#harness';
 
-// The older generation of the rule: who is locked prevotes what it is locked on, and any later prevotes of more than two thirds for something
-// else, nil too, unlock it. Messages lie in one list, handlers are async, and rounds are skipped with more than two thirds of one kind of vote.
+type VoteKind = TendermintVote['type'];
 
-type Kind = TendermintVote['type'];
-
-/** Validators that are locked on what is decided never prevote nil, so that prevotes of nil show that it isn't. Kwon 2014, and CometBFT until 2022. */
 export async function onStart(state: ValidatorState, ctx: TendermintContext): Promise<void> {
   state.log['messages'] = Object.values(state.signed);
   for (const message of messagesOf(state)) ctx.broadcast(message);
   if (state.step === 'propose') await enterRound(state, state.round, ctx);
-  await goOn(state, ctx);
+  await tryRules(state, ctx);
 }
 
 export async function onProposal(
@@ -30,7 +31,7 @@ export async function onProposal(
   message: Signed<Proposal>,
   ctx: TendermintContext,
 ): Promise<void> {
-  if (message.signer === ctx.proposer(message.height, message.round)) await take(state, message, ctx);
+  if (message.signer === ctx.proposer(message.height, message.round)) await onMessage(state, message, ctx);
 }
 
 export async function onPrevote(
@@ -38,7 +39,7 @@ export async function onPrevote(
   message: Signed<Prevote>,
   ctx: TendermintContext,
 ): Promise<void> {
-  await take(state, message, ctx);
+  await onMessage(state, message, ctx);
 }
 
 export async function onPrecommit(
@@ -46,7 +47,7 @@ export async function onPrecommit(
   message: Signed<Precommit>,
   ctx: TendermintContext,
 ): Promise<void> {
-  await take(state, message, ctx);
+  await onMessage(state, message, ctx);
 }
 
 export async function onTimeout(
@@ -58,37 +59,42 @@ export async function onTimeout(
   if (step === 'propose' && state.step === 'propose') await prevote(state, ctx);
   else if (step === 'prevote' && state.step === 'prevote') await precommit(state, ctx);
   else if (step === 'precommit') await enterRound(state, round + 1, ctx);
-  await goOn(state, ctx);
+  await tryRules(state, ctx);
 }
 
-async function take(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext): Promise<void> {
+async function onMessage(
+  state: ValidatorState,
+  message: Signed<TendermintMessage>,
+  ctx: TendermintContext,
+): Promise<void> {
   if (message.height !== state.height) return;
   const messages = messagesOf(state);
   if (!messages.some(({ signature }) => signature === message.signature)) messages.push(message);
-  await goOn(state, ctx);
+  await tryRules(state, ctx);
 }
 
-/** Everything that may have become possible, until nothing has. */
-async function goOn(state: ValidatorState, ctx: TendermintContext): Promise<void> {
-  for (let before = ''; before !== placeOf(state);) {
-    before = placeOf(state);
+/** Applies the rules until the height, round and step stop changing. */
+async function tryRules(state: ValidatorState, ctx: TendermintContext): Promise<void> {
+  for (let before = ''; before !== positionOf(state);) {
+    before = positionOf(state);
     unlock(state, ctx);
-    if (finish(state, ctx)) await enterRound(state, 0, ctx);
+    if (decide(state, ctx)) await enterRound(state, 0, ctx);
     const ahead = messagesOf(state)
       .filter(({ type, round }) => type !== 'proposal' && round > state.round)
       .map(({ round }) => round);
     const reached = ahead.filter(
-      (round) => isMost(anyOf(state, 'prevote', round), ctx) || isMost(anyOf(state, 'precommit', round), ctx),
+      (round) =>
+        isQuorum(allVoters(state, 'prevote', round), ctx) || isQuorum(allVoters(state, 'precommit', round), ctx),
     );
     if (reached.length > 0) await enterRound(state, Math.max(...reached), ctx);
-    if (state.step === 'propose' && isComplete(state, ctx)) await prevote(state, ctx);
+    if (state.step === 'propose' && hasJustifiedProposal(state, ctx)) await prevote(state, ctx);
     if (state.step === 'prevote' && isReadyToPrecommit(state, ctx)) await precommit(state, ctx);
   }
-  if (state.step === 'prevote') waitFor(state, 'prevote', ctx);
-  waitFor(state, 'precommit', ctx);
+  if (state.step === 'prevote') startVoteTimeout(state, 'prevote', ctx);
+  startVoteTimeout(state, 'precommit', ctx);
 }
 
-function placeOf({ height, round, step }: ValidatorState): string {
+function positionOf({ height, round, step }: ValidatorState): string {
   return `${height} ${round} ${step}`;
 }
 
@@ -99,57 +105,60 @@ async function enterRound(state: ValidatorState, round: number, ctx: TendermintC
   if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule({ step: 'propose', height, round }, 120 + 80 * round);
   if (proposalsOf(state, round).length > 0) return;
   const value = validRound < 0 ? ctx.getValue() : validValue;
-  await say(state, { type: 'proposal', height, round, value, validRound }, ctx);
+  await signAndBroadcast(state, { type: 'proposal', height, round, value, validRound }, ctx);
 }
 
-/** There is a proposal, and the prevotes by which it is valid, if it says so. */
-function isComplete(state: ValidatorState, ctx: TendermintContext): boolean {
-  return candidate(state, ctx) !== undefined;
+/** Whether the current round has a proposal whose `validRound` is -1 or is backed by a quorum of prevotes. */
+function hasJustifiedProposal(state: ValidatorState, ctx: TendermintContext): boolean {
+  return justifiedProposal(state, ctx) !== undefined;
 }
 
-function candidate(state: ValidatorState, ctx: TendermintContext): Proposal | undefined {
+function justifiedProposal(state: ValidatorState, ctx: TendermintContext): Proposal | undefined {
   const { round } = state;
   return proposalsOf(state, round).find(
     ({ value, validRound }) =>
-      validRound < round && (validRound < 0 || isMost(votersFor(state, 'prevote', validRound, ctx.idOf(value)), ctx)),
+      validRound < round && (validRound < 0 || isQuorum(votersFor(state, 'prevote', validRound, ctx.idOf(value)), ctx)),
   );
 }
 
 async function prevote(state: ValidatorState, ctx: TendermintContext): Promise<void> {
-  const found = candidate(state, ctx);
+  const found = justifiedProposal(state, ctx);
   const proposed = found && ctx.isValid(found.value) ? ctx.idOf(found.value) : null;
   await vote(state, 'prevote', state.lockedRound >= 0 ? ctx.idOf(state.lockedValue) : proposed, ctx);
 }
 
 function isReadyToPrecommit(state: ValidatorState, ctx: TendermintContext): boolean {
-  const id = mostPrevoted(state, state.round, ctx);
-  return id === null || (id !== undefined && valueNamed(state, id, ctx) !== undefined);
+  const id = idWithPrevoteQuorum(state, state.round, ctx);
+  return id === null || (id !== undefined && findValidProposal(state, id, ctx) !== undefined);
 }
 
 async function precommit(state: ValidatorState, ctx: TendermintContext): Promise<void> {
   const { round } = state;
-  const id = mostPrevoted(state, round, ctx);
-  const found = typeof id === 'string' ? valueNamed(state, id, ctx) : undefined;
+  const id = idWithPrevoteQuorum(state, round, ctx);
+  const found = typeof id === 'string' ? findValidProposal(state, id, ctx) : undefined;
   if (found) {
     Object.assign(state, { lockedValue: found.value, lockedRound: round, validValue: found.value, validRound: round });
   }
   await vote(state, 'precommit', found ? (id as string) : null, ctx);
 }
 
-/** Prevotes of more than two thirds from a round after the lock's, for anything else. Those for a value make it the valid one, too. */
+/**
+ * Unlocks if a round after the locked round has a quorum of prevotes for another value or for nil. A quorum for a value
+ * also updates `validValue`.
+ */
 function unlock(state: ValidatorState, ctx: TendermintContext): void {
   for (let round = Math.max(0, state.validRound + 1, state.lockedRound + 1); round <= state.round; round++) {
-    const id = mostPrevoted(state, round, ctx);
+    const id = idWithPrevoteQuorum(state, round, ctx);
     if (id === undefined || (round === state.round && state.step === 'propose')) continue;
-    const found = id === null ? undefined : valueNamed(state, id, ctx);
+    const found = id === null ? undefined : findValidProposal(state, id, ctx);
     if (found && round > state.validRound) Object.assign(state, { validValue: found.value, validRound: round });
     if (state.lockedRound >= 0 && state.lockedRound < round && id !== ctx.idOf(state.lockedValue))
       Object.assign(state, { lockedValue: null, lockedRound: -1 });
   }
 }
 
-/** Whether something is decided now; then the next height is there. */
-function finish(state: ValidatorState, ctx: TendermintContext): boolean {
+/** Decides a value if it can, and moves to the next height. Returns whether it decided. */
+function decide(state: ValidatorState, ctx: TendermintContext): boolean {
   const rounds = new Set(
     messagesOf(state)
       .filter(({ type }) => type === 'precommit')
@@ -160,7 +169,7 @@ function finish(state: ValidatorState, ctx: TendermintContext): boolean {
   )) {
     if (
       !ctx.isValid(value) ||
-      ![...rounds].some((round) => isMost(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))
+      ![...rounds].some((round) => isQuorum(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))
     )
       continue;
     ctx.commit(value);
@@ -182,20 +191,24 @@ function finish(state: ValidatorState, ctx: TendermintContext): boolean {
   return false;
 }
 
-function waitFor(state: ValidatorState, step: Kind, ctx: TendermintContext): void {
+function startVoteTimeout(state: ValidatorState, step: VoteKind, ctx: TendermintContext): void {
   const { height, round, own } = state;
-  if (own[step] === round || !isMost(anyOf(state, step, round), ctx)) return;
+  if (own[step] === round || !isQuorum(allVoters(state, step, round), ctx)) return;
   own[step] = round;
   ctx.schedule({ step, height, round }, 120 + 80 * round);
 }
 
-async function vote(state: ValidatorState, type: Kind, id: string | null, ctx: TendermintContext): Promise<void> {
+async function vote(state: ValidatorState, type: VoteKind, id: string | null, ctx: TendermintContext): Promise<void> {
   state.step = type;
-  await say(state, { type, height: state.height, round: state.round, id }, ctx);
+  await signAndBroadcast(state, { type, height: state.height, round: state.round, id }, ctx);
 }
 
-/** It counts at once, also for what others say meanwhile, and leaves when it is written. */
-async function say(state: ValidatorState, content: TendermintMessage, ctx: TendermintContext): Promise<void> {
+/** Stores the message at once, so that other handlers count it during the write. Sends it after the write. */
+async function signAndBroadcast(
+  state: ValidatorState,
+  content: TendermintMessage,
+  ctx: TendermintContext,
+): Promise<void> {
   const message = ctx.sign(content);
   messagesOf(state).push(message);
   state.signed[`${content.round} ${content.type}`] = message;
@@ -213,22 +226,26 @@ function proposalsOf(state: ValidatorState, round: number): readonly Proposal[] 
   );
 }
 
-function valueNamed(state: ValidatorState, id: string, ctx: TendermintContext): { readonly value: Plain } | undefined {
+function findValidProposal(
+  state: ValidatorState,
+  id: string,
+  ctx: TendermintContext,
+): { readonly value: Plain } | undefined {
   return messagesOf(state).find(
     (message): message is Signed<Proposal> =>
       message.type === 'proposal' && ctx.idOf(message.value) === id && ctx.isValid(message.value),
   );
 }
 
-/** What more than two thirds have prevoted in a round: an id, or null for nil; undefined for nothing. */
-function mostPrevoted(state: ValidatorState, round: number, ctx: TendermintContext): string | null | undefined {
+/** Returns the id with a quorum of prevotes in a round: null for nil, and undefined if there is no such quorum. */
+function idWithPrevoteQuorum(state: ValidatorState, round: number, ctx: TendermintContext): string | null | undefined {
   const ids = messagesOf(state).flatMap((message) =>
     message.type === 'prevote' && message.round === round ? [message.id] : [],
   );
-  return ids.find((id) => isMost(votersFor(state, 'prevote', round, id), ctx));
+  return ids.find((id) => isQuorum(votersFor(state, 'prevote', round, id), ctx));
 }
 
-function votersFor(state: ValidatorState, type: Kind, round: number, id: string | null): ReadonlySet<NodeId> {
+function votersFor(state: ValidatorState, type: VoteKind, round: number, id: string | null): ReadonlySet<NodeId> {
   return new Set(
     messagesOf(state).flatMap((message) =>
       message.type === type && message.round === round && message.id === id ? [message.signer] : [],
@@ -236,13 +253,13 @@ function votersFor(state: ValidatorState, type: Kind, round: number, id: string 
   );
 }
 
-function anyOf(state: ValidatorState, type: Kind, round: number): ReadonlySet<NodeId> {
+function allVoters(state: ValidatorState, type: VoteKind, round: number): ReadonlySet<NodeId> {
   return new Set(
     messagesOf(state).flatMap((message) => (message.type === type && message.round === round ? [message.signer] : [])),
   );
 }
 
-function isMost(voters: ReadonlySet<NodeId>, ctx: TendermintContext): boolean {
+function isQuorum(voters: ReadonlySet<NodeId>, ctx: TendermintContext): boolean {
   let power = 0;
   for (const voter of voters) power += ctx.power(voter);
   return power * 3 > ctx.totalPower * 2;

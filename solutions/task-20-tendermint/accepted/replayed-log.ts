@@ -1,3 +1,6 @@
+// Persists a log of this height's inputs: the messages received and sent, and the timeouts. After a restart, the
+// validator replays the log to rebuild its round, step and lock.
+
 import type {
   NodeId,
   Plain,
@@ -12,21 +15,21 @@ import type {
   TendermintVote,
 } from '#harness';
 
-// What is on disk is a log of all that happened at this height: messages heard and said, and timeouts. After a restart the validator
-// goes through it once more, and so comes to its round, step and lock; what it signs then is what it had signed.
-
-type Happening =
+type LogEntry =
   | { readonly kind: 'message'; readonly message: Signed<TendermintMessage> }
   | { readonly kind: 'timeout'; readonly timeout: Timeout };
 
-/** What was heard: by `round/type/id`, who has said so, in Sets; and proposals by `round/id`. */
+/** The signers by `round/type/id`, the proposals by `round/id`, and the timeouts that have been started. */
 interface Votes {
   readonly by: Map<string, Set<NodeId>>;
   readonly proposals: Map<string, Proposal>;
   readonly scheduled: Set<string>;
 }
 
-/** What it had said is in the log and is not signed anew; all that follows from the log and is not in it had never left. */
+/**
+ * Replays the log. A logged message of this validator is sent again, but never signed again. If the replay leads to a
+ * message that is not in the log, that message was never sent, so it is safe to sign.
+ */
 export function onStart(state: ValidatorState, ctx: TendermintContext): void {
   const log = [...logOf(state)];
   Object.assign(state, {
@@ -38,10 +41,10 @@ export function onStart(state: ValidatorState, ctx: TendermintContext): void {
     validRound: -1,
     log: {},
   });
-  for (const happening of log)
-    if (happening.kind === 'message' && happening.message.signer === ctx.id) ctx.broadcast(happening.message);
-  enter(state, 0, ctx);
-  for (const happening of log) happen(state, happening, ctx);
+  for (const entry of log)
+    if (entry.kind === 'message' && entry.message.signer === ctx.id) ctx.broadcast(entry.message);
+  startRound(state, 0, ctx);
+  for (const entry of log) applyEntry(state, entry, ctx);
 }
 
 export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {
@@ -59,23 +62,23 @@ export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, c
 export function onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): void {
   if (timeout.height === state.height && timeout.round === state.round)
     record(state, { kind: 'timeout', timeout }, ctx);
-  // Any timeout is an occasion to save what was heard since the last write.
+  // Use every timeout to persist the messages received since the last write.
   void ctx.persist();
 }
 
-function record(state: ValidatorState, happening: Happening, ctx: TendermintContext): void {
-  logOf(state).push(happening);
-  happen(state, happening, ctx);
+function record(state: ValidatorState, entry: LogEntry, ctx: TendermintContext): void {
+  logOf(state).push(entry);
+  applyEntry(state, entry, ctx);
 }
 
-function happen(state: ValidatorState, happening: Happening, ctx: TendermintContext): void {
-  if ((happening.kind === 'message' ? happening.message : happening.timeout).height !== state.height) return;
-  if (happening.kind === 'message') hear(state, happening.message, ctx);
-  else expire(state, happening.timeout, ctx);
-  follow(state, ctx);
+function applyEntry(state: ValidatorState, entry: LogEntry, ctx: TendermintContext): void {
+  if ((entry.kind === 'message' ? entry.message : entry.timeout).height !== state.height) return;
+  if (entry.kind === 'message') store(state, entry.message, ctx);
+  else applyTimeout(state, entry.timeout, ctx);
+  tryRules(state, ctx);
 }
 
-function hear(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext): void {
+function store(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext): void {
   const { by, proposals } = votesOf(state);
   const { type, round, signer } = message;
   const isProposal = type === 'proposal';
@@ -86,20 +89,20 @@ function hear(state: ValidatorState, message: Signed<TendermintMessage>, ctx: Te
   if (isProposal && !proposals.has(`${round}/${String(id)}`)) proposals.set(`${round}/${String(id)}`, message);
 }
 
-function expire(state: ValidatorState, { step, round }: Timeout, ctx: TendermintContext): void {
+function applyTimeout(state: ValidatorState, { step, round }: Timeout, ctx: TendermintContext): void {
   if (round !== state.round) return;
   if (step === 'propose' && state.step === 'propose') vote(state, 'prevote', null, ctx);
   if (step === 'prevote' && state.step === 'prevote') vote(state, 'precommit', null, ctx);
-  if (step === 'precommit') enter(state, round + 1, ctx);
+  if (step === 'precommit') startRound(state, round + 1, ctx);
 }
 
-function enter(state: ValidatorState, round: number, ctx: TendermintContext): void {
+function startRound(state: ValidatorState, round: number, ctx: TendermintContext): void {
   state.round = round;
   state.step = 'propose';
   const { height } = state;
   if (ctx.proposer(height, round) !== ctx.id) ctx.schedule({ step: 'propose', height, round }, 150 * (round + 1));
   else
-    say(
+    signAndBroadcast(
       state,
       {
         type: 'proposal',
@@ -112,11 +115,11 @@ function enter(state: ValidatorState, round: number, ctx: TendermintContext): vo
     );
 }
 
-function follow(state: ValidatorState, ctx: TendermintContext): void {
-  const before = (): string => [state.height, state.round, state.step, state.validRound].join(' ');
-  for (let last = ''; last !== before();) {
-    last = before();
-    if (decide(state, ctx)) enter(state, 0, ctx);
+function tryRules(state: ValidatorState, ctx: TendermintContext): void {
+  const position = (): string => [state.height, state.round, state.step, state.validRound].join(' ');
+  for (let last = ''; last !== position();) {
+    last = position();
+    if (decide(state, ctx)) startRound(state, 0, ctx);
     skip(state, ctx);
     if (state.step === 'propose') considerProposal(state, ctx);
     if (state.step !== 'propose') considerPrevotes(state, ctx);
@@ -131,7 +134,7 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
     const [, type, id] = key.split('/') as [string, string, string];
     const value =
       type === 'precommit' && isQuorum(voters, ctx)
-        ? [...proposals].find(([place]) => place.endsWith(`/${id}`))?.[1].value
+        ? [...proposals].find(([proposalKey]) => proposalKey.endsWith(`/${id}`))?.[1].value
         : undefined;
     if (value === undefined || !ctx.isValid(value)) continue;
     ctx.commit(value);
@@ -150,12 +153,12 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
   return false;
 }
 
-/** With messages of more than a third in a later round. */
+/** Skips to the highest later round that has messages from more than a third of the power. */
 function skip(state: ValidatorState, ctx: TendermintContext): void {
   const rounds = new Set([...votesOf(state).by.keys()].map((key) => parseFloat(key)));
-  for (const round of [...rounds].filter((one) => one > state.round).sort((a, b) => b - a)) {
-    const there = ['proposal', 'prevote', 'precommit'].flatMap((type) => [...votersOf(state, round, type)]);
-    if (3 * powerOf(new Set(there), ctx) > ctx.totalPower) return enter(state, round, ctx);
+  for (const round of [...rounds].filter((other) => other > state.round).sort((a, b) => b - a)) {
+    const signers = ['proposal', 'prevote', 'precommit'].flatMap((type) => [...votersOf(state, round, type)]);
+    if (3 * powerOf(new Set(signers), ctx) > ctx.totalPower) return startRound(state, round, ctx);
   }
 }
 
@@ -168,8 +171,8 @@ function considerProposal(state: ValidatorState, ctx: TendermintContext): void {
   );
   if (!ready) return;
   const id = ctx.idOf(ready.value);
-  const mayDiffer = lockedRound === -1 || (ready.validRound !== -1 && ready.validRound >= lockedRound);
-  vote(state, 'prevote', ctx.isValid(ready.value) && (mayDiffer || ctx.idOf(lockedValue) === id) ? id : null, ctx);
+  const canVoteFreely = lockedRound === -1 || (ready.validRound !== -1 && ready.validRound >= lockedRound);
+  vote(state, 'prevote', ctx.isValid(ready.value) && (canVoteFreely || ctx.idOf(lockedValue) === id) ? id : null, ctx);
 }
 
 function considerPrevotes(state: ValidatorState, ctx: TendermintContext): void {
@@ -195,22 +198,22 @@ function lock(state: ValidatorState, value: Plain, round: number): void {
 function vote(state: ValidatorState, type: TendermintVote['type'], id: string | null, ctx: TendermintContext): void {
   const { height, round } = state;
   state.step = type;
-  say(state, { type, height, round, id }, ctx);
+  signAndBroadcast(state, { type, height, round, id }, ctx);
 }
 
-/** Once in each place. */
-function say(state: ValidatorState, content: TendermintMessage, ctx: TendermintContext): void {
-  const isSaid = logOf(state).some(
-    (one) =>
-      one.kind === 'message' &&
-      one.message.signer === ctx.id &&
-      one.message.type === content.type &&
-      one.message.round === content.round,
+/** Signs and sends at most one message per type and round. */
+function signAndBroadcast(state: ValidatorState, content: TendermintMessage, ctx: TendermintContext): void {
+  const isAlreadySigned = logOf(state).some(
+    (entry) =>
+      entry.kind === 'message' &&
+      entry.message.signer === ctx.id &&
+      entry.message.type === content.type &&
+      entry.message.round === content.round,
   );
-  if (isSaid) return;
+  if (isAlreadySigned) return;
   const message = ctx.sign(content);
   logOf(state).push({ kind: 'message', message });
-  hear(state, message, ctx);
+  store(state, message, ctx);
   void ctx.persist();
   ctx.broadcast(message);
 }
@@ -223,8 +226,8 @@ function schedule(state: ValidatorState, step: TendermintVote['type'], ctx: Tend
   ctx.schedule({ step, height, round }, 150 * (round + 1));
 }
 
-function logOf(state: ValidatorState): Happening[] {
-  return (state.signed['log'] ??= []) as Happening[];
+function logOf(state: ValidatorState): LogEntry[] {
+  return (state.signed['log'] ??= []) as LogEntry[];
 }
 
 function votesOf(state: ValidatorState): Votes {
@@ -233,11 +236,11 @@ function votesOf(state: ValidatorState): Votes {
 
 function proposalsIn(state: ValidatorState, round: number): readonly Proposal[] {
   return [...votesOf(state).proposals]
-    .filter(([place]) => place.startsWith(`${round}/`))
+    .filter(([proposalKey]) => proposalKey.startsWith(`${round}/`))
     .map(([, proposal]) => proposal);
 }
 
-/** Who has voted for this id in this round; for any, without one. */
+/** Returns the validators that have voted for `id` in a round, or for any id if `id` is omitted. */
 function votersOf(state: ValidatorState, round: number, type: string, id?: string | null): ReadonlySet<NodeId> {
   const start = `${round}/${type}/`;
   const found = [...votesOf(state).by].filter(([key]) =>

@@ -13,15 +13,15 @@ import type {
 type Proposal = Omit<PreparedCertificate['prePrepare'], 'signer' | 'signature'>;
 type Vote = { readonly signer: string };
 
-const signers = (votes: readonly Vote[]): number => new Set(votes.map((vote) => vote.signer)).size;
+const countSigners = (votes: readonly Vote[]): number => new Set(votes.map((vote) => vote.signer)).size;
 const areEnough = (votes: readonly Vote[], needed: number): boolean =>
-  votes.length >= needed && signers(votes) === votes.length;
+  votes.length >= needed && countSigners(votes) === votes.length;
 const logOf = (state: ViewChangeState): readonly Signed<ViewChange>[] =>
   (state.own['log'] ?? []) as Signed<ViewChange>[];
 
 function record(state: ViewChangeState, message: Signed<ViewChange>): void {
-  if (logOf(state).some((one) => one.signer === message.signer && one.view === message.view)) return;
-  state.own['log'] = [...logOf(state), message].filter((one) => one.view >= state.view);
+  if (logOf(state).some((report) => report.signer === message.signer && report.view === message.view)) return;
+  state.own['log'] = [...logOf(state), message].filter((report) => report.view >= state.view);
 }
 
 function isFromPrimary(message: Signed<{ readonly view: number }>, ctx: ViewChangeContext): boolean {
@@ -38,33 +38,33 @@ export function isValidViewChange(
   message: Signed<ViewChange>,
   ctx: ViewChangeContext,
 ): boolean {
-  const holds = ({ prePrepare: head, prepares }: PreparedCertificate): boolean =>
-    head.view < message.view &&
-    head.seq > message.checkpoint.seq &&
-    isFromPrimary(head, ctx) &&
-    head.digest === ctx.digest(head.request) &&
+  const isValidCertificate = ({ prePrepare, prepares }: PreparedCertificate): boolean =>
+    prePrepare.view < message.view &&
+    prePrepare.seq > message.checkpoint.seq &&
+    isFromPrimary(prePrepare, ctx) &&
+    prePrepare.digest === ctx.digest(prePrepare.request) &&
     areEnough(prepares, 2 * state.config.f) &&
     prepares.every(
       (vote) =>
         ctx.verify(vote) &&
-        vote.signer !== head.signer &&
-        vote.view === head.view &&
-        vote.seq === head.seq &&
-        vote.digest === head.digest,
+        vote.signer !== prePrepare.signer &&
+        vote.view === prePrepare.view &&
+        vote.seq === prePrepare.seq &&
+        vote.digest === prePrepare.digest,
     );
-  return ctx.verify(message) && ctx.isStable(message.checkpoint) && message.prepared.every(holds);
+  return ctx.verify(message) && ctx.isStable(message.checkpoint) && message.prepared.every(isValidCertificate);
 }
 
 export function planNewView(viewChanges: readonly Signed<ViewChange>[]): readonly Assignment[] {
   const newestFirst = viewChanges
-    .flatMap((one) => one.prepared)
-    .map((one) => one.prePrepare)
+    .flatMap((report) => report.prepared)
+    .map((certificate) => certificate.prePrepare)
     .sort((a, b) => b.view - a.view);
-  const low = viewChanges.reduce((max, one) => Math.max(max, one.checkpoint.seq), 0);
-  const high = newestFirst.reduce((max, one) => Math.max(max, one.seq), low);
+  const low = viewChanges.reduce((max, report) => Math.max(max, report.checkpoint.seq), 0);
+  const high = newestFirst.reduce((max, prePrepare) => Math.max(max, prePrepare.seq), low);
   return Array.from({ length: high - low }, (_, index) => low + 1 + index).map((seq) => ({
     seq,
-    request: newestFirst.find((one) => one.seq === seq)?.request ?? null,
+    request: newestFirst.find((prePrepare) => prePrepare.seq === seq)?.request ?? null,
   }));
 }
 
@@ -89,13 +89,13 @@ export function isValidNewView(state: ViewChangeState, message: Signed<NewView>,
   return (
     isFromPrimary(message, ctx) &&
     areEnough(message.viewChanges, state.config.quorum) &&
-    message.viewChanges.every((one) => one.view === message.view && isValidViewChange(state, one, ctx)) &&
-    message.prePrepares.every((one) => isFromPrimary(one, ctx)) &&
+    message.viewChanges.every((report) => report.view === message.view && isValidViewChange(state, report, ctx)) &&
+    message.prePrepares.every((prePrepare) => isFromPrimary(prePrepare, ctx)) &&
     ctx.digest(contents) === ctx.digest(proposals(message.view, message.viewChanges, ctx))
   );
 }
 
-function move(state: ViewChangeState, view: number, ctx: ViewChangeContext): void {
+function moveTo(state: ViewChangeState, view: number, ctx: ViewChangeContext): void {
   ctx.stopTimer();
   if (state.status === 'changing') state.timeoutMs *= 2;
   state.status = 'changing';
@@ -105,30 +105,30 @@ function move(state: ViewChangeState, view: number, ctx: ViewChangeContext): voi
   ctx.broadcast(message);
 }
 
-function settle(state: ViewChangeState, ctx: ViewChangeContext): void {
+function advance(state: ViewChangeState, ctx: ViewChangeContext): void {
   const ahead = (): Signed<ViewChange>[] =>
-    logOf(state).filter((one) => one.view > state.view && one.signer !== ctx.id);
-  while (signers(ahead()) > state.config.f) move(state, Math.min(...ahead().map((one) => one.view)), ctx);
+    logOf(state).filter((report) => report.view > state.view && report.signer !== ctx.id);
+  while (countSigners(ahead()) > state.config.f) moveTo(state, Math.min(...ahead().map((report) => report.view)), ctx);
   const { view, status, config } = state;
-  if (status === 'normal' || signers(logOf(state).filter((one) => one.view >= view)) < config.quorum) return;
+  if (status === 'normal' || countSigners(logOf(state).filter((report) => report.view >= view)) < config.quorum) return;
   ctx.startTimer();
-  const viewChanges = logOf(state).filter((one) => one.view === view);
+  const viewChanges = logOf(state).filter((report) => report.view === view);
   if (ctx.primaryOf(view) !== ctx.id || viewChanges.length < config.quorum) return;
-  const prePrepares = proposals(view, viewChanges, ctx).map((one) => ctx.sign(one));
+  const prePrepares = proposals(view, viewChanges, ctx).map((proposal) => ctx.sign(proposal));
   const newView = ctx.sign<NewView>({ type: 'new-view', view, viewChanges, prePrepares });
   ctx.broadcast(newView);
   ctx.enterView(newView);
 }
 
 export function onTimeout(state: ViewChangeState, ctx: ViewChangeContext): void {
-  move(state, state.view + 1, ctx);
-  settle(state, ctx);
+  moveTo(state, state.view + 1, ctx);
+  advance(state, ctx);
 }
 
 export function onViewChange(state: ViewChangeState, message: Signed<ViewChange>, ctx: ViewChangeContext): void {
   if (message.view < state.view || !isValidViewChange(state, message, ctx)) return;
   record(state, message);
-  settle(state, ctx);
+  advance(state, ctx);
 }
 
 export function onNewView(state: ViewChangeState, message: Signed<NewView>, ctx: ViewChangeContext): void {

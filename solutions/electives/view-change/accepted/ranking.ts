@@ -1,5 +1,5 @@
-// Ranks the other replicas by their highest VIEW-CHANGE, so that each threshold is a position in that ranking.
-// Surplus bad votes are disregarded, in certificates and in NEW-VIEWs, and certificates are sent in descending order.
+// Ranks the other replicas by their highest VIEW-CHANGE, so that each threshold is a position in that ranking. It
+// ignores extra invalid votes in certificates and NEW-VIEWs, and sends certificates in descending order.
 import type {
   Assignment,
   NewView,
@@ -20,16 +20,16 @@ function memory(state: ViewChangeState): Memory {
   return state.own['memory'] as Memory;
 }
 
-/** The highest view that this many other replicas have reached. */
+/** Returns the highest view that `count` other replicas have reached, or -1. */
 function reachedBy(state: ViewChangeState, count: number): number {
   return memory(state).ranking[count - 1]?.view ?? -1;
 }
 
 function firstPerSigner<Vote extends { readonly signer: string }>(votes: readonly Vote[]): Vote[] {
-  return votes.filter((vote, index) => votes.findIndex((one) => one.signer === vote.signer) === index);
+  return votes.filter((vote, index) => votes.findIndex((other) => other.signer === vote.signer) === index);
 }
 
-function isAuthentic(proposal: PreparedCertificate['prePrepare'], ctx: ViewChangeContext): boolean {
+function isValidPrePrepare(proposal: PreparedCertificate['prePrepare'], ctx: ViewChangeContext): boolean {
   return (
     ctx.verify(proposal) &&
     proposal.signer === ctx.primaryOf(proposal.view) &&
@@ -49,10 +49,10 @@ export function isValidViewChange(
 ): boolean {
   for (const { prePrepare, prepares } of message.prepared) {
     const { view, seq, digest, signer } = prePrepare;
-    if (view >= message.view || seq <= message.checkpoint.seq || !isAuthentic(prePrepare, ctx)) return false;
+    if (view >= message.view || seq <= message.checkpoint.seq || !isValidPrePrepare(prePrepare, ctx)) return false;
     const votes = prepares.filter(
-      (one) =>
-        one.signer !== signer && one.view === view && one.seq === seq && one.digest === digest && ctx.verify(one),
+      (vote) =>
+        vote.signer !== signer && vote.view === view && vote.seq === seq && vote.digest === digest && ctx.verify(vote),
     );
     if (firstPerSigner(votes).length < 2 * state.config.f) return false;
   }
@@ -60,10 +60,10 @@ export function isValidViewChange(
 }
 
 export function planNewView(viewChanges: readonly Signed<ViewChange>[]): readonly Assignment[] {
-  const first = 1 + Math.max(0, ...viewChanges.map((one) => one.checkpoint.seq));
+  const first = 1 + Math.max(0, ...viewChanges.map((report) => report.checkpoint.seq));
   const oldestFirst = viewChanges
-    .flatMap((one) => one.prepared)
-    .map((one) => one.prePrepare)
+    .flatMap((report) => report.prepared)
+    .map((certificate) => certificate.prePrepare)
     .sort((a, b) => a.view - b.view);
   const plan: Assignment[] = [];
   for (const { seq, request } of oldestFirst) {
@@ -75,7 +75,7 @@ export function planNewView(viewChanges: readonly Signed<ViewChange>[]): readonl
 
 function countedVotes(state: ViewChangeState, message: NewView, ctx: ViewChangeContext): Signed<ViewChange>[] {
   return firstPerSigner(
-    message.viewChanges.filter((one) => one.view === message.view && isValidViewChange(state, one, ctx)),
+    message.viewChanges.filter((report) => report.view === message.view && isValidViewChange(state, report, ctx)),
   );
 }
 
@@ -85,26 +85,26 @@ export function isValidNewView(state: ViewChangeState, message: Signed<NewView>,
   if (votes.length < state.config.quorum) return false;
   const proposed = message.prePrepares.map(({ seq, request }) => ({ seq, request }));
   return (
-    message.prePrepares.every((one) => one.view === message.view && isAuthentic(one, ctx)) &&
+    message.prePrepares.every((proposal) => proposal.view === message.view && isValidPrePrepare(proposal, ctx)) &&
     ctx.digest(proposed) === ctx.digest(planNewView(votes))
   );
 }
 
-function tryToLead(state: ViewChangeState, ctx: ViewChangeContext): void {
+function tryStartView(state: ViewChangeState, ctx: ViewChangeContext): void {
   const { view, config } = state;
   const { mine, ranking } = memory(state);
   if (mine === null || ctx.primaryOf(view) !== ctx.id) return;
-  const viewChanges = [mine, ...ranking].filter((one) => one.view === view).slice(0, config.quorum);
+  const viewChanges = [mine, ...ranking].filter((report) => report.view === view).slice(0, config.quorum);
   if (viewChanges.length < config.quorum) return;
-  const prePrepares = planNewView(viewChanges).map((one) =>
-    ctx.sign({ type: 'pre-prepare' as const, view, ...one, digest: ctx.digest(one.request) }),
+  const prePrepares = planNewView(viewChanges).map((assignment) =>
+    ctx.sign({ type: 'pre-prepare' as const, view, ...assignment, digest: ctx.digest(assignment.request) }),
   );
   const newView = ctx.sign<NewView>({ type: 'new-view', view, viewChanges, prePrepares });
   ctx.broadcast(newView);
   ctx.enterView(newView);
 }
 
-function reach(state: ViewChangeState, target: number, ctx: ViewChangeContext): void {
+function advanceTo(state: ViewChangeState, target: number, ctx: ViewChangeContext): void {
   if (target > state.view) {
     const mine = makeViewChange(state, target, ctx);
     memory(state).mine = mine;
@@ -116,19 +116,19 @@ function reach(state: ViewChangeState, target: number, ctx: ViewChangeContext): 
   }
   if (state.status === 'changing' && reachedBy(state, 2 * state.config.f) >= state.view) {
     ctx.startTimer();
-    tryToLead(state, ctx);
+    tryStartView(state, ctx);
   }
 }
 
 export function onTimeout(state: ViewChangeState, ctx: ViewChangeContext): void {
-  reach(state, state.view + 1, ctx);
+  advanceTo(state, state.view + 1, ctx);
 }
 
 export function onViewChange(state: ViewChangeState, message: Signed<ViewChange>, ctx: ViewChangeContext): void {
   if (message.signer === ctx.id || !isValidViewChange(state, message, ctx)) return;
   const own = memory(state);
   own.ranking = firstPerSigner([message, ...own.ranking].sort((a, b) => b.view - a.view));
-  reach(state, reachedBy(state, state.config.f + 1), ctx);
+  advanceTo(state, reachedBy(state, state.config.f + 1), ctx);
 }
 
 export function onNewView(state: ViewChangeState, message: Signed<NewView>, ctx: ViewChangeContext): void {

@@ -1,5 +1,6 @@
-// Keeps one record per peer, whose facts are tagged with their view and so need no clearing on a move.
-// A backup repeats its StartViewChange along with its one DoViewChange, and recovery is checked again when a response is discarded.
+// Keeps one record per peer. Each entry carries its view, so moving to another view needn't clear the records. A backup
+// sends its DoViewChange once, and repeats its StartViewChange with it. After discarding a response, a recovering
+// replica checks again whether it can finish.
 import type {
   DoViewChange,
   NodeId,
@@ -22,12 +23,12 @@ function peer(state: VrState, id: NodeId): Readonly<Peer> {
   return (state.own[id] as Peer | undefined) ?? {};
 }
 
-function note(state: VrState, id: NodeId, facts: Peer): void {
-  state.own[id] = { ...peer(state, id), ...facts };
+function updatePeer(state: VrState, id: NodeId, update: Peer): void {
+  state.own[id] = { ...peer(state, id), ...update };
 }
 
-/** Moves to the view if it is higher, and says whether this replica is now changing to it. */
-function join(state: VrState, view: number, ctx: VrContext): boolean {
+/** Moves to `view` if it is higher. Returns whether this replica is now changing to `view`. */
+function joinViewChange(state: VrState, view: number, ctx: VrContext): boolean {
   if (state.status !== 'recovering' && view > state.view) {
     state.view = view;
     state.status = 'view-change';
@@ -36,7 +37,7 @@ function join(state: VrState, view: number, ctx: VrContext): boolean {
   return state.status === 'view-change' && state.view === view;
 }
 
-function resume(state: VrState, view: number, log: VrState['log'], committed: number): void {
+function enterView(state: VrState, view: number, log: VrState['log'], committed: number): void {
   Object.assign(state, {
     status: 'normal',
     view,
@@ -51,18 +52,18 @@ function tryRecover(state: VrState, ctx: VrContext): void {
   if (views.length <= ctx.f) return;
   const view = Math.max(...views);
   const { answer } = peer(state, ctx.primaryOf(view));
-  if (answer?.view === view && answer.log !== undefined) resume(state, view, answer.log, answer.commitNumber ?? 0);
+  if (answer?.view === view && answer.log !== undefined) enterView(state, view, answer.log, answer.commitNumber ?? 0);
 }
 
 export function onTimeout(state: VrState, ctx: VrContext): void {
   if (state.status === 'recovering') ctx.broadcast({ type: 'Recovery', nonce: state.nonce });
-  else join(state, state.view + 1, ctx);
+  else joinViewChange(state, state.view + 1, ctx);
 }
 
 export function onStartViewChange(state: VrState, message: Received<StartViewChange>, ctx: VrContext): void {
   const { view, replica } = message;
-  if (!join(state, view, ctx) || ctx.primaryOf(view) === ctx.id || state.own['votedIn'] === view) return;
-  note(state, replica, { movedTo: view });
+  if (!joinViewChange(state, view, ctx) || ctx.primaryOf(view) === ctx.id || state.own['votedIn'] === view) return;
+  updatePeer(state, replica, { movedTo: view });
   if (ctx.peers.filter((id) => peer(state, id).movedTo === view).length < ctx.f) return;
   state.own['votedIn'] = view;
   const { log, lastNormalView, commitNumber } = state;
@@ -72,8 +73,8 @@ export function onStartViewChange(state: VrState, message: Received<StartViewCha
 
 export function onDoViewChange(state: VrState, message: Received<DoViewChange>, ctx: VrContext): void {
   const { view, replica } = message;
-  if (!join(state, view, ctx) || ctx.primaryOf(view) !== ctx.id) return;
-  note(state, replica, { vote: message });
+  if (!joinViewChange(state, view, ctx) || ctx.primaryOf(view) !== ctx.id) return;
+  updatePeer(state, replica, { vote: message });
   const votes = ctx.peers.flatMap((id) => peer(state, id).vote ?? []).filter((vote) => vote.view === view);
   if (votes.length < ctx.f) return;
   let { log, lastNormalView, commitNumber } = state;
@@ -86,14 +87,14 @@ export function onDoViewChange(state: VrState, message: Received<DoViewChange>, 
       ({ log, lastNormalView } = vote);
     }
   }
-  resume(state, view, log, commitNumber);
+  enterView(state, view, log, commitNumber);
   ctx.broadcast({ type: 'StartView', view, log, commitNumber });
 }
 
 export function onStartView(state: VrState, message: Received<StartView>, _ctx: VrContext): void {
   if (state.status === 'recovering') return;
   const lowest = state.status === 'normal' ? state.view + 1 : state.view;
-  if (message.view >= lowest) resume(state, message.view, message.log, message.commitNumber);
+  if (message.view >= lowest) enterView(state, message.view, message.log, message.commitNumber);
 }
 
 export function onMissedView(_state: VrState, view: number, ctx: VrContext): void {
@@ -111,7 +112,7 @@ export function onRecovery(state: VrState, message: Received<Recovery>, ctx: VrC
 export function onRecoveryResponse(state: VrState, message: Received<RecoveryResponse>, ctx: VrContext): void {
   if (state.status !== 'recovering' || message.nonce !== state.nonce) return;
   const { answer } = peer(state, message.replica);
-  if (answer === undefined || message.view >= answer.view) note(state, message.replica, { answer: message });
+  if (answer === undefined || message.view >= answer.view) updatePeer(state, message.replica, { answer: message });
   tryRecover(state, ctx);
 }
 
