@@ -24,7 +24,7 @@ import {
 /** The contents of `state.evidence`. */
 interface Pool {
   /** The first verified ballot for each key; see `keyOf`. */
-  firstBallots?: Record<string, Signed<PbftBallot>>;
+  heard?: Record<string, Signed<PbftBallot>>;
   /** The first evidence against each signer. */
   found?: Record<NodeId, Evidence>;
 }
