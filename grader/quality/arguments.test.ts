@@ -4,13 +4,13 @@ import { parseArguments, type ProofArguments } from './arguments.ts';
 const parse = (...args: readonly string[]): ProofArguments => parseArguments(args, ['task-01-a'], ['kernel']);
 
 test('resolves deprecated names and short task ids', () => {
-  expect(parse('slips', 'task-01')).toMatchObject({ parts: ['semantic-mutations'], chosen: ['task-01-a'] });
+  expect(parse('slips', 'task-01')).toMatchObject({ steps: ['semantic-mutations'], chosen: ['task-01-a'] });
 });
 
 test('lists diagnoses only on request', () => {
-  expect(parse().parts).not.toContain('diagnoses');
+  expect(parse().steps).not.toContain('diagnoses');
   expect(parse('diagnoses', '--seed', '7')).toEqual({
-    parts: ['diagnoses'],
+    steps: ['diagnoses'],
     chosen: [],
     sample: { seed: 7, limit: 100 },
   });

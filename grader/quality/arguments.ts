@@ -2,18 +2,17 @@ import { parseArgs } from 'node:util';
 import { shortId } from '../workbook/task-id.ts';
 import type { Sample } from './diagnoses.ts';
 
-const MEASUREMENTS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'scripts', 'speed'];
-/**
- * The steps that can be selected. `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. Neither runs
- * by default.
- */
-const STEPS = [...MEASUREMENTS, 'diagnoses', 'page'];
+/** The steps that run if none is named. */
+const DEFAULT_STEPS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'speed'] as const;
+/** `scripts` takes hours, `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. */
+const STEPS = [...DEFAULT_STEPS, 'scripts', 'diagnoses', 'page'] as const;
 const DEPRECATED_NAMES = new Map([['slips', 'semantic-mutations']]);
 
+export type Step = (typeof STEPS)[number];
+
 export interface ProofArguments {
-  /** The selected steps. */
-  readonly parts: readonly string[];
-  /** Task ids and benchmark names; empty selects all. */
+  readonly steps: readonly Step[];
+  /** Task ids and benchmark names; if empty, the samples for PROOF.md are measured. */
   readonly chosen: readonly string[];
   readonly sample: Sample;
 }
@@ -37,16 +36,20 @@ export function parseArguments(
   const words = positionals.map(
     (word) => DEPRECATED_NAMES.get(word) ?? tasks.find((id) => shortId(id) === word) ?? word,
   );
-  const parts = words.filter((word) => STEPS.includes(word));
-  const chosen = words.filter((word) => !STEPS.includes(word));
+  const steps = words.filter(isStep);
+  const chosen = words.filter((word) => !isStep(word));
   const unknown = chosen.find((word) => !tasks.includes(word) && !benchmarks.includes(word));
   if (unknown !== undefined)
     throw new Error(
       `Unknown argument “${unknown}”. Expected a task, a benchmark (${benchmarks.join(', ')}) or one of: ${STEPS.join(', ')}.`,
     );
   return {
-    parts: parts.length > 0 ? parts : MEASUREMENTS,
+    steps: steps.length > 0 ? steps : DEFAULT_STEPS,
     chosen,
     sample: { seed: Number(values.seed), limit: Number(values.limit) },
   };
+}
+
+function isStep(word: string): word is Step {
+  return STEPS.some((step) => step === word);
 }

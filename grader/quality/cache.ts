@@ -1,34 +1,35 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { SOLUTION_FOLDERS, solutionFolder, taskFolder, taskSubpath } from '../workbook/task-folders.ts';
 
-/**
- * Returns the cached result for these inputs, or measures and stores it. A lookup-only cache returns undefined on a
- * miss.
- */
-export type MeasurementCache = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T | undefined>;
+/** Returns the cached result for these inputs, or measures and stores it. */
+export type MeasurementCache = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T>;
 
 /**
  * Opens a disk cache keyed by a hash of each measurement's inputs. Results are stored immediately, so an interrupted
- * run can resume. With `onlyKnown`, it only looks results up.
+ * run can resume.
  */
-export function openMeasurementCache(root: string, { onlyKnown }: { readonly onlyKnown: boolean }): MeasurementCache {
-  const folder = join(root, 'node_modules/.cache/the-consensus-proof');
-  mkdirSync(folder, { recursive: true });
-  return async <T>(name: string, inputs: string, measure: () => Promise<T>): Promise<T | undefined> => {
-    const file = join(folder, `${name}-${createHash('sha256').update(inputs).digest('hex').slice(0, 16)}.json`);
-    try {
-      return JSON.parse(readFileSync(file, 'utf8')) as T;
-    } catch {
-      if (onlyKnown) return undefined;
-    }
+export function openMeasurementCache(root: string): MeasurementCache {
+  return async <T>(name: string, inputs: string, measure: () => Promise<T>): Promise<T> => {
+    const file = cacheFile(root, name, inputs);
+    if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as T;
     const measured = await measure();
+    mkdirSync(dirname(file), { recursive: true });
     writeFileSync(`${file}.draft`, JSON.stringify(measured));
     renameSync(`${file}.draft`, file);
     return measured;
   };
+}
+
+export function isCached(root: string, name: string, inputs: string): boolean {
+  return existsSync(cacheFile(root, name, inputs));
+}
+
+function cacheFile(root: string, name: string, inputs: string): string {
+  const hash = createHash('sha256').update(inputs).digest('hex').slice(0, 16);
+  return join(root, 'node_modules/.cache/the-consensus-proof', `${name}-${hash}.json`);
 }
 
 const GRADING_SOURCES = 'grader/{api,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts';

@@ -2,82 +2,65 @@ import { availableParallelism } from 'node:os';
 import { mapInBatches } from '../harness/suite/in-batches.ts';
 import type { TestResult } from '../results/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../testing/harness/variants.ts';
-import { gradingInputs, type MeasurementCache } from './cache.ts';
+import { gradingInputs } from './cache.ts';
+import type { MeasurementContext, Tally } from './measurement.ts';
 import { readDesigns } from './suites.ts';
 
-/**
- * Results of grading a task's designs (its reference solution and alternative correct solutions) with seeds that were
- * not used to develop the test suites.
- */
-export interface DesignStats {
-  readonly designs: number;
-  readonly tests: number;
-  /** Total simulations and table-test cases in those tests. */
-  readonly runs: number;
-  /** Descriptions of the failures, all of which are false since the designs are correct. */
-  readonly failed: readonly string[];
-}
+/** `runs` counts simulations, table rows and generated cases. Every failure is false, since the designs are correct. */
+export type FalseFailureCount = 'designs' | 'runs' | 'failures';
 
-/** The number of concurrent gradings, and the first seed they use. */
+/** The number of concurrent gradings, the first seed, and the seeds per scenario, which the gradings share. */
 export interface MachineLoad {
   readonly concurrency: number;
   readonly firstSeed: number;
+  readonly sampleSeeds: number;
 }
 
 /** Overloads the machine, to check that contention doesn't make correct code fail. */
-export const BUSY: MachineLoad = { concurrency: 20, firstSeed: 1_000_000 };
+export const BUSY: MachineLoad = { concurrency: 20, firstSeed: 1_000_000, sampleSeeds: 40 };
 /** Runs one grading per processor. */
-export const IDLE: MachineLoad = { concurrency: availableParallelism(), firstSeed: 2_000_000 };
-/** Seeds per scenario, divided among the gradings. */
-export const SEEDS = 1000;
+export const IDLE: MachineLoad = { concurrency: availableParallelism(), firstSeed: 2_000_000, sampleSeeds: 100 };
+/** Seeds per scenario in a complete measurement. */
+const COMPLETE_SEEDS = 1000;
 
-/** Creates a measurement of how often correct solutions fail under the given load. */
-export function measureDesigns(load: MachineLoad) {
-  return async (
-    root: string,
-    task: string,
-    cached: MeasurementCache,
-    log: (text: string) => void,
-  ): Promise<DesignStats | undefined> => {
-    const designs = correctDesigns(root, task);
-    const inputs = [
-      load.firstSeed,
-      load.concurrency,
-      SEEDS,
-      await gradingInputs(root, task),
-      ...designs.map(({ code }) => code),
-    ].join('\n');
-    const stats = await cached(`${task}-designs`, inputs, () => gradeUnderLoad(root, designs, load));
-    if (stats)
-      log(
-        `${task}: ${stats.designs} correct designs, ${load.concurrency} at once, ${stats.failed.length} false failures`,
-      );
-    return stats;
-  };
+/** Measures how often a task's designs fail under the given load, on seeds that the suites were not developed with. */
+export async function measureDesigns(
+  { root, task: { id }, isSample, cached }: MeasurementContext,
+  load: MachineLoad,
+): Promise<Tally<FalseFailureCount>> {
+  const designs = correctDesigns(root, id);
+  const seeds = isSample ? load.sampleSeeds : COMPLETE_SEEDS;
+  const inputs = JSON.stringify([load, seeds, designs, await gradingInputs(root, id)]);
+  return cached(`${id}-false-failures`, inputs, async () =>
+    tallyFalseFailures(designs, await gradeUnderLoad(root, designs, load, seeds)),
+  );
 }
 
 async function gradeUnderLoad(
   root: string,
   designs: readonly Variant[],
   { concurrency, firstSeed }: MachineLoad,
-): Promise<DesignStats> {
+  totalSeeds: number,
+): Promise<readonly DesignTest[]> {
   const count = concurrency * Math.ceil(designs.length / concurrency);
-  const seeds = Math.ceil(SEEDS / count);
+  const seeds = Math.ceil(totalSeeds / count);
   const gradings = Array.from({ length: count }, (_, i) => ({
     design: designs[i % designs.length] as Variant,
     from: firstSeed + i * seeds,
   }));
-  const tests = (
-    await mapInBatches(gradings, concurrency, ({ design, from }) =>
-      gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }),
-    )
-  ).flat();
-  return {
-    designs: designs.length,
-    tests: tests.length,
-    runs: tests.reduce((sum, { runs }) => sum + runs, 0),
-    failed: describeFalseFailures(tests),
-  };
+  const tests = await mapInBatches(gradings, concurrency, ({ design, from }) =>
+    gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }),
+  );
+  return tests.flat();
+}
+
+export function tallyFalseFailures(
+  designs: readonly Variant[],
+  tests: readonly DesignTest[],
+): Tally<FalseFailureCount> {
+  const findings = describeFalseFailures(tests);
+  const runs = tests.reduce((sum, test) => sum + test.runs, 0);
+  return { counts: { designs: designs.length, runs, failures: findings.length }, findings };
 }
 
 /** Returns a task's correct designs, starting with the reference. */
@@ -101,7 +84,7 @@ export async function gradeDesigns(
 }
 
 /** Describes each failed test, and each scenario in which the reference also fails. */
-export function describeFalseFailures(tests: readonly DesignTest[]): readonly string[] {
+function describeFalseFailures(tests: readonly DesignTest[]): readonly string[] {
   return tests.flatMap(({ design, name, verdict, failure, suiteFaults = [] }) => [
     ...(verdict === 'pass'
       ? []

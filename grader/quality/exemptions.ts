@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DesignMutation, MutationResults } from './suites.ts';
+import type { Tally } from './measurement.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
 /**
@@ -38,6 +39,26 @@ export function classifyMutations(
       found,
       exemptions.filter(({ change }) => change !== undefined),
     ),
+  };
+}
+
+export type MutationCount = 'killed' | 'exempt' | 'unexplained';
+
+/** Counts a task's mutations. A finding about a survivor includes the entry that would exempt it. */
+export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
+  const { correct, gaps, disputed } = classifyMutations(root, task, results);
+  return {
+    counts: { killed: results.found.length, exempt: correct.length, unexplained: gaps.length },
+    findings: [
+      ...gaps.map(
+        ({ design, line, at, change }) =>
+          `${design}, line ${line}: this mutation survives without an exemption: \`\` ${JSON.stringify({ at, change, why: '' })} \`\``,
+      ),
+      ...disputed.map(
+        ({ design, line, change, why }) =>
+          `${design}, line ${line}: \`\` ${change} \`\` is killed, but exempt because “${why}” Fix the test or narrow the exemption.`,
+      ),
+    ],
   };
 }
 

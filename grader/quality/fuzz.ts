@@ -5,31 +5,31 @@ import { searchForFailure } from '../runner/fuzz.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { realBundle } from '../testing/workbook.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { discover } from '../workbook/discover.ts';
 import { hasFuzzTargets, withFuzzTest } from '../workbook/fuzz-targets.ts';
-import { gradingInputs, type MeasurementCache } from './cache.ts';
-import type { DesignStats } from './designs.ts';
+import { gradingInputs } from './cache.ts';
+import type { FalseFailureCount } from './designs.ts';
+import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 
 export const FUZZ_SECONDS = 10;
 /** Each design gets its own range of seeds, none of which was used to develop the targets. */
 const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
 
-/** Fuzzes the correct designs of a task, each on one core. */
-export async function measureFuzzing(
-  root: string,
-  id: string,
-  cached: MeasurementCache,
-  log: (text: string) => void,
-): Promise<DesignStats | undefined> {
-  const task = (await discover(root)).tasks.find((one) => one.id === id);
-  if (!task || !hasFuzzTargets(root, id)) return undefined;
-  const designs = [...(designsIn(root, id) ?? [])];
+/** Fuzzes the correct designs of a task, each on one core. The sample has one design. */
+export async function measureFuzzing({
+  root,
+  task,
+  isSample,
+  cached,
+}: MeasurementContext): Promise<Tally<FalseFailureCount>> {
+  const { id } = task;
+  const all = hasFuzzTargets(root, id) ? [...(designsIn(root, id) ?? [])] : [];
+  const designs = isSample ? drawSample(all, 1, `fuzz ${id}`) : all;
   const inputs = [
     FUZZ_SECONDS,
     await gradingInputs(root, id),
     ...designs.map(([, file]) => readFileSync(file, 'utf8')),
   ];
-  return cached(`${id}-fuzzing`, inputs.join('\n'), async () => {
+  return cached(`${id}-fuzz`, inputs.join('\n'), async () => {
     const toolkit = toolkitIn(realBundle());
     const failed: string[] = [];
     let runs = 0;
@@ -54,7 +54,6 @@ export async function measureFuzzing(
       for (const { seed } of repeated.result.tasks[0]?.tests.at(-1)?.suiteFaults ?? [])
         failed.push(`${name}: seed ${seed}`);
     });
-    log(`${id}: ${runs} generated cases; failures: ${failed.join(', ') || 'none'}`);
-    return { designs: designs.length, tests: designs.length, runs, failed };
+    return { counts: { designs: designs.length, runs, failures: failed.length }, findings: failed };
   });
 }

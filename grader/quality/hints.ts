@@ -1,149 +1,86 @@
-import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type { TaskCheck } from '../authoring/check.ts';
 import { applyMutant, type Mutant } from '../authoring/mutant.ts';
+import { mutateDesign } from '../authoring/mutate-design.ts';
 import { readMutants } from '../authoring/variants.ts';
-import { randomFor } from '../harness/kernel/random.ts';
-import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
-import { runVariants, type Variant } from '../testing/harness/variants.ts';
-import { diagnosisInputs, type MeasurementCache } from './cache.ts';
-import { countAccuracy, type Accuracy } from './accuracy.ts';
+import { runVariants } from '../testing/harness/variants.ts';
+import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
+import { diagnosisInputs } from './cache.ts';
+import { drawSample, tallyAnswers, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
 
-/**
- * Two mistakes injected into one correct solution (`planted`), and the resulting diagnoses, most likely first
- * (`named`).
- */
-interface PairDiagnosis {
-  readonly planted: readonly [string, string];
-  readonly named: readonly string[];
+/** Programs per task in the sample. */
+export const MISTAKE_SAMPLE = { single: 4, pairs: 2 } as const;
+/** Pairs of a task that is measured by itself. */
+const PAIRS_MAX = 20;
+
+interface FaultyProgram {
+  readonly design: string;
+  readonly mistakes: readonly string[];
+  readonly code: string;
 }
 
-type Check = Pick<TaskCheck, 'designs' | 'mutants'>;
-
-/** Accuracy of the top diagnosis for a task's mutants. */
-export interface HintStats {
-  /** Using only test results and traces. */
-  readonly alone: Accuracy;
-  /** Also using analysis of the source code. */
-  readonly withCode: Accuracy;
-  /** Like `withCode`, but only for "second" mutants, which make a catalogued mistake in another way. */
-  readonly second: Accuracy;
-  /** Number of correct solutions graded. */
-  readonly designs: number;
-  readonly designsWithFullPoints: number;
-  /** Number of programs with two injected mistakes. */
-  readonly pairs: number;
-  /** Pairs for which one of the two mistakes is the top diagnosis. */
-  readonly pairsNamedFirst: number;
-  /** Pairs for which one of the two mistakes is among the diagnoses. */
-  readonly pairsNamed: number;
-  /** Descriptions of the mutants that got a wrong diagnosis or none. */
-  readonly confused: readonly string[];
+/** Measures how often the first diagnosis of a catalogued mutant is its mistake. */
+export async function measureMistakes(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
+  const { root, task, isSample } = context;
+  const mutants = (await readMutants(root, task.id)) ?? [];
+  const programs: FaultyProgram[] = [];
+  for (const mutant of drawSample(mutants, isSample ? MISTAKE_SAMPLE.single : Infinity, `mistakes ${task.id}`)) {
+    const mutated = await mutateDesign(root, fileOf(context, mutant), mutant);
+    if ('problem' in mutated) throw new Error(`${task.id}: ${mutated.problem}`);
+    programs.push({ design: designOf(mutant), mistakes: [mutant.mistake], code: mutated.code });
+  }
+  return diagnosePrograms(context, programs);
 }
 
-const PAIRS_PER_TASK = 8;
-const SEED = 1;
-const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
-
-/** Measures diagnosis accuracy on a task's mutants, both singly and in pairs. */
-export async function measureHints(
-  root: string,
-  task: string,
-  cached: MeasurementCache,
-  log: (text: string) => void,
-): Promise<HintStats | undefined> {
-  const inputs = await diagnosisInputs(root, task);
-  const check = await cached(`${task}-check`, inputs, () => runDevCheck(root, task));
-  if (!check) return undefined;
-  log(`${task}: ${check.mutants.length} mutants checked`);
-  const pairs = await cached(`${task}-pairs`, `${PAIRS_PER_TASK} ${SEED} ${inputs}`, () => diagnosePairs(root, task));
-  if (!pairs) return undefined;
-  log(`${task}: ${pairs.length} pairs of mutants checked`);
-  return computeHintStats(check, pairs);
-}
-
-export function computeHintStats({ designs, mutants }: Check, pairs: readonly PairDiagnosis[]): HintStats {
-  return {
-    alone: countAccuracy(mutants.map(({ mistake, alone }) => [mistake, alone])),
-    withCode: countAccuracy(mutants.map(({ mistake, withCode }) => [mistake, withCode])),
-    second: countAccuracy(mutants.filter(({ second }) => second).map(({ mistake, withCode }) => [mistake, withCode])),
-    designs: designs.length,
-    designsWithFullPoints: designs.filter(({ points, maxPoints }) => points === maxPoints).length,
-    pairs: pairs.length,
-    pairsNamedFirst: pairs.filter(({ planted, named }) => planted.some((mistake) => mistake === named[0])).length,
-    pairsNamed: pairs.filter(({ planted, named }) => planted.some((mistake) => named.includes(mistake))).length,
-    confused: mutants
-      .filter(({ mistake, withCode }) => withCode !== mistake)
-      .map(
-        ({ mistake, withCode }) =>
-          `${mistake} ${withCode === null ? 'gets no diagnosis' : `is diagnosed as ${withCode}`}`,
-      ),
-  };
-}
-
-/** Runs `grade dev check`. Its exit code is ignored, because it prints the results even when the check fails. */
-function runDevCheck(root: string, task: string): Promise<Check> {
-  return new Promise((resolve, reject) => {
-    execFile(
-      process.execPath,
-      [join(root, 'grader/bin/grade.js'), 'dev', 'check', task, '--json'],
-      { cwd: root, maxBuffer: OUTPUT_BYTES_MAX },
-      (error, stdout, stderr) => {
-        try {
-          const { tasks, graderError } = JSON.parse(stdout) as {
-            readonly tasks: readonly TaskCheck[];
-            readonly graderError?: string;
-          };
-          const [check] = tasks;
-          if (!check) throw new Error(graderError ?? 'The check was interrupted.');
-          resolve({ designs: check.designs, mutants: check.mutants });
-        } catch (cause) {
-          reject(
-            new Error(`\`grade dev check ${task}\` returned no results: ${stderr || error?.message || String(cause)}`, {
-              cause,
-            }),
-          );
-        }
-      },
-    );
-  });
-}
-
-async function diagnosePairs(root: string, task: string): Promise<readonly PairDiagnosis[]> {
-  const sample = await samplePairs(root, task);
-  if (sample.length === 0) return [];
-  const { result, cleanUp } = await runVariants(root, sample);
-  const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
-  cleanUp();
-  return sample.map(({ planted }, i) => ({ planted, named: tasks[i]?.diagnoses?.map(({ mistake }) => mistake) ?? [] }));
-}
-
-/** Samples pairs of mutants of the same solution whose edits can both be applied. */
-async function samplePairs(root: string, task: string): Promise<readonly (Variant & Pick<PairDiagnosis, 'planted'>)[]> {
-  const designs = designsIn(root, task) ?? new Map<string, string>();
-  const mutants = (await readMutants(root, task)) ?? [];
-  const designOf = ({ design = REFERENCE }: Mutant): string => design;
-  const candidates = mutants
+/** Injects two catalogued mistakes into one design, and measures how often the first diagnosis is one of them. */
+export async function measureMistakePairs(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
+  const { root, task, isSample } = context;
+  const mutants = (await readMutants(root, task.id)) ?? [];
+  const pairs = mutants
     .flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
     .filter(([one, other]) => designOf(one) === designOf(other) && one.mistake !== other.mistake);
-  const random = randomFor(SEED, `pairs ${task}`);
-  const pairs: (Variant & Pick<PairDiagnosis, 'planted'>)[] = [];
-  while (pairs.length < PAIRS_PER_TASK && candidates.length > 0) {
-    const [[one, other]] = candidates.splice(random.between(0, candidates.length - 1), 1) as [
-      readonly [Mutant, Mutant],
-    ];
-    const first = await applyMutant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
-    const both = 'code' in first ? await applyMutant(first.code, other) : first;
-    if ('code' in both)
-      pairs.push({
-        name: `${one.mistake} and ${other.mistake}`,
-        task,
-        code: both.code,
-        planted: [one.mistake, other.mistake],
-      });
+  const programs: FaultyProgram[] = [];
+  for (const [one, other] of drawSample(pairs, Infinity, `pairs ${task.id}`)) {
+    if (programs.length === (isSample ? MISTAKE_SAMPLE.pairs : PAIRS_MAX)) break;
+    // Two mutants that edit the same code can't be combined.
+    const edits = [...one.edits, ...other.edits];
+    const both = await applyMutant(readFileSync(fileOf(context, one), 'utf8'), { about: 'a pair', edits });
+    if ('code' in both) programs.push({ design: designOf(one), mistakes: [one.mistake, other.mistake], ...both });
   }
-  return pairs;
+  return diagnosePrograms(context, programs);
+}
+
+function designOf({ design = REFERENCE }: Mutant): string {
+  return design;
+}
+
+function fileOf({ root, task }: MeasurementContext, mutant: Mutant): string {
+  const file = designsIn(root, task.id)?.get(designOf(mutant));
+  if (file === undefined) throw new Error(`${task.id} has no design ${designOf(mutant)}.`);
+  return file;
+}
+
+async function diagnosePrograms(
+  { root, task, cached }: MeasurementContext,
+  programs: readonly FaultyProgram[],
+): Promise<Tally<AccuracyCount>> {
+  if (programs.length === 0) return tallyAnswers([]);
+  return cached(`${task.id}-mistakes`, JSON.stringify([programs, await diagnosisInputs(root, task.id)]), async () => {
+    const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
+    const { result, cleanUp } = await runVariants(root, variants);
+    try {
+      if (result.graderError !== undefined) throw new Error(result.graderError);
+      const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
+      return tallyAnswers(
+        programs.map(({ design, mistakes }, i) => ({
+          subject: `${mistakes.join(' and ')} in ${design}`,
+          expected: mistakes,
+          reported: tasks[i]?.diagnoses?.[0]?.mistake,
+        })),
+      );
+    } finally {
+      cleanUp();
+    }
+  });
 }

@@ -5,7 +5,7 @@ import { availableParallelism, cpus } from 'node:os';
 export interface Provenance {
   /** Ends in `-dirty` if there were uncommitted changes; `unknown` outside a git checkout. */
   readonly commit: string;
-  readonly hardware?: string;
+  readonly hardware: string;
 }
 
 export function readProvenance(root: string): Provenance {

@@ -13,7 +13,7 @@ export interface Benchmark {
   readonly alias?: Readonly<Record<string, string>>;
 }
 
-/** The benchmarks shown in PROOF.md. Each reports ratios to a baseline measured in the same run. */
+/** Each benchmark reports ratios to a baseline measured in the same run. PROOF.md shows the first. */
 export const benchmarks: readonly Benchmark[] = [
   {
     name: 'commands',
@@ -39,7 +39,7 @@ export async function measureSpeed(
   root: string,
   { name, alias = {} }: Benchmark,
   cached: MeasurementCache,
-): Promise<string | undefined> {
+): Promise<string> {
   const options: BuildOptions = {
     absWorkingDir: root,
     entryPoints: [`grader/bench/${name}.ts`],

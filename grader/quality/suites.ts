@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { TaskResult } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { gradingInputs, type MeasurementCache } from './cache.ts';
+import { gradingInputs } from './cache.ts';
+import { drawSample, type MeasurementContext } from './measurement.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
 import { humanErrorMutations } from './human-errors.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
@@ -29,11 +30,18 @@ export interface Design {
   readonly program: string;
 }
 
-/** Runs a task's hidden suites against every Stryker mutation of its reference. */
-export const measureSuites = createMeasurement(mutateReference);
+/** Mutations per task in the sample. */
+export const MUTATION_SAMPLE = { stryker: 10, semantic: 5 } as const;
 
-/** Runs a task's hidden suites against the human-error mutations of all its correct designs. */
-export const measureHumanErrors = createMeasurement(({ program }) => humanErrorMutations(program));
+/** Runs a task's hidden suites against the Stryker mutations of its reference. */
+export function gradeStrykerMutations(context: MeasurementContext): Promise<MutationResults> {
+  return gradeMutationsOf(context, mutateReference, MUTATION_SAMPLE.stryker);
+}
+
+/** Runs a task's hidden suites against the semantic mutations, which imitate human errors, of all its designs. */
+export function gradeSemanticMutations(context: MeasurementContext): Promise<MutationResults> {
+  return gradeMutationsOf(context, ({ program }) => humanErrorMutations(program), MUTATION_SAMPLE.semantic);
+}
 
 export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {
   return name === REFERENCE ? strykerMutations(file, program) : [];
@@ -60,31 +68,28 @@ export async function mutateDesigns(
   return (await Promise.all(mutations)).flat();
 }
 
-function createMeasurement(mutate: Mutator) {
-  return async (
-    root: string,
-    task: string,
-    cached: MeasurementCache,
-    log: (text: string) => void,
-  ): Promise<MutationResults | undefined> => {
-    const designs = readDesigns(root, task);
-    const reference = designs.find(({ name }) => name === REFERENCE);
-    if (!reference) throw new Error(`${solutionFolder(task)} has no reference.`);
-    const mutations = await mutateDesigns(designs, mutate);
-    const inputs = await gradingInputs(root, task);
-    const found: DesignMutation[] = [];
-    const survivors: DesignMutation[] = [];
-    for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
-      const batch = mutations.slice(from, from + BATCH_SIZE);
-      const isKilled = await cached(`${task}-suites`, [inputs, ...batch.map(({ code }) => code)].join('\n'), () =>
-        gradeMutations(root, task, reference.program, batch),
-      );
-      if (!isKilled) return undefined;
-      for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? found : survivors).push(mutation);
-      log(`${task}: ${from + batch.length} of ${mutations.length} mutants graded, ${survivors.length} survived`);
-    }
-    return { found, survivors };
-  };
+async function gradeMutationsOf(
+  { root, task: { id }, isSample, cached, log }: MeasurementContext,
+  mutate: Mutator,
+  sampleSize: number,
+): Promise<MutationResults> {
+  const designs = readDesigns(root, id);
+  const reference = designs.find(({ name }) => name === REFERENCE);
+  if (!reference) throw new Error(`${solutionFolder(id)} has no reference.`);
+  const all = await mutateDesigns(designs, mutate);
+  const mutations = isSample ? drawSample(all, sampleSize, `mutations ${id}`) : all;
+  const inputs = await gradingInputs(root, id);
+  const found: DesignMutation[] = [];
+  const survivors: DesignMutation[] = [];
+  for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
+    const batch = mutations.slice(from, from + BATCH_SIZE);
+    const isKilled = await cached(`${id}-suites`, [inputs, ...batch.map(({ code }) => code)].join('\n'), () => {
+      log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutations.length}`);
+      return gradeMutations(root, id, reference.program, batch);
+    });
+    for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? found : survivors).push(mutation);
+  }
+  return { found, survivors };
 }
 
 /** Returns whether each mutation is killed. Also grades the unmodified reference, and throws if that fails. */

@@ -1,0 +1,38 @@
+import type { Step } from './arguments.ts';
+import { measureCauses } from './causes.ts';
+import { BUSY, IDLE, measureDesigns } from './designs.ts';
+import { tallyMutations } from './exemptions.ts';
+import { measureFuzzing } from './fuzz.ts';
+import { measureMistakePairs, measureMistakes } from './hints.ts';
+import type { MeasurementContext, Tally } from './measurement.ts';
+import { sweepScripts } from './scripts.ts';
+import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
+
+export interface Measurement {
+  /** The argument of `npm run proof` that selects it. */
+  readonly step: Step;
+  /** The number of tasks in the sample. Defaults to all. */
+  readonly sampleTasks?: number;
+  readonly measure: (context: MeasurementContext) => Promise<Tally>;
+}
+
+/** The measurements, by their keys in tallies.json. */
+export const measurements = {
+  stryker: {
+    step: 'suites',
+    measure: async (context) => tallyMutations(context.root, context.task.id, await gradeStrykerMutations(context)),
+  },
+  semantic: {
+    step: 'semantic-mutations',
+    measure: async (context) => tallyMutations(context.root, context.task.id, await gradeSemanticMutations(context)),
+  },
+  mistakes: { step: 'hints', measure: measureMistakes },
+  pairs: { step: 'hints', measure: measureMistakePairs },
+  causes: { step: 'causes', measure: measureCauses },
+  idle: { step: 'idle', measure: (context) => measureDesigns(context, IDLE) },
+  busy: { step: 'designs', sampleTasks: 3, measure: (context) => measureDesigns(context, BUSY) },
+  fuzz: { step: 'fuzz', sampleTasks: 8, measure: measureFuzzing },
+  scripts: { step: 'scripts', measure: sweepScripts },
+} as const satisfies Record<string, Measurement>;
+
+export type MeasurementName = keyof typeof measurements;
