@@ -22,18 +22,23 @@ import { anyLeaderships, space } from './fuzz.ts';
 const { until, elect } = stepsWithin(1500);
 
 const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'] as const;
-const read = { read: true } as const;
+const readRequest = { read: true } as const;
 
 type Link = readonly [from: string, to: string];
 
 /** Cuts all links except these one-way links. */
-function onlyUp(...links: readonly Link[]): ScriptStep {
-  const all = fiveServers.flatMap((from) => fiveServers.filter((to) => to !== from).map((to) => [from, to] as const));
-  return { do: 'cut', links: all.filter(([from, to]) => !links.some((link) => link[0] === from && link[1] === to)) };
+function keepOnlyLinks(...links: readonly Link[]): ScriptStep {
+  const allLinks = fiveServers.flatMap((from) =>
+    fiveServers.filter((to) => to !== from).map((to) => [from, to] as const),
+  );
+  return {
+    do: 'cut',
+    links: allLinks.filter(([from, to]) => !links.some((link) => link[0] === from && link[1] === to)),
+  };
 }
 
-/** Starts an election and waits until all `voters` have voted, before the candidate has received the last vote. */
-function votesFor(node: string, term: number, voters: readonly string[]): readonly ScriptStep[] {
+/** Starts an election and waits until all `voters` have voted. At that point the last vote is still in flight. */
+function collectVotes(node: string, term: number, voters: readonly string[]): readonly ScriptStep[] {
   const granted = voters.flatMap((voter) => [
     { node: voter, field: 'currentTerm', is: term },
     { node: voter, field: 'votedFor', is: node },
@@ -65,14 +70,14 @@ const untilCommitted = (nodes: readonly string[], index: number, term: number): 
     raftRules.firstEntry,
   );
 
-const noSessions = (...nodes: readonly string[]): ScriptStep => ({
+const expectNoSessions = (...nodes: readonly string[]): ScriptStep => ({
   do: 'expect',
   all: nodes.map((node) => ({ node, field: 'sessions', is: {} })),
   otherwise: 'a session exists, although no client has sent a request',
   rule: raftRules.firstEntry,
 });
 
-const safety = [
+const safetyCheckers = [
   'NO-OP',
   'DUR',
   'COMMIT-MONO',
@@ -124,20 +129,23 @@ const uncommittedEntries: Scenario = {
     note('S3 leads for the second time in the same life'),
     ...elect('S3', 7),
     untilCommitted(fiveServers, 8, 7),
-    noSessions(...fiveServers),
+    expectNoSessions(...fiveServers),
     wait(100),
   ],
 };
 
 test('commits entries from earlier terms without any client request', () =>
-  simulate({ scenario: uncommittedEntries, checkers: safety, seeds: 10 }));
+  simulate({ scenario: uncommittedEntries, checkers: safetyCheckers, seeds: 10 }));
 
-/** Fig. 8 (a) and (b), and S1 has the votes for term 4: entry 2 is of term 2 on S1 and S2, of term 3 on S5. */
-const upToTerm4: readonly ScriptStep[] = [
+/**
+ * Replays Raft Fig. 8 (a) and (b), and then S1 collects the votes for term 4. Entry 2 has term 2 on S1 and S2, and term
+ * 3 on S5.
+ */
+const figure8UntilTerm4: readonly ScriptStep[] = [
   note('Fig. 8(a): S1 wins term 2, and its no-op, entry 2, reaches S2 alone'),
   connect(['S1', 'S2', 'S3']),
-  ...votesFor('S1', 2, ['S2', 'S3']),
-  onlyUp(['S1', 'S2'], ['S2', 'S1'], ['S3', 'S1']),
+  ...collectVotes('S1', 2, ['S2', 'S3']),
+  keepOnlyLinks(['S1', 'S2'], ['S2', 'S1'], ['S3', 'S1']),
   untilLeader('S1', 2),
   until(
     [{ node: 'S2', field: 'log.length', is: 2 }],
@@ -150,8 +158,8 @@ const upToTerm4: readonly ScriptStep[] = [
   connect(['S3', 'S4', 'S5']),
   { do: 'timeout', node: 'S5', timer: 'election' },
   wait(60),
-  ...votesFor('S5', 3, ['S3', 'S4']),
-  onlyUp(['S3', 'S5'], ['S4', 'S5']),
+  ...collectVotes('S5', 3, ['S3', 'S4']),
+  keepOnlyLinks(['S3', 'S5'], ['S4', 'S5']),
   untilLeader('S5', 3),
   wait(20),
   { do: 'crash', node: 'S5' },
@@ -161,7 +169,7 @@ const upToTerm4: readonly ScriptStep[] = [
   wait(1),
   { do: 'timeout', node: 'S1', timer: 'election' },
   wait(60),
-  ...votesFor('S1', 4, ['S2', 'S3']),
+  ...collectVotes('S1', 4, ['S2', 'S3']),
 ];
 
 const s5TriesTerm5: readonly ScriptStep[] = [
@@ -181,8 +189,8 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
       ...figure8,
       name: 'S1 crashes before its no-op of term 4 reaches any follower (Raft Fig. 8d)',
       script: [
-        ...upToTerm4,
-        onlyUp(['S2', 'S1'], ['S3', 'S1']),
+        ...figure8UntilTerm4,
+        keepOnlyLinks(['S2', 'S1'], ['S3', 'S1']),
         untilLeader('S1', 4),
         wait(120),
         note('Fig. 8(d): S1 crashes; S5 wins term 5, and overwrites entry 2'),
@@ -196,7 +204,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
         wait(60),
       ],
     },
-    checkers: safety,
+    checkers: safetyCheckers,
     seeds: 5,
   });
   await simulate({
@@ -204,7 +212,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
       ...figure8,
       name: 'S1’s no-op of term 4 reaches S2 and S3 before S1 crashes (Raft Fig. 8e)',
       script: [
-        ...upToTerm4,
+        ...figure8UntilTerm4,
         untilLeader('S1', 4),
         until(
           [{ node: 'S1', field: 'commitIndex', is: 3 }],
@@ -227,7 +235,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
         ),
       ],
     },
-    checkers: safety,
+    checkers: safetyCheckers,
     seeds: 5,
   });
 });
@@ -244,7 +252,7 @@ test('returns a read index that covers every entry committed before the read', a
           'entry 1 and the no-op of term 2 are never committed on all servers',
           raftRules.firstEntry,
         ),
-        { do: 'ask', node: 'S1', message: read },
+        { do: 'ask', node: 'S1', message: readRequest },
         wait(20),
         note('S1 commits entry 3 with S2, and crashes before S2 hears that it is committed'),
         connect(['S1', 'S2']),
@@ -253,13 +261,13 @@ test('returns a read index that covers every entry committed before the read', a
         { do: 'crash', node: 'S1' },
         note('S3 votes for S2; then nothing that S2 sends arrives'),
         connect(['S2', 'S3']),
-        ...votesFor('S2', 3, ['S3']),
-        onlyUp(['S3', 'S2']),
+        ...collectVotes('S2', 3, ['S3']),
+        keepOnlyLinks(['S3', 'S2']),
         untilLeader('S2', 3),
         note('S2 leads, with entry 3 in its log and commitIndex 2'),
-        { do: 'ask', node: 'S2', message: read },
+        { do: 'ask', node: 'S2', message: readRequest },
         wait(30),
-        { do: 'ask', node: 'S2', message: read },
+        { do: 'ask', node: 'S2', message: readRequest },
         note('now S3 hears S2'),
         connect(['S2', 'S3']),
         until(
@@ -267,12 +275,12 @@ test('returns a read index that covers every entry committed before the read', a
           'S2 is the leader and can reach S3, but its commitIndex does not become 4',
           raftRules.firstEntry,
         ),
-        { do: 'ask', node: 'S2', message: read },
-        { do: 'ask', node: 'S3', message: read },
+        { do: 'ask', node: 'S2', message: readRequest },
+        { do: 'ask', node: 'S3', message: readRequest },
         wait(20),
       ],
     },
-    checkers: [...safety, 'READ-INDEX'],
+    checkers: [...safetyCheckers, 'READ-INDEX'],
     seeds: 10,
   });
   await simulate(
@@ -284,9 +292,9 @@ test('returns a read index that covers every entry committed before the read', a
   );
 });
 
-const overtakenWhileWriting: readonly ScriptStep[] = [
+const s2WinsWhileS1Writes: readonly ScriptStep[] = [
   connect(['S1', 'S2']),
-  ...votesFor('S1', 2, ['S2']),
+  ...collectVotes('S1', 2, ['S2']),
   note("S1's disk is slow from now on"),
   { do: 'slow-disk', node: 'S1', byMs: 300 },
   untilLeader('S1', 2),
@@ -294,12 +302,12 @@ const overtakenWhileWriting: readonly ScriptStep[] = [
   ...elect('S2', 3),
 ];
 
-/** Catches code that awaits in `onElected` and carries on in a later term. */
+/** Catches code that awaits in `onElected`, and then continues although the term has changed. */
 const deposedWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and S2 wins term 3 while S1 is still writing to disk',
   script: [
-    ...overtakenWhileWriting,
+    ...s2WinsWhileS1Writes,
     wait(800),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
     wait(400),
@@ -312,12 +320,15 @@ const deposedWhileWriting: Scenario = {
   ],
 };
 
-/** Catches code that records its no-op after the write, and so attributes it to term 4. */
+/**
+ * Catches code that waits for the write before it records that it has appended a no-op. That code counts the no-op of
+ * term 2 as the no-op of term 4.
+ */
 const candidateWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
   script: [
-    ...overtakenWhileWriting,
+    ...s2WinsWhileS1Writes,
     until(
       [{ node: 'S1', field: 'log.1.term', is: 3 }],
       'S2 leads term 3, but no entry from that term reaches S1',
@@ -329,14 +340,16 @@ const candidateWhileWriting: Scenario = {
   ],
 };
 
-/** Catches code that awaits before appending the no-op, by which time another server leads. */
-const deposedAtOnce: Scenario = {
+/**
+ * Catches code that awaits before it appends the no-op, and then appends it although another server is now the leader.
+ */
+const deposedImmediately: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and at the same time learns that S3 leads term 3',
   script: [
     { do: 'hold', from: 'S2', to: 'S1' },
     { do: 'hold', from: 'S3', to: 'S1' },
-    ...votesFor('S1', 2, ['S2', 'S3']),
+    ...collectVotes('S1', 2, ['S2', 'S3']),
     ...elect('S3', 3),
     until(
       [{ node: 'S2', field: 'log.length', is: 2 }],
@@ -350,8 +363,8 @@ const deposedAtOnce: Scenario = {
 };
 
 test('appends one no-op per term despite late votes and leader changes', async () => {
-  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedAtOnce])
-    await simulate({ scenario, checkers: safety, seeds: 5 });
+  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedImmediately])
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 5 });
   await simulate({
     scenario: {
       ...allHoldEntry1(fiveServers),
@@ -373,7 +386,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
         wait(100),
       ],
     },
-    checkers: [...safety, 'ES'],
+    checkers: [...safetyCheckers, 'ES'],
     seeds: 10,
   });
 });
@@ -389,16 +402,16 @@ test('keeps commits and reads correct through crashes and partitions', async () 
         episodes: 6,
         forMs: 2500,
       },
-      workload: { everyMs: 60, command: (count) => (count % 3 === 0 ? read : put(`key ${count % 7}`)) },
+      workload: { everyMs: 60, command: (count) => (count % 3 === 0 ? readRequest : put(`key ${count % 7}`)) },
       settleWithinMs: 10_000,
       mustAnswer: true,
     },
-    checkers: [...safety, 'ES', 'READ-INDEX', 'ANSWER'],
+    checkers: [...safetyCheckers, 'ES', 'READ-INDEX', 'ANSWER'],
     seeds: 15,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
-    checkers: ['ROLES', ...safety],
+    checkers: ['ROLES', ...safetyCheckers],
     seeds: 5,
   });
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));

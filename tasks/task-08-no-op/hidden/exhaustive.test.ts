@@ -27,8 +27,8 @@ test('never loses a committed entry, even if messages are lost', () =>
     statesMax: 300_000,
   }));
 
-/** S2 campaigns after S1 has crashed, unaware of S1's last commit. S3 lags behind. */
-const afterS1: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
+/** S1 commits entry 3 and crashes. S2 starts an election without knowing about that commit. S3 lags behind. */
+const afterLeaderCrash: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
   servers: 3,
   start: {
     S1: { currentTerm: 1, log: logOf(1, 1) },
@@ -55,7 +55,7 @@ const afterS1: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
 
 test('appends one no-op and serves only safe reads, regardless of message order', async () => {
   await explore({
-    ...afterS1,
+    ...afterLeaderCrash,
     name: 'S2 and S3 start elections and get read requests; messages may be reordered, duplicated or lost',
     may: [
       { do: 'fire', nodes: ['S2', 'S3'], timer: 'heartbeat' },
@@ -65,7 +65,7 @@ test('appends one no-op and serves only safe reads, regardless of message order'
     statesMax: 50_000,
   });
   await explore({
-    ...afterS1,
+    ...afterLeaderCrash,
     name: 'S2 is the leader, gets a command and reads, and crashes; messages may be reordered, duplicated or lost',
     may: [
       { do: 'fire', nodes: ['S2'], timer: 'heartbeat' },

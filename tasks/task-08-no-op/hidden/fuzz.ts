@@ -18,7 +18,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
-import { appendsOneEntry, both, doesNothing, isWritten, noopOf, type Check } from './judges.ts';
+import { appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Check } from './judges.ts';
 
 const checkers = [
   'ROLES',
@@ -52,14 +52,14 @@ export const space: ConfigurationSpace = {
   },
 };
 
-/** A call, and a check of its outcome alone. */
+/** A call, and a check that sees only that call's outcome. */
 type Step = readonly [call: Call, check: Check];
 type Cluster = ReturnType<typeof drawCluster>;
 
-/** What a server carries from one leadership to the next. */
-type Progress = Pick<RaftState, 'currentTerm' | 'log' | 'commitIndex' | 'lastApplied'>;
+/** The state that a server keeps between its terms as leader. */
+type ServerState = Pick<RaftState, 'currentTerm' | 'log' | 'commitIndex' | 'lastApplied'>;
 
-function read(isAllowed: boolean, when: string, sets?: Partial<RaftState>): Step {
+function readStep(isAllowed: boolean, when: string, sets?: Partial<RaftState>): Step {
   return [
     { call: 'canServeRead', ...(sets && { sets }) },
     ([outcome]) =>
@@ -69,7 +69,7 @@ function read(isAllowed: boolean, when: string, sets?: Partial<RaftState>): Step
   ];
 }
 
-function lateVote(length: number): Step {
+function lateVoteStep(length: number): Step {
   return [
     { call: 'onElected' },
     ([outcome]) =>
@@ -85,11 +85,11 @@ const drawCommands = (random: Random, term: Term): LogEntry[] =>
 const perPeer = (peers: readonly string[], index: number): Record<string, number> =>
   Object.fromEntries(peers.map((peer) => [peer, index]));
 
-function win({ self, peers }: Cluster, progress: Progress): Step {
-  const { currentTerm, log, commitIndex, lastApplied } = progress;
+function winStep({ self, peers }: Cluster, state: ServerState): Step {
+  const { currentTerm, log, commitIndex, lastApplied } = state;
   const votesGranted = [self, ...peers.slice(0, (peers.length + 1) >> 1)];
   const sets = {
-    ...progress,
+    ...state,
     role: 'leader',
     leaderId: self,
     votedFor: self,
@@ -103,38 +103,45 @@ function win({ self, peers }: Cluster, progress: Progress): Step {
       : 'onElected changed commitIndex or lastApplied; winning commits nothing';
   return [
     { call: 'onElected', sets },
-    [appendsOneEntry(currentTerm, log), doesNothing(log), isWritten, commitsNothing].reduce(both),
+    [appendsOneEntry(currentTerm, log), appendsNoop(log), persistsState, commitsNothing].reduce(both),
   ];
 }
 
-/** Draws one leadership: the win, reads, commands, late votes, and perhaps a commit by a bare majority. */
-function drawLeadership(random: Random, cluster: Cluster, start: Progress): { steps: Step[]; end: Progress } {
+/**
+ * Draws one term as leader: the election win, reads, commands, late votes, and sometimes a commit by the smallest
+ * possible majority.
+ */
+function drawLeadership(random: Random, cluster: Cluster, start: ServerState): { steps: Step[]; end: ServerState } {
   const { currentTerm: term } = start;
   const log = [...start.log, noopOf(term), ...drawCommands(random, term)];
   const quorum = shuffled(cluster.peers, random).slice(0, cluster.servers.length >> 1);
-  const heldBy = (holders: readonly string[], index: number): Partial<RaftState> => ({
-    matchIndex: { ...perPeer(cluster.peers, 0), ...perPeer(holders, index) },
-    nextIndex: { ...perPeer(cluster.peers, start.log.length + 1), ...perPeer(holders, index + 1) },
+  const replicatedTo = (followers: readonly string[], index: number): Partial<RaftState> => ({
+    matchIndex: { ...perPeer(cluster.peers, 0), ...perPeer(followers, index) },
+    nextIndex: { ...perPeer(cluster.peers, start.log.length + 1), ...perPeer(followers, index + 1) },
   });
-  const votes = (): Step[] => drawList(random, Math.min(2, quorum.length), () => lateVote(log.length));
+  const drawLateVotes = (): Step[] => drawList(random, Math.min(2, quorum.length), () => lateVoteStep(log.length));
   const steps = [
-    win(cluster, start),
-    read(false, `before an entry of term ${term} was committed`, {
+    winStep(cluster, start),
+    readStep(false, `before an entry of term ${term} was committed`, {
       log,
-      ...heldBy(quorum.slice(1), start.log.length + 1),
+      ...replicatedTo(quorum.slice(1), start.log.length + 1),
     }),
-    ...votes(),
+    ...drawLateVotes(),
   ];
   if (!random.chance(0.7)) return { steps, end: { ...start, log } };
   const commitIndex = random.between(start.log.length + 1, log.length);
   const committed = { commitIndex, lastApplied: random.between(start.log.length + 1, commitIndex) };
   const when = `after the no-op of term ${term} was committed and applied`;
-  steps.push(read(true, when, { ...committed, ...heldBy(quorum, commitIndex) }), ...votes(), read(true, when));
+  steps.push(
+    readStep(true, when, { ...committed, ...replicatedTo(quorum, commitIndex) }),
+    ...drawLateVotes(),
+    readStep(true, when),
+  );
   return { steps, end: { ...start, ...committed, log } };
 }
 
 /** Draws a term of another leader, which may overwrite uncommitted entries and commit its own. */
-function drawOtherTerm(random: Random, before: Progress): Progress {
+function drawOtherTerm(random: Random, before: ServerState): ServerState {
   const currentTerm = before.currentTerm + 1;
   if (!random.chance(0.7)) return { ...before, currentTerm };
   const kept = before.log.slice(0, random.chance(0.5) ? before.commitIndex : before.log.length);
@@ -148,22 +155,23 @@ function leadershipsRow(random: Random): Row {
   const { servers, self, peers } = cluster;
   const firstTerm = drawCounter(random);
   const log = firstTerm === 0 ? [] : drawCommands(random, firstTerm);
-  let progress: Progress = { currentTerm: firstTerm, log, commitIndex: 0, lastApplied: 0 };
+  let state: ServerState = { currentTerm: firstTerm, log, commitIndex: 0, lastApplied: 0 };
   const steps: Step[] = [];
-  // Only a crash ends the leadership of a single server.
-  for (let left = peers.length === 0 ? 1 : random.between(1, 4); left > 0; left--) {
+  // In a cluster of one, the leader never steps down, so it wins only one election.
+  for (let remaining = peers.length === 0 ? 1 : random.between(1, 4); remaining > 0; remaining--) {
     if (peers.length > 0 && (steps.length > 0 || random.chance(0.5))) {
-      progress = drawOtherTerm(random, progress);
-      // The node asks only leaders, so a solution must not rely on this call to notice a change of role.
+      state = drawOtherTerm(random, state);
+      // The node calls `canServeRead` only on a leader, so a solution must not rely on this call to notice a change of
+      // role.
       if (random.chance(0.5))
-        steps.push(read(false, 'at a follower', { ...progress, role: 'follower', leaderId: null, votedFor: null }));
+        steps.push(readStep(false, 'at a follower', { ...state, role: 'follower', leaderId: null, votedFor: null }));
     }
     const leadership = drawLeadership(random, cluster, {
-      ...progress,
-      currentTerm: progress.currentTerm + random.pick([1, 1, 2, 9]),
+      ...state,
+      currentTerm: state.currentTerm + random.pick([1, 1, 2, 9]),
     });
     steps.push(...leadership.steps);
-    progress = leadership.end;
+    state = leadership.end;
   }
   const gapMs = random.pick([0, 400, 60_000]);
   return {

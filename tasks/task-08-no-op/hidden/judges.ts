@@ -7,7 +7,7 @@ export type Check = NonNullable<Row['check']>;
 export const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
 
 /** Returns the entries appended after `log`. They may be malformed. */
-export function addedTo(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
+export function appendedEntries(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
   return (outcomes.at(-1)?.state.log ?? []).slice(log.length);
 }
 
@@ -17,7 +17,7 @@ const formatTerms = (log: readonly Partial<LogEntry>[]): string => `[${log.map((
 export function appendsOneEntry(term: Term, log: Log): Check {
   return (outcomes) => {
     const after = outcomes.at(-1)?.state.log ?? [];
-    const added = addedTo(log, outcomes);
+    const added = appendedEntries(log, outcomes);
     if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
       return { kind: 'log-rewritten', message: `the log ${formatTerms(log)} became ${formatTerms(after)}` };
     if (added.length === 0) return { kind: 'no-entry', message: 'no entry was added' };
@@ -32,19 +32,20 @@ export function appendsOneEntry(term: Term, log: Log): Check {
   };
 }
 
-export const isWritten: Check = (outcomes) =>
+export const persistsState: Check = (outcomes) =>
   outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
     ? undefined
     : 'nothing was written to disk';
 
-export function both(one: Check, other: Check): Check {
-  return (outcomes) => one(outcomes) ?? other(outcomes);
+/** Combines two checks into one that returns the first problem. */
+export function both(first: Check, second: Check): Check {
+  return (outcomes) => first(outcomes) ?? second(outcomes);
 }
 
 /** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
-export function doesNothing(log: Log): Check {
+export function appendsNoop(log: Log): Check {
   return (outcomes) => {
-    for (const entry of addedTo(log, outcomes)) {
+    for (const entry of appendedEntries(log, outcomes)) {
       const { op, clientId, seq } = (entry.command ?? {}) as {
         readonly op?: unknown;
         readonly clientId?: unknown;
@@ -61,6 +62,6 @@ export function doesNothing(log: Log): Check {
           message: `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
         };
     }
-    return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
+    return appendedEntries(log, outcomes).length === 0 ? 'no entry was added' : undefined;
   };
 }

@@ -1,11 +1,11 @@
 import { logOf, raftRules, table, tagged, test, type Row } from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-08-no-op';
-import { addedTo, appendsOneEntry, both, doesNothing, isWritten, noopOf, type Log } from './judges.ts';
+import { appendedEntries, appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Log } from './judges.ts';
 
 const rule = raftRules.firstEntry;
 
 /** The state of S1 just after winning `currentTerm` in a five-server cluster. */
-function elected(currentTerm: Term, log: Log, more: Partial<RaftState> = {}): Partial<RaftState> {
+function newLeaderState(currentTerm: Term, log: Log, overrides: Partial<RaftState> = {}): Partial<RaftState> {
   const peers = ['S2', 'S3', 'S4', 'S5'];
   return {
     role: 'leader',
@@ -16,18 +16,18 @@ function elected(currentTerm: Term, log: Log, more: Partial<RaftState> = {}): Pa
     log: [...log],
     nextIndex: Object.fromEntries(peers.map((peer) => [peer, log.length + 1])),
     matchIndex: Object.fromEntries(peers.map((peer) => [peer, 0])),
-    ...more,
+    ...overrides,
   };
 }
 
 const callOnElected = { call: 'onElected' } as const;
 
-function winRow(name: string, term: Term, log: Log, because: string, more: Partial<RaftState> = {}): Row {
+function winRow(name: string, term: Term, log: Log, because: string, overrides: Partial<RaftState> = {}): Row {
   return {
     name,
-    state: elected(term, log, more),
+    state: newLeaderState(term, log, overrides),
     calls: [callOnElected],
-    check: both(appendsOneEntry(term, log), isWritten),
+    check: both(appendsOneEntry(term, log), persistsState),
     because,
   };
 }
@@ -71,20 +71,20 @@ test("appends and persists one entry with the leader's current term", () =>
       ),
       {
         name: 'S1 wins term 3, and later wins term 6',
-        state: elected(3, logOf(1, 2)),
-        calls: [callOnElected, { call: 'onElected', sets: elected(6, logOf(1, 2, 4)) }],
+        state: newLeaderState(3, logOf(1, 2)),
+        calls: [callOnElected, { call: 'onElected', sets: newLeaderState(6, logOf(1, 2, 4)) }],
         check: appendsOneEntry(6, logOf(1, 2, 4)),
         because: 'A server appends a no-op every time it wins an election, not only the first time.',
       },
       {
         name: 'S1 wins term 3, and immediately steps down in term 4',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           { ...callOnElected, mayWait: true, timers: 0 },
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
         ],
         check: (outcomes) =>
-          addedTo(outcomes[0]?.state.log ?? [], outcomes).length === 0
+          appendedEntries(outcomes[0]?.state.log ?? [], outcomes).length === 0
             ? undefined
             : 'it appended an entry as a follower in term 4',
         because:
@@ -92,11 +92,11 @@ test("appends and persists one entry with the leader's current term", () =>
       },
       {
         name: 'S1 wins term 3, immediately steps down in term 4, and wins term 5',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           { ...callOnElected, mayWait: true, timers: 0 },
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
-          { ...callOnElected, sets: elected(5, logOf(1, 2, 4)) },
+          { ...callOnElected, sets: newLeaderState(5, logOf(1, 2, 4)) },
         ],
         check: appendsOneEntry(5, logOf(1, 2, 4)),
         because: 'An abandoned no-op for term 3 must not prevent the no-op for term 5.',
@@ -106,7 +106,7 @@ test("appends and persists one entry with the leader's current term", () =>
         servers: ['S1'],
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },
         calls: [callOnElected],
-        check: both(appendsOneEntry(2, logOf(1)), isWritten),
+        check: both(appendsOneEntry(2, logOf(1)), persistsState),
         because: 'A single-server cluster also needs a no-op to commit entries from earlier terms.',
       },
     ],
@@ -117,9 +117,9 @@ test('appends a no-op that changes no key and opens no session', () =>
     rule,
     rows: [[2, logOf(1)] as const, [1, []] as const, [7, logOf(1, 3, 6, 6)] as const].map(([term, log]) => ({
       name: `S1 wins term ${term} with ${log.length} entries`,
-      state: elected(term, log),
+      state: newLeaderState(term, log),
       calls: [callOnElected],
-      check: doesNothing(log),
+      check: appendsNoop(log),
       because: 'The no-op’s command has op "noop". It changes no key and opens no session.',
     })),
   }));
@@ -130,28 +130,28 @@ test('appends only one no-op per term when more votes arrive', () =>
     rows: [
       {
         name: 'the fourth and fifth votes arrive after S1 has become leader',
-        state: elected(3, logOf(1, 2, 2)),
+        state: newLeaderState(3, logOf(1, 2, 2)),
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'the log is empty, and two more votes arrive after the win',
-        state: elected(1, []),
+        state: newLeaderState(1, []),
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(1, []),
         because: 'A late or duplicate vote must not make the leader append a second no-op.',
       },
       {
         name: 'another vote arrives after the no-op is committed',
-        state: elected(3, logOf(1, 2, 2), { commitIndex: 1 }),
+        state: newLeaderState(3, logOf(1, 2, 2), { commitIndex: 1 }),
         calls: [callOnElected, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
         check: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A leader appends only one no-op per term, even if that no-op is not committed yet.',
       },
       {
         name: 'another vote arrives after a client’s command was appended after the no-op',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           callOnElected,
           {
@@ -169,7 +169,7 @@ test('appends only one no-op per term when more votes arrive', () =>
 function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: number, because: string): Row {
   return {
     name,
-    state: elected(term, log, { commitIndex, lastApplied: commitIndex }),
+    state: newLeaderState(term, log, { commitIndex, lastApplied: commitIndex }),
     calls: [callOnElected, { call: 'canServeRead' }],
     leaves: { commitIndex, lastApplied: commitIndex },
     check: (outcomes) =>
@@ -213,8 +213,8 @@ function readRow(name: string, state: Partial<RaftState>, returns: boolean, beca
   return { name, state, calls: [{ call: 'canServeRead' }], returns, because };
 }
 
-/** Calls `onElected`, applies `sets` to the state, and checks `canServeRead`. */
-function readAfterWin(
+/** Builds a row that calls `onElected`, applies `sets` to the state, and checks `canServeRead`. */
+function readAfterWinRow(
   name: string,
   state: Partial<RaftState>,
   sets: Partial<RaftState>,
@@ -225,9 +225,10 @@ function readAfterWin(
 }
 
 /**
- * Checks `canServeRead` without waiting for `onElected`, which may have recorded state but not yet appended its entry.
+ * Builds a row that checks `canServeRead` without waiting for `onElected` to finish. At that point the solution may
+ * have updated its state, but not yet appended its no-op.
  */
-function readAtOnce(name: string, state: Partial<RaftState>, because: string): Row {
+function immediateReadRow(name: string, state: Partial<RaftState>, because: string): Row {
   return {
     name,
     state,
@@ -247,58 +248,63 @@ test('serves no reads until an entry from its own term is committed', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
-      readAtOnce(
+      immediateReadRow(
         'S1 has just won term 3, and its commitIndex is 1',
-        elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
+        newLeaderState(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
         whyReadIsUnsafe,
       ),
-      readAfterWin(
+      readAfterWinRow(
         'the no-op is in the log, but not committed yet',
-        elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
+        newLeaderState(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
         {},
         false,
         whyReadIsUnsafe,
       ),
-      readAfterWin(
+      readAfterWinRow(
         'all entries of earlier terms are known to be committed',
-        elected(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }),
+        newLeaderState(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }),
         {},
         false,
         'A leader can’t serve reads until it commits an entry from its own term, even if all earlier entries are committed.',
       ),
-      readAfterWin(
+      readAfterWinRow(
         'nine of ten entries of earlier terms are known to be committed',
-        elected(3, logOfLength(10), { commitIndex: 9, lastApplied: 9 }),
+        newLeaderState(3, logOfLength(10), { commitIndex: 9, lastApplied: 9 }),
         {},
         false,
         whyReadIsUnsafe,
       ),
-      readAfterWin(
+      readAfterWinRow(
         'the log was empty at the election, and nothing is committed',
-        elected(1, []),
+        newLeaderState(1, []),
         {},
         false,
         'No entry from term 1 is committed yet, so the leader must not serve reads.',
       ),
-      readAfterWin(
+      readAfterWinRow(
         'only one follower has confirmed the no-op, which is not a majority of five',
-        elected(3, logOf(1, 2)),
+        newLeaderState(3, logOf(1, 2)),
         { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 },
         false,
         whyReadIsUnsafe,
       ),
-      readAtOnce(
+      immediateReadRow(
         'S1 leads term 5, and its last committed entry is the no-op of term 4',
-        elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }),
+        newLeaderState(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }),
         'Reads require a committed entry from the current term 5. The no-op from term 4 doesn’t count.',
       ),
       {
         name: 'S1 committed its no-op of term 3, and has just won term 5',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           callOnElected,
           { call: 'canServeRead', sets: { commitIndex: 3, lastApplied: 3 } },
-          { ...callOnElected, sets: elected(5, [...logOf(1, 2), noopOf(3), noopOf(4)]), mayWait: true, timers: 0 },
+          {
+            ...callOnElected,
+            sets: newLeaderState(5, [...logOf(1, 2), noopOf(3), noopOf(4)]),
+            mayWait: true,
+            timers: 0,
+          },
           { call: 'canServeRead' },
         ],
         returns: false,
@@ -342,30 +348,30 @@ test('serves reads once its no-op is committed', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
-      readAfterWin(
+      readAfterWinRow(
         'the no-op is committed',
-        elected(3, logOfLength(9), { commitIndex: 1, lastApplied: 1 }),
+        newLeaderState(3, logOfLength(9), { commitIndex: 1, lastApplied: 1 }),
         { commitIndex: 10, lastApplied: 10 },
         true,
         whyReadIsSafe,
       ),
-      readAfterWin(
+      readAfterWinRow(
         'the no-op is committed, but a later client command is not',
-        elected(3, logOf(1, 2)),
+        newLeaderState(3, logOf(1, 2)),
         { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 },
         true,
         whyReadIsSafe,
       ),
-      readAfterWin(
+      readAfterWinRow(
         'the no-op is the only entry, and it is committed',
-        elected(3, []),
+        newLeaderState(3, []),
         { commitIndex: 1, lastApplied: 1 },
         true,
         whyReadIsSafe,
       ),
       {
         name: 'another vote arrives after the no-op is committed',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           callOnElected,
           { call: 'onElected', sets: { commitIndex: 3, lastApplied: 3 } },
@@ -376,10 +382,10 @@ test('serves reads once its no-op is committed', () =>
       },
       {
         name: 'S1 steps down and is re-elected in term 6',
-        state: elected(3, logOf(1, 2)),
+        state: newLeaderState(3, logOf(1, 2)),
         calls: [
           callOnElected,
-          { call: 'onElected', sets: elected(6, logOf(1, 2, 3, 5), { commitIndex: 3 }) },
+          { call: 'onElected', sets: newLeaderState(6, logOf(1, 2, 3, 5), { commitIndex: 3 }) },
           { call: 'canServeRead', sets: { commitIndex: 5, lastApplied: 5 } },
         ],
         returns: true,

@@ -29,8 +29,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'canServeRead does not check the role',
       find: (code) => {
-        const rule = code.in('canServeRead');
-        return rule.reads('role', 'leaderId') ? undefined : rule;
+        const readCheck = code.in('canServeRead');
+        return readCheck.reads('role', 'leaderId') ? undefined : readCheck;
       },
       examples: {
         wrong: ['export function canServeRead(s, ctx) { return ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }'],

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const adding = 'adds one entry of its own term, and writes it';
+const appendTest = 'adds one entry of its own term, and writes it';
 
 export const mistake: Mistake = {
   id: 'L8-NONE',
@@ -21,13 +21,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'the server won a term and added no entry',
-      seen: ({ rows }) => rows({ test: adding, kind: 'no-entry' }).length > 0,
+      seen: ({ rows }) => rows({ test: appendTest, kind: 'no-entry' }).length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'the code appends an entry with the wrong term, or changes existing entries',
-      seen: ({ rows }) => rows({ test: adding, kind: ['entry-term', 'log-rewritten'] }).length > 0,
+      seen: ({ rows }) => rows({ test: appendTest, kind: ['entry-term', 'log-rewritten'] }).length > 0,
     },
     {
       kind: 'trace',
@@ -41,8 +41,8 @@ export const mistake: Mistake = {
       says: 'onElected never appends to the log',
       find: (code) => {
         const handler = code.in('onElected');
-        const adds = handler.calls('append', 'log.push').length + handler.writes('log').length;
-        return adds === 0 ? handler : undefined;
+        const appendCount = handler.calls('append', 'log.push').length + handler.writes('log').length;
+        return appendCount === 0 ? handler : undefined;
       },
       examples: {
         wrong: [

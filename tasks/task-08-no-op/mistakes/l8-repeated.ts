@@ -55,7 +55,9 @@ export const mistake: Mistake = {
         code
           .in('onElected')
           .calls('append', 'log.push')
-          .find(({ guards }) => !guards.some((one) => one.reads('termAt', 'log', 'log[].term', 'own', 'entriesFrom'))),
+          .find(
+            ({ guards }) => !guards.some((guard) => guard.reads('termAt', 'log', 'log[].term', 'own', 'entriesFrom')),
+          ),
       examples: {
         wrong: [
           'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',

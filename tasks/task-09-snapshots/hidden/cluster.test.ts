@@ -21,9 +21,11 @@ import { space } from './fuzz.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
 
-/** The maximum number of applied entries in a log. MANY commands exceed it and so force a snapshot. */
+/**
+ * The maximum number of applied entries in a log. `MANY_COMMANDS` is higher, so that many commands force a snapshot.
+ */
 const RETAINED_MAX = 20;
-const MANY = 24;
+const MANY_COMMANDS = 24;
 
 const allCheckers = [
   'DUR',
@@ -48,13 +50,13 @@ function sendPuts(node: string, count: number, everyMs: number, first = 1): read
   return Array.from({ length: count }, (_, i) => [ask(node, put(`k${first + i}`)), wait(everyMs)]).flat();
 }
 
-const applies = (nodes: readonly string[], index: Index) =>
+const hasApplied = (nodes: readonly string[], index: Index) =>
   nodes.map((node) => ({ node, field: 'lastApplied', is: index }));
 
-const allApply = (nodes: readonly string[], index: Index): ScriptStep =>
-  until(applies(nodes, index), `a server has not applied all ${index} committed entries`);
+const untilApplied = (nodes: readonly string[], index: Index): ScriptStep =>
+  until(hasApplied(nodes, index), `a server has not applied all ${index} committed entries`);
 
-const isBounded: ScriptStep = {
+const expectBoundedLogs: ScriptStep = {
   do: 'expect',
   all: servers.map((node) => ({ node, field: 'log.length', atMost: RETAINED_MAX })),
   otherwise: 'a server has applied all entries, but keeps too many of them in its log',
@@ -86,17 +88,17 @@ const restartAfterManyCommands: Scenario = {
   script: [
     ...elect('S1', 2),
     ...sendPuts('S1', 40, 8),
-    allApply(servers, 42),
+    untilApplied(servers, 42),
     wait(150),
-    isBounded,
+    expectBoundedLogs,
     note('all servers lose their memory'),
     ...restartAll,
     ...elect('S2', 3),
-    allApply(servers, 43),
-    ...sendPuts('S2', MANY, 8, 41),
-    allApply(servers, 43 + MANY),
+    untilApplied(servers, 43),
+    ...sendPuts('S2', MANY_COMMANDS, 8, 41),
+    untilApplied(servers, 43 + MANY_COMMANDS),
     wait(150),
-    isBounded,
+    expectBoundedLogs,
   ],
 };
 
@@ -112,43 +114,43 @@ const absences: readonly Absence[] = [
 ];
 
 /** S3 falls so far behind that it needs a snapshot. */
-const withoutS3 = (leaves: readonly ScriptStep[] = [connect(['S1', 'S2'])]): readonly ScriptStep[] => [
+const leaveS3Behind = (disconnect: readonly ScriptStep[] = [connect(['S1', 'S2'])]): readonly ScriptStep[] => [
   ...elect('S1', 2),
   s3HasTwoEntries,
-  ...leaves,
-  ...sendPuts('S1', MANY, 8),
+  ...disconnect,
+  ...sendPuts('S1', MANY_COMMANDS, 8),
   untilCompacted('S1', 3),
 ];
 
 /** S3 catches up from a snapshot and then continues with AppendEntries. */
-function laggingFollower([name, leaves, returns]: Absence): Scenario {
+function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
   return {
     ...threeServers,
     name: `S3 ${name} for a while`,
     network: { duplication: 0.2, late: 0.1 },
     script: [
-      ...withoutS3(leaves),
+      ...leaveS3Behind(disconnect),
       note('S3 comes back, and its machine is slow'),
       { do: 'slow-machine', node: 'S3', byMs: 15 },
-      ...returns,
-      allApply(servers, 2 + MANY),
+      ...reconnect,
+      untilApplied(servers, 2 + MANY_COMMANDS),
       note('from here on AppendEntries will do'),
-      ...sendPuts('S1', 6, 20, MANY + 1),
-      allApply(servers, 8 + MANY),
+      ...sendPuts('S1', 6, 20, MANY_COMMANDS + 1),
+      untilApplied(servers, 8 + MANY_COMMANDS),
       note('S1 is gone; S3 leads, with the log that it has received'),
       { do: 'crash', node: 'S1' },
       ...elect('S3', 3),
-      until(applies(['S2', 'S3'], 9 + MANY), 'S2 and S3 make no progress without S1'),
+      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), 'S2 and S3 make no progress without S1'),
     ],
   };
 }
 
-/** S1 must persist the later term that it learns from the rejection. */
-const refusedInALaterTerm: Scenario = {
+/** S1 must persist the higher term that it learns from the rejection. */
+const rejectedInHigherTerm: Scenario = {
   ...threeServers,
   name: 'S3 rejects a snapshot because its term is higher, and then the leader crashes',
   script: [
-    ...withoutS3(),
+    ...leaveS3Behind(),
     note('S3 begins term 3, and nobody hears it; then the snapshot of S1 reaches it'),
     { do: 'timeout', node: 'S3', timer: 'election' },
     wait(60),
@@ -168,11 +170,11 @@ const refusedInALaterTerm: Scenario = {
   ],
 };
 
-const refusalThenLeader: Scenario = {
+const rejectionThenNewLeader: Scenario = {
   ...threeServers,
   name: 'S1 has a slow disk; it sees term 3 in an InstallSnapshot reply, and term 4 right afterwards',
   script: [
-    ...withoutS3(),
+    ...leaveS3Behind(),
     { do: 'timeout', node: 'S3', timer: 'election' },
     wait(60),
     { do: 'hold', from: 'S3', to: 'S1' },
@@ -182,13 +184,13 @@ const refusalThenLeader: Scenario = {
   ],
 };
 
-const snapshotThenLeader: Scenario = {
+const snapshotThenNewLeader: Scenario = {
   ...threeServers,
   name: 'S3 has a slow disk; it sees term 2 in an InstallSnapshot, and term 3 right afterwards',
   script: [
     connect(['S1', 'S2']),
     ...elect('S1', 2),
-    ...sendPuts('S1', MANY, 8),
+    ...sendPuts('S1', MANY_COMMANDS, 8),
     untilCompacted('S1', 3),
     wait(20),
     { do: 'hold', from: 'S1', to: 'S3' },
@@ -201,23 +203,26 @@ const snapshotThenLeader: Scenario = {
 test('uses a snapshot to update a follower that is far behind', async () => {
   for (const absence of absences)
     await simulate({ scenario: laggingFollower(absence), checkers: allCheckers, seeds: 3 });
-  await simulate({ scenario: refusedInALaterTerm, checkers: allCheckers, seeds: 3 });
-  for (const scenario of [refusalThenLeader, snapshotThenLeader])
+  await simulate({ scenario: rejectedInHigherTerm, checkers: allCheckers, seeds: 3 });
+  for (const scenario of [rejectionThenNewLeader, snapshotThenNewLeader])
     await simulate({ scenario, checkers: [...allCheckers, 'ONE-VOTE'], seeds: 1 });
   await simulateAll(idleRuns(space));
 });
 
-/** S2 receives a snapshot of a prefix of the entries that it has acknowledged but does not know to be committed. */
+/**
+ * S2 has acknowledged many entries, but doesn't know that they are committed. It then receives a snapshot that covers
+ * only some of them, and must keep the rest.
+ */
 const snapshotOfPrefix: Scenario = {
   ...threeServers,
   name: 'a snapshot reaches S2, which has already acknowledged later entries',
   script: [
     ...elect('S1', 2),
-    allApply(servers, 2),
+    untilApplied(servers, 2),
     note('S2 gets many entries; what it answers is held back'),
     connect(['S1', 'S2']),
     { do: 'hold', from: 'S2', to: 'S1' },
-    ...sendPuts('S1', 2 * MANY, 1),
+    ...sendPuts('S1', 2 * MANY_COMMANDS, 1),
     // Long enough for a heartbeat to deliver all entries.
     wait(70),
     note('S3 gets them too, and S1 commits them. Its machine is slow: it applies a few, and takes a snapshot'),
@@ -232,7 +237,7 @@ const snapshotOfPrefix: Scenario = {
     wait(60),
     note('all hear each other again'),
     connect(servers),
-    allApply(servers, 2 + 2 * MANY),
+    untilApplied(servers, 2 + 2 * MANY_COMMANDS),
   ],
 };
 
@@ -242,30 +247,31 @@ const duplicateSnapshots: Scenario = {
   name: 'duplicates of a snapshot arrive late',
   network: { duplication: 0.6, late: 0.5 },
   script: [
-    ...withoutS3(),
+    ...leaveS3Behind(),
     connect(servers),
-    allApply(servers, 2 + MANY),
-    ...sendPuts('S1', 8, 25, MANY + 1),
-    allApply(servers, 10 + MANY),
+    untilApplied(servers, 2 + MANY_COMMANDS),
+    ...sendPuts('S1', 8, 25, MANY_COMMANDS + 1),
+    untilApplied(servers, 10 + MANY_COMMANDS),
     wait(600),
   ],
 };
 
 /**
- * Catches two races: awaiting the write of the new term and then installing a superseded snapshot, and restoring only
- * after the write, so that an older snapshot looks new meanwhile.
+ * Catches two races. In the first, the code awaits the write of the new term and then installs a snapshot that is no
+ * longer the newest. In the second, it restores a snapshot only after the write, so an older snapshot looks new during
+ * that write.
  */
-const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
+const simultaneousSnapshots = (first: 'oldest' | 'newest'): Scenario => ({
   ...threeServers,
   name:
     'the leader of term 2 receives several snapshots from term 3 at the same ' +
     `time${first === 'newest' ? ', the newest first' : ''}`,
   script: [
     ...elect('S3', 2),
-    allApply(servers, 2),
+    untilApplied(servers, 2),
     connect(['S1', 'S2']),
     ...elect('S1', 3),
-    ...sendPuts('S1', MANY, 8),
+    ...sendPuts('S1', MANY_COMMANDS, 8),
     untilCompacted('S1', 3),
     wait(20),
     note('nobody hears S3, and the snapshots that S1 sends to it are held back'),
@@ -277,31 +283,37 @@ const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
         ['S3', 'S2'],
       ],
     },
-    ...sendPuts('S1', MANY, 8, MANY + 1),
+    ...sendPuts('S1', MANY_COMMANDS, 8, MANY_COMMANDS + 1),
     wait(60),
     note(`they arrive, the ${first} first`),
     connect(servers),
     { do: 'release', order: `${first}-first` },
     wait(60),
-    allApply(servers, 3 + 2 * MANY),
+    untilApplied(servers, 3 + 2 * MANY_COMMANDS),
   ],
 });
 
-/** Catches code that awaits the write of its own snapshot and then uses it, although a later one has been installed. */
+/**
+ * Catches code that awaits the write of its own snapshot, and then uses that snapshot although a newer one was
+ * installed during the write.
+ */
 const supersededSnapshot: Scenario = {
   ...threeServers,
   name: 'the leader’s snapshot reaches S3 while S3 is writing its own, older snapshot',
   script: [
     ...elect('S1', 2),
-    allApply(servers, 2),
+    untilApplied(servers, 2),
     note('S3 hears that many entries are committed, but its machine is stuck at the first of them'),
     { do: 'slow-machine', node: 'S3', byMs: 1500 },
-    ...sendPuts('S1', MANY, 8),
-    until([{ node: 'S3', field: 'commitIndex', is: 2 + MANY }], 'S3 does not learn which entries are committed'),
+    ...sendPuts('S1', MANY_COMMANDS, 8),
+    until(
+      [{ node: 'S3', field: 'commitIndex', is: 2 + MANY_COMMANDS }],
+      'S3 does not learn which entries are committed',
+    ),
     note('S1 and S2 go on without S3; the snapshot that S1 sends to it is held back'),
     connect(['S1', 'S2']),
-    ...sendPuts('S1', MANY + 4, 8, MANY + 1),
-    untilCompacted('S1', 3 + MANY),
+    ...sendPuts('S1', MANY_COMMANDS + 4, 8, MANY_COMMANDS + 1),
+    untilCompacted('S1', 3 + MANY_COMMANDS),
     wait(20),
     { do: 'hold', from: 'S1', to: 'S3' },
     connect(servers),
@@ -309,17 +321,17 @@ const supersededSnapshot: Scenario = {
     note('the machine of S3 catches up, and its disk is slow'),
     { do: 'slow-disk', node: 'S3', byMs: 100 },
     { do: 'slow-machine', node: 'S3', byMs: 0 },
-    until([{ node: 'S3', field: 'lastApplied', is: 2 + MANY }], 'S3 does not apply the committed entries'),
+    until([{ node: 'S3', field: 'lastApplied', is: 2 + MANY_COMMANDS }], 'S3 does not apply the committed entries'),
     wait(20),
     { do: 'release', order: 'oldest-first' },
     wait(300),
     { do: 'slow-disk', node: 'S3', byMs: 0 },
-    allApply(servers, 6 + 2 * MANY),
+    untilApplied(servers, 6 + 2 * MANY_COMMANDS),
     note('S3 has to take snapshots of its own again'),
-    ...sendPuts('S1', MANY, 8, 2 * MANY + 5),
-    allApply(servers, 6 + 3 * MANY),
+    ...sendPuts('S1', MANY_COMMANDS, 8, 2 * MANY_COMMANDS + 5),
+    untilApplied(servers, 6 + 3 * MANY_COMMANDS),
     wait(150),
-    isBounded,
+    expectBoundedLogs,
   ],
 };
 
@@ -327,14 +339,14 @@ test('keeps acknowledged entries when a snapshot arrives late', async () => {
   await simulate({ scenario: snapshotOfPrefix, checkers: allCheckers, seeds: 5 });
   await simulate({ scenario: duplicateSnapshots, checkers: allCheckers, seeds: 10 });
   await simulateAll({
-    scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')],
+    scenarios: [simultaneousSnapshots('oldest'), simultaneousSnapshots('newest')],
     checkers: [...allCheckers, 'ES'],
     seeds: 2,
   });
   await simulate({ scenario: supersededSnapshot, checkers: [...allCheckers, 'CUT-MONO'], seeds: 2 });
 });
 
-/** Each server campaigns in turn, so that one with the longest log ends up as leader. */
+/** Each server starts an election in turn, so that a server with the longest log ends up as leader. */
 const campaignInTurn: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [
   { do: 'timeout', node, timer: 'election' },
   wait(60),
@@ -347,9 +359,9 @@ function crashWhileCompacting(afterEffects: number): Scenario {
     name: `S1 crashes ${afterEffects} effects after the last of many commands`,
     script: [
       ...elect('S1', 2),
-      ...sendPuts('S1', MANY, 8),
+      ...sendPuts('S1', MANY_COMMANDS, 8),
       { do: 'crash', node: 'S1', afterEffects },
-      ...sendPuts('S1', 4, 8, MANY + 1),
+      ...sendPuts('S1', 4, 8, MANY_COMMANDS + 1),
       wait(200),
       { do: 'crash', node: 'S1' },
       { do: 'restart', node: 'S1' },
@@ -365,16 +377,16 @@ function crashWhileInstalling(afterEffects: number): Scenario {
     ...threeServers,
     name: `S3 reconnects after a partition and crashes ${afterEffects} effects later`,
     script: [
-      ...withoutS3(),
+      ...leaveS3Behind(),
       wait(60),
       { do: 'crash', node: 'S3', afterEffects },
       connect(servers),
       wait(300),
       { do: 'crash', node: 'S3' },
       { do: 'restart', node: 'S3' },
-      allApply(servers, 2 + MANY),
+      untilApplied(servers, 2 + MANY_COMMANDS),
       ask('S1', put('last')),
-      allApply(servers, 3 + MANY),
+      untilApplied(servers, 3 + MANY_COMMANDS),
     ],
   };
 }
@@ -405,7 +417,7 @@ const slowWrites: Scenario = {
   settleWithinMs: 3000,
 };
 
-/** A leader commits many entries at once, and its machine is far behind. */
+/** The leader commits many entries at once, and its state machine lags far behind commitIndex. */
 const slowMachine: Scenario = {
   ...threeServers,
   name: 'the state machines lag behind commitIndex, and all servers restart before they catch up',
@@ -416,7 +428,7 @@ const slowMachine: Scenario = {
     wait(320),
     ...restartAll,
     ...elect('S2', 3),
-    allApply(servers, 33),
+    untilApplied(servers, 33),
   ],
 };
 
@@ -428,9 +440,9 @@ test('takes consistent snapshots while entries are being applied', async () => {
 const clientCas = (seq: number): object => ({
   command: { op: 'cas', key: 'k', expected: seq - 1, value: seq, clientId: 'c1', seq },
 });
-const start: object = { command: { op: 'put', key: 'k', value: 0, clientId: 'c1', seq: 0 } };
+const initialPut: object = { command: { op: 'put', key: 'k', value: 0, clientId: 'c1', seq: 0 } };
 
-/** A client retries its last request at a server that knows of it only from a snapshot. */
+/** A client retries its last request at a server that knows about that request only from a snapshot. */
 const retryAcrossSnapshot: Scenario = {
   ...threeServers,
   name: 'S3 catches up from a snapshot, and then a client retries its last request there',
@@ -438,19 +450,19 @@ const retryAcrossSnapshot: Scenario = {
     ...elect('S1', 2),
     s3HasTwoEntries,
     connect(['S1', 'S2']),
-    ask('S1', start),
-    ...Array.from({ length: MANY }, (_, i) => [wait(8), ask('S1', clientCas(i + 1))]).flat(),
+    ask('S1', initialPut),
+    ...Array.from({ length: MANY_COMMANDS }, (_, i) => [wait(8), ask('S1', clientCas(i + 1))]).flat(),
     untilCompacted('S1', 3),
     connect(servers),
-    allApply(servers, 3 + MANY),
+    untilApplied(servers, 3 + MANY_COMMANDS),
     { do: 'crash', node: 'S1' },
     ...elect('S3', 3),
     note('the client has not heard of its last two requests, and repeats them'),
-    ask('S3', clientCas(MANY)),
+    ask('S3', clientCas(MANY_COMMANDS)),
     wait(30),
-    ask('S3', clientCas(MANY - 1)),
+    ask('S3', clientCas(MANY_COMMANDS - 1)),
     wait(30),
-    ask('S3', clientCas(MANY + 1)),
+    ask('S3', clientCas(MANY_COMMANDS + 1)),
     wait(300),
     note('everybody who is left restarts, and it repeats the last one'),
     { do: 'crash', node: 'S3' },
@@ -458,7 +470,7 @@ const retryAcrossSnapshot: Scenario = {
     { do: 'restart', node: 'S2' },
     { do: 'restart', node: 'S3' },
     ...elect('S2', 4),
-    ask('S2', clientCas(MANY + 1)),
+    ask('S2', clientCas(MANY_COMMANDS + 1)),
     wait(300),
   ],
 };

@@ -1,9 +1,9 @@
 import { explore, logOf, put, raftRules, staleFields, test, type Explored } from '#harness/suite';
 
 /** Enough commands to force a snapshot. */
-const MANY = 24;
+const MANY_COMMANDS = 24;
 
-const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY }, (_, i) => ({
+const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY_COMMANDS }, (_, i) => ({
   do: 'ask',
   node: 'S1',
   message: put(`k${i + 1}`),
@@ -40,13 +40,13 @@ test('installs a snapshot and later entries, regardless of message order', () =>
     goals: [
       {
         node: 'S1',
-        when: [{ field: 'commitIndex', is: MANY + 4 }],
+        when: [{ field: 'commitIndex', is: MANY_COMMANDS + 4 }],
         otherwise: 'S2 never gets the entries after the snapshot',
         rule: raftRules.progress,
       },
       {
         node: 'S2',
-        when: [{ field: 'lastApplied', is: MANY + 4 }],
+        when: [{ field: 'lastApplied', is: MANY_COMMANDS + 4 }],
         otherwise: 'S2 never applies the entries after the snapshot',
         rule: raftRules.progress,
       },

@@ -40,7 +40,7 @@ export const space: ConfigurationSpace = {
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
 };
 
-const transfers = (drawRow: (random: Random) => Promise<Row>, weight: number): FuzzTarget => ({
+const transferTarget = (drawRow: (random: Random) => Promise<Row>, weight: number): FuzzTarget => ({
   weight,
   check: async (random) => table({ rule: raftRules.installSnapshot, rows: [await drawRow(random)], once: true }),
 });
@@ -54,8 +54,8 @@ export const anyCompaction: FuzzTarget = {
     for (const row of compactionRows(random)) await table({ rule: raftRules.compaction, rows: [row], once: true });
   },
 };
-export const anyReceiver = transfers(receiverRow, 4);
-export const anyReply = transfers(lateReplyRow, 1);
+export const anyReceiver = transferTarget(receiverRow, 4);
+export const anyReply = transferTarget(lateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(space, { converges: true }), weight: 2 },

@@ -9,17 +9,22 @@ export interface DrawnHistory extends History {
   readonly currentTerm: Term;
 }
 
-/** Each shape is one that a correct solution of task 4 or task 7 could choose. */
-const shapes: readonly ((fields: [string, Plain][]) => Record<string, Plain>)[] = [
+/**
+ * Ways to represent a state machine or its sessions. A correct solution of task 4 or task 7 could choose any of them.
+ */
+const stateShapes: readonly ((fields: [string, Plain][]) => Record<string, Plain>)[] = [
   (fields) => Object.fromEntries(fields),
   (fields) => ({ values: new Map(fields) }),
   (fields) => ({ pairs: fields, keys: new Set(fields.map(([key]) => key)) }),
   (fields) => ({ shards: [new Map(fields.map((field, i) => [i, new Map([field])]))] }),
 ];
 
-/** Draws a state for each index. Keys come and go, so merging two states differs from replacing one. */
+/**
+ * Draws a state for each index. Keys appear and disappear, which catches code that merges a snapshot into the state
+ * instead of replacing the state.
+ */
 function drawStates(random: Random, keys: readonly string[]): (index: Index) => Record<string, Plain> {
-  const shape = random.pick(shapes);
+  const shape = random.pick(stateShapes);
   const values = [drawStoredValue(random), drawStoredValue(random), null];
   return (index) =>
     shape(
@@ -32,19 +37,19 @@ function drawStates(random: Random, keys: readonly string[]): (index: Index) => 
 export function drawHistory(random: Random): DrawnHistory {
   const base = random.pick([0, 0, 0, 7, 70, 970, 2 ** 31 - 30]);
   const firstTerm = drawCounter(random, 1);
-  const elections = drawList(random, 8, () => base + random.between(1, 50));
-  // Every other term has no committed entry, which leaves room for conflicting ones.
+  const termStarts = drawList(random, 8, () => base + random.between(1, 50));
+  // Terms rise in steps of two. The unused terms in between are available for conflicting entries.
   const termOf = (index: Index): Term =>
-    index === 0 ? 0 : firstTerm + 2 * elections.filter((at) => at <= index).length;
+    index === 0 ? 0 : firstTerm + 2 * termStarts.filter((at) => at <= index).length;
   const entryAt = (index: Index): LogEntry => ({
     term: termOf(index),
-    command: elections.includes(index) ? { op: 'noop' } : { op: 'put', key: 'x', value: index },
+    command: termStarts.includes(index) ? { op: 'noop' } : { op: 'put', key: 'x', value: index },
   });
   const names = (prefix: string): string[] =>
     Array.from({ length: random.chance(0.04) ? 150 : random.pick([1, 0, 3, 3]) }, (_, i) => `${prefix}${i + 1}`);
   return {
     base,
-    currentTerm: firstTerm + 2 * elections.length + random.between(0, 2),
+    currentTerm: firstTerm + 2 * termStarts.length + random.between(0, 2),
     termOf,
     entries: (from, to) => Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => entryAt(from + i)),
     machineAt: drawStates(random, [...names('k'), ...drawList(random, 3, () => random.pick(oddKeys))]),
@@ -74,7 +79,7 @@ export function storedState(
   };
 }
 
-/** Draws an index of at least `min` that is often next to `index`. */
+/** Draws an index of at least `min`. It is often within 1 of `index`. */
 export function drawNear(random: Random, index: Index, min: Index): Index {
   return Math.max(min, index + (random.chance(0.5) ? random.between(-30, 30) : random.pick([0, -1, 1])));
 }

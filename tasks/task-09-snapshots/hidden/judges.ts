@@ -27,7 +27,7 @@ const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' 
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
 
 /** Requires the log to end at `index` and its retained entries to match the history. */
-export const endsAt =
+export const logEndsAt =
   ({ entries }: History, index: Index): Check =>
   (outcomes) => {
     const { log, lastDiscardedIndex } = last(outcomes).state;
@@ -76,7 +76,7 @@ export const appliedUpTo =
         };
   };
 
-export const commitIs =
+export const commitIndexIs =
   (index: Index): Check =>
   (outcomes) => {
     const { commitIndex } = last(outcomes).state;
@@ -95,7 +95,7 @@ export const commitIs =
  */
 export const compactTwice: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
 
-export const isBounded: Check = (outcomes) => {
+export const hasBoundedLog: Check = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;
   const retained = Math.min(lastApplied - lastDiscardedIndex, log.length);
   return retained <= RETAINED_MAX
@@ -107,7 +107,7 @@ export const isBounded: Check = (outcomes) => {
 };
 
 /** Requires the snapshot to cover all discarded entries and no unapplied ones, and to have the right term. */
-export const isCovered =
+export const hasValidSnapshot =
   ({ termOf }: History): Check =>
   (outcomes) => {
     const { lastApplied, lastDiscardedIndex, snapshot } = last(outcomes).state;
@@ -139,21 +139,21 @@ export const isCovered =
 export const trimsTo =
   ({ termOf, entries }: History, message: AppendEntries, minPrevIndex: Index): Check =>
   (outcomes) => {
-    const got = last(outcomes).result as Partial<AppendEntries> | undefined;
-    const prev = got?.prevLogIndex ?? -1;
+    const actual = last(outcomes).result as Partial<AppendEntries> | undefined;
+    const prev = actual?.prevLogIndex ?? -1;
     const end = message.prevLogIndex + message.entries.length;
-    const fits =
+    const isCorrect =
       prev >= minPrevIndex &&
       prev <= Math.max(end, minPrevIndex) &&
-      got?.prevLogTerm === termOf(prev) &&
-      stringify(got.entries) === stringify(end > prev ? entries(prev + 1, end) : []) &&
-      got.term === message.term &&
-      got.leaderCommit === message.leaderCommit;
-    if (fits) return undefined;
+      actual?.prevLogTerm === termOf(prev) &&
+      stringify(actual.entries) === stringify(end > prev ? entries(prev + 1, end) : []) &&
+      actual.term === message.term &&
+      actual.leaderCommit === message.leaderCommit;
+    if (isCorrect) return undefined;
     return {
       kind: 'wrong-trim',
-      message: `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}, term ${got?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
-      details: { prevLogIndex: got?.prevLogIndex },
+      message: `result of trim: prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(actual?.entries ?? [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
+      details: { prevLogIndex: actual?.prevLogIndex },
     };
   };
 

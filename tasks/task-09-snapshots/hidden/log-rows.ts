@@ -3,17 +3,17 @@ import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/t
 import { appliedState, drawHistory, drawNear, storedState } from './histories.ts';
 import {
   appliedUpTo,
-  commitIs,
-  endsAt,
+  commitIndexIs,
   followerState,
-  isBounded,
-  isCovered,
+  hasBoundedLog,
+  hasValidSnapshot,
   last,
+  logEndsAt,
   RETAINED_MAX,
   stringify,
   trimsTo,
-  type History,
   type Check,
+  type History,
 } from './judges.ts';
 
 const describeResult = (result: unknown): string =>
@@ -21,15 +21,17 @@ const describeResult = (result: unknown): string =>
     ? `${result.length} entries, beginning with ${stringify(result[0])}`
     : stringify(result);
 
-/** Requires call number `at` to return `expected`. */
+/** Requires the call at `callIndex` to return `expected`. */
 const returnsAt =
-  (at: number, description: string, expected: unknown): Check =>
+  (callIndex: number, description: string, expected: unknown): Check =>
   (outcomes) =>
-    isEqual(outcomes[at]?.result, expected)
+    isEqual(outcomes[callIndex]?.result, expected)
       ? undefined
-      : `${description} returned ${describeResult(outcomes[at]?.result)}; expected ${describeResult(expected)}`;
+      : `${description} returned ${describeResult(outcomes[callIndex]?.result)}; expected ${describeResult(expected)}`;
 
-/** Compares the log's accessors with a plain array, through appends and truncations. */
+/**
+ * Builds a row that appends to and truncates a log, and compares the results of the log's accessors with a plain array.
+ */
 export function accessorsRow(random: Random): Row {
   const history = drawHistory(random);
   const { base } = history;
@@ -102,12 +104,12 @@ export function trimmedRow(random: Random): Row {
   };
 }
 
-/** Requires a restart to bring back the state at the end of the snapshot, wherever the solution took it. */
+/** Requires a restart to restore the state at the snapshot's last index. The solution chooses that index. */
 const restoresSnapshot =
   (history: History): Check =>
   (outcomes) => {
     const index = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
-    return allOf(appliedUpTo(history, index), commitIs(index))(outcomes);
+    return allOf(appliedUpTo(history, index), commitIndexIs(index))(outcomes);
   };
 
 function drawRole(random: Random, peers: readonly NodeId[], lastIndex: Index): Partial<RaftState> {
@@ -118,44 +120,47 @@ function drawRole(random: Random, peers: readonly NodeId[], lastIndex: Index): P
   return { role, matchIndex, nextIndex: Object.fromEntries(peers.map((peer) => [peer, (matchIndex[peer] ?? 0) + 1])) };
 }
 
-/** A server applies entries in portions of any size, compacts after each, and restarts. */
+/**
+ * Builds two rows. In both, a server applies entries in batches of random size and compacts after each batch. In the
+ * second row, it then restarts.
+ */
 export function compactionRows(random: Random): readonly Row[] {
   const history = drawHistory(random);
   const { servers, self, peers } = drawCluster(random);
   const applied = history.base + RETAINED_MAX + random.between(1, random.pick([5, 30, 120]));
   const lastIndex = applied + random.pick([0, 1, 30]);
   const lag = random.pick([0, 1, 30]);
-  const stops = [...drawList(random, 4, () => random.between(history.base, applied)), applied].toSorted(
+  const compactionPoints = [...drawList(random, 4, () => random.between(history.base, applied)), applied].toSorted(
     (a, b) => a - b,
   );
   const isCompacted =
     (index: Index, i: number): Check =>
     (outcomes) =>
       allOf(
-        isBounded,
-        isCovered(history),
-        endsAt(history, lastIndex),
+        hasBoundedLog,
+        hasValidSnapshot(history),
+        logEndsAt(history, lastIndex),
         appliedUpTo(history, index),
       )(outcomes.slice(0, 2 * i + 2));
-  const compacts: Row = {
-    name: `${self}, one of ${servers.length} servers, compacts its log at lastApplied ${stops.join(', ')}`,
+  const compactRow: Row = {
+    name: `${self}, one of ${servers.length} servers, compacts its log at lastApplied ${compactionPoints.join(', ')}`,
     servers,
     self,
     state: { ...storedState(history, lastIndex), ...drawRole(random, peers, lastIndex) },
-    calls: stops.flatMap((index, i) => [
+    calls: compactionPoints.flatMap((index, i) => [
       { call: 'compact', atMs: 1000 * i, sets: appliedState(history, index, Math.min(lastIndex, index + lag)) },
       { call: 'compact', atMs: 1000 * i },
     ]),
-    check: allOf(...stops.map(isCompacted)),
+    check: allOf(...compactionPoints.map(isCompacted)),
     because: `In any role, at most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
   };
-  const restarts: Row = {
-    ...compacts,
-    name: `${compacts.name}, and restarts`,
-    calls: [...compacts.calls, { call: 'restore', sets: followerState(appliedState(history, 0)) }],
-    check: allOf(restoresSnapshot(history), endsAt(history, lastIndex)),
+  const restartRow: Row = {
+    ...compactRow,
+    name: `${compactRow.name}, and restarts`,
+    calls: [...compactRow.calls, { call: 'restore', sets: followerState(appliedState(history, 0)) }],
+    check: allOf(restoresSnapshot(history), logEndsAt(history, lastIndex)),
     because:
       'Restoring the snapshot must bring back the state machine and the sessions. Both can contain any plain data.',
   };
-  return [compacts, restarts];
+  return [compactRow, restartRow];
 }

@@ -12,16 +12,16 @@ import type { Index, InstallSnapshot, LogEntry, NodeId, RaftState } from '#tasks
 import { appliedState, drawHistory, drawNear, storedState, type DrawnHistory } from './histories.ts';
 import {
   appliedUpTo,
-  commitIs,
+  commitIndexIs,
   compactTwice,
-  endsAt,
-  isCovered,
+  hasValidSnapshot,
   last,
+  logEndsAt,
   RETAINED_MAX,
   roleIs,
   snapshotIs,
-  type History,
   type Check,
+  type History,
 } from './judges.ts';
 
 const rule = raftRules.installSnapshot;
@@ -42,8 +42,8 @@ async function drawTransfer(random: Random): Promise<Transfer> {
   const peer = random.pick(peers);
   const index = history.base + RETAINED_MAX + random.between(2, 25);
   const lastIndex = index + UNAPPLIED_COUNT;
-  const perPeer = (own: Index, others: Index): Record<NodeId, Index> =>
-    Object.fromEntries(peers.map((id) => [id, id === peer ? own : others]));
+  const perPeer = (forPeer: Index, forOthers: Index): Record<NodeId, Index> =>
+    Object.fromEntries(peers.map((id) => [id, id === peer ? forPeer : forOthers]));
   const state: Partial<RaftState> = {
     ...storedState(history, lastIndex),
     ...appliedState(history, index),
@@ -59,51 +59,58 @@ async function drawTransfer(random: Random): Promise<Transfer> {
     { call: 'makeInstallSnapshot', with: peer, sets: appliedState(history, index + random.between(0, 2)) },
   ];
   const sender = { servers, self, state, calls };
-  const sends: Row = {
+  const sendRow: Row = {
     ...sender,
     name: `${peer} needs entry ${history.base + 1}, which ${self} has discarded`,
     returns: { type: 'InstallSnapshot', term: history.currentTerm, leaderId: self, offset: 0 },
     because: 'If a peer’s next entry was discarded, the leader sends the snapshot with its own id and current term.',
   };
-  await table({ rule: raftRules.sendSnapshot, rows: [sends], once: true });
+  await table({ rule: raftRules.sendSnapshot, rows: [sendRow], once: true });
   return { history, sender, peer, message: last(await results({ rule, ...sender })).result as InstallSnapshot };
 }
 
-/** Draws a receiver's log and indices. Its log may go on with a deposed leader's entries where a term ends. */
+/**
+ * Draws a receiver's log and indices. At the end of any term, the log may diverge from the history and continue with
+ * entries from a deposed leader.
+ */
 function drawReceiver(random: Random, { history, message }: Transfer) {
   const { base, termOf } = history;
   const lastIndex = drawNear(random, message.lastIncludedIndex, base);
-  const forks = history
+  const termEnds = history
     .entries(base + 1, Math.min(lastIndex, message.lastIncludedIndex))
     .flatMap(({ term }, i) => (term > Math.max(1, termOf(base + i)) ? [base + i] : []));
-  const agreed = forks.length > 0 && random.chance(0.6) ? random.pick([...forks, ...forks.slice(-1)]) : lastIndex;
-  // As in Fig. 8, the entries that lose may have a later term than those that replace them.
-  const isLater = termOf(agreed + 1) < history.currentTerm && random.chance(0.5);
-  const conflicting: LogEntry = { term: termOf(agreed + 1) + (isLater ? 1 : -1), command: { op: 'noop' } };
+  const lastMatchingIndex =
+    termEnds.length > 0 && random.chance(0.6) ? random.pick([...termEnds, ...termEnds.slice(-1)]) : lastIndex;
+  // As in Raft Fig. 8, the overwritten entries may have a higher term than the entries that replace them.
+  const hasHigherTerm = termOf(lastMatchingIndex + 1) < history.currentTerm && random.chance(0.5);
+  const conflicting: LogEntry = {
+    term: termOf(lastMatchingIndex + 1) + (hasHigherTerm ? 1 : -1),
+    command: { op: 'noop' },
+  };
   const entries = (from: Index, to: Index): LogEntry[] =>
-    history.entries(from, to).map((entry, i) => (from + i > agreed ? conflicting : entry));
-  const commitIndex = random.chance(0.7) ? random.between(base, agreed) : agreed;
+    history.entries(from, to).map((entry, i) => (from + i > lastMatchingIndex ? conflicting : entry));
+  const commitIndex = random.chance(0.7) ? random.between(base, lastMatchingIndex) : lastMatchingIndex;
   const lastApplied = random.chance(0.5) ? random.between(base, commitIndex) : commitIndex;
-  return { own: { ...history, entries }, lastIndex, agreed, commitIndex, lastApplied };
+  return { own: { ...history, entries }, lastIndex, agreed: lastMatchingIndex, commitIndex, lastApplied };
 }
 
-function installs(
+function installsSnapshot(
   history: History,
   index: Index,
-  { lastIndex, agreed, commitIndex, lastApplied }: ReturnType<typeof drawReceiver>,
+  { lastIndex, agreed: lastMatchingIndex, commitIndex, lastApplied }: ReturnType<typeof drawReceiver>,
 ): Check {
-  if (agreed < index)
+  if (lastMatchingIndex < index)
     return allOf(
       snapshotIs(index),
       appliedUpTo(history, index),
-      commitIs(index),
-      endsAt(history, index),
+      commitIndexIs(index),
+      logEndsAt(history, index),
       persistsBeforeReply,
     );
   return allOf(
     appliedUpTo(history, ...new Set([lastApplied, Math.max(index, lastApplied)])),
-    commitIs(Math.max(index, commitIndex)),
-    endsAt(history, lastIndex),
+    commitIndexIs(Math.max(index, commitIndex)),
+    logEndsAt(history, lastIndex),
   );
 }
 
@@ -111,50 +118,55 @@ export async function receiverRow(random: Random): Promise<Row> {
   const transfer = await drawTransfer(random);
   const { history, sender, peer: self } = transfer;
   const receiver = drawReceiver(random, transfer);
-  const { own, lastIndex, commitIndex, lastApplied } = receiver;
+  const { own: receiverHistory, lastIndex, commitIndex, lastApplied } = receiver;
   const message = { ...transfer.message, term: history.currentTerm + 1 };
   const currentTerm = message.term + random.pick([0, 0, -1, -1, 1]);
   const role = random.pick(['follower', 'candidate', currentTerm === message.term ? 'follower' : 'leader'] as const);
   const votedFor = role === 'follower' ? random.pick([null, sender.self]) : self;
-  const isLater = message.term > currentTerm;
-  const refuses = allOf(
+  const hasHigherTerm = message.term > currentTerm;
+  const rejectsRequest = allOf(
     roleIs(role, currentTerm, votedFor),
     appliedUpTo(history, lastApplied),
-    commitIs(commitIndex),
-    endsAt(own, lastIndex),
+    commitIndexIs(commitIndex),
+    logEndsAt(receiverHistory, lastIndex),
   );
-  const accepts = allOf(
-    roleIs('follower', message.term, isLater ? null : votedFor),
-    ...(isLater ? [persistsBeforeReply] : []),
+  const acceptsRequest = allOf(
+    roleIs('follower', message.term, hasHigherTerm ? null : votedFor),
+    ...(hasHigherTerm ? [persistsBeforeReply] : []),
     // A snapshot sent in chunks is not installed after the first one.
-    ...(message.done ? [installs(history, message.lastIncludedIndex, receiver), isCovered(history)] : []),
+    ...(message.done
+      ? [installsSnapshot(history, message.lastIncludedIndex, receiver), hasValidSnapshot(history)]
+      : []),
   );
   return {
     name: `a snapshot up to entry ${message.lastIncludedIndex} reaches a ${role} whose log ends at ${lastIndex}`,
     servers: sender.servers,
     self,
     state: {
-      ...storedState(own, lastIndex),
+      ...storedState(receiverHistory, lastIndex),
       ...appliedState(history, lastApplied, commitIndex),
       currentTerm,
       votedFor,
     },
     calls: [...compactTwice, { call: 'onInstallSnapshot', with: message, sets: { role } }],
     returns: { term: Math.max(currentTerm, message.term) },
-    check: message.term < currentTerm ? refuses : accepts,
+    check: message.term < currentTerm ? rejectsRequest : acceptsRequest,
     because:
       'Reject a stale term and adopt a higher one. Install the snapshot if it is newer than your state. Keep ' +
       'the later entries only if your log matches the snapshot’s last index and term.',
   };
 }
 
-/** The reply arrives when the peer may have confirmed more, and either server may be in a later term. */
+/**
+ * Builds a row in which the reply arrives late. By then the peer may have acknowledged more entries, and either server
+ * may be in a higher term.
+ */
 export async function lateReplyRow(random: Random): Promise<Row> {
   const { history, sender, peer, message: request } = await drawTransfer(random);
   const { servers, self, state } = sender;
   const { lastIncludedIndex: index, term } = request;
   const calls = [{ call: 'onInstallSnapshot', with: request }];
-  const accepted = last(
+  const successReply = last(
     await results<RaftState>({ rule, servers, self: peer, state: { currentTerm: term }, calls }),
   ).result;
   const [currentTerm, replyTerm] = [term + random.pick([0, 0, 0, 2]), term + random.pick([0, 0, 0, 1, 2, 9])];
@@ -173,7 +185,7 @@ export async function lateReplyRow(random: Random): Promise<Row> {
       { call: 'compact', sets: appliedState(history, index + random.pick([2, 25])) },
       {
         call: 'onInstallSnapshotReply',
-        with: { from: peer, request, reply: replyTerm === term ? accepted : { term: replyTerm } },
+        with: { from: peer, request, reply: replyTerm === term ? successReply : { term: replyTerm } },
         sets: { currentTerm, ...progress(matched) },
       },
     ],

@@ -25,20 +25,20 @@ import type {
 import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
 import {
   appliedUpTo,
-  commitIs,
+  commitIndexIs,
   compactTwice,
-  endsAt,
   followerState,
-  isBounded,
-  isCovered,
+  hasBoundedLog,
+  hasValidSnapshot,
   last,
+  logEndsAt,
   RETAINED_MAX,
   roleIs,
   snapshotIs,
   stringify,
   trimsTo,
-  type History,
   type Check,
+  type History,
 } from './judges.ts';
 
 /** The terms of the test log: 1 up to entry 20, 2 up to entry 23, then 3. */
@@ -68,9 +68,9 @@ const history: History = { termOf, entries, machineAt, sessionsAt };
 /** The state of a server that has applied `lastApplied` entries. */
 function stateAfterApplying(
   lastApplied: Index,
-  more: Partial<RaftState> & { readonly length?: number } = {},
+  overrides: Partial<RaftState> & { readonly length?: number } = {},
 ): Partial<RaftState> {
-  const { length = lastApplied, ...fields } = more;
+  const { length = lastApplied, ...fields } = overrides;
   return {
     currentTerm: 3,
     log: entries(1, length),
@@ -86,7 +86,7 @@ function stateAfterApplying(
 
 // Log access.
 
-const cutAt10: Partial<RaftState> = {
+const compactedTo10: Partial<RaftState> = {
   currentTerm: 3,
   log: entries(11, 24),
   lastDiscardedIndex: 10,
@@ -94,15 +94,15 @@ const cutAt10: Partial<RaftState> = {
   commitIndex: 10,
   lastApplied: 10,
 };
-const cutAt22: Partial<RaftState> = {
-  ...cutAt10,
+const compactedTo22: Partial<RaftState> = {
+  ...compactedTo10,
   log: entries(23, 24),
   lastDiscardedIndex: 22,
   snapshot: { lastIncludedIndex: 22, lastIncludedTerm: 2, data: null },
   commitIndex: 22,
   lastApplied: 22,
 };
-const cutAtEnd: Partial<RaftState> = { ...cutAt22, log: [] };
+const fullyCompacted: Partial<RaftState> = { ...compactedTo22, log: [] };
 const uncompacted: Partial<RaftState> = { currentTerm: 3, log: entries(1, 24) };
 
 function accessorRow(
@@ -140,7 +140,7 @@ const lastIndexRows: readonly Row[] = [
   ),
   accessorRow(
     'lastIndex after ten entries were discarded',
-    cutAt10,
+    compactedTo10,
     'log.lastIndex',
     undefined,
     24,
@@ -148,7 +148,7 @@ const lastIndexRows: readonly Row[] = [
   ),
   accessorRow(
     'lastIndex after all entries were discarded',
-    cutAtEnd,
+    fullyCompacted,
     'log.lastIndex',
     undefined,
     22,
@@ -185,7 +185,7 @@ const termRows: readonly Row[] = [
   ),
   accessorRow(
     'termAt(21) after ten entries were discarded',
-    cutAt10,
+    compactedTo10,
     'log.termAt',
     21,
     2,
@@ -193,16 +193,16 @@ const termRows: readonly Row[] = [
   ),
   accessorRow(
     'termAt(11), the first remaining entry',
-    cutAt10,
+    compactedTo10,
     'log.termAt',
     11,
     1,
     'Entry 11 is the first element of state.log.',
   ),
-  accessorRow('termAt(24), the last entry', cutAt22, 'log.termAt', 24, 3, 'Entry 24 has term 3.'),
+  accessorRow('termAt(24), the last entry', compactedTo22, 'log.termAt', 24, 3, 'Entry 24 has term 3.'),
   accessorRow(
     'termAt of the last discarded entry',
-    cutAt22,
+    compactedTo22,
     'log.termAt',
     22,
     2,
@@ -210,16 +210,16 @@ const termRows: readonly Row[] = [
   ),
   accessorRow(
     'termAt of the last discarded entry, when state.log is empty',
-    cutAtEnd,
+    fullyCompacted,
     'log.termAt',
     22,
     2,
     'Elections need the term of the last entry. The last entry is entry 22, and the snapshot stores its term.',
   ),
-  accessorRow('termAt past the end of the log', cutAt22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
+  accessorRow('termAt past the end of the log', compactedTo22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
   accessorRow(
     'termAt of an entry that was discarded long ago',
-    cutAt22,
+    compactedTo22,
     'log.termAt',
     5,
     undefined,
@@ -241,7 +241,7 @@ const entriesRows: readonly Row[] = [
   ),
   accessorRow(
     'entriesFrom(23) after ten entries were discarded',
-    cutAt10,
+    compactedTo10,
     'log.entriesFrom',
     23,
     entries(23, 24),
@@ -249,7 +249,7 @@ const entriesRows: readonly Row[] = [
   ),
   accessorRow(
     'entriesFrom, starting at the first remaining entry',
-    cutAt22,
+    compactedTo22,
     'log.entriesFrom',
     23,
     entries(23, 24),
@@ -257,7 +257,7 @@ const entriesRows: readonly Row[] = [
   ),
   accessorRow(
     'entriesFrom, starting past the end of the log',
-    cutAt22,
+    compactedTo22,
     'log.entriesFrom',
     25,
     [],
@@ -265,7 +265,7 @@ const entriesRows: readonly Row[] = [
   ),
   accessorRow(
     'entriesFrom, starting at the last discarded entry',
-    cutAt22,
+    compactedTo22,
     'log.entriesFrom',
     22,
     [],
@@ -288,7 +288,7 @@ const changeRows: readonly Row[] = [
   },
   {
     name: 'append after all entries were discarded',
-    state: cutAtEnd,
+    state: fullyCompacted,
     calls: [
       { call: 'log.append', args: entries(23, 24) },
       { call: 'log.lastIndex', args: [] },
@@ -299,14 +299,14 @@ const changeRows: readonly Row[] = [
   },
   {
     name: 'truncateFrom(24) after 22 entries were discarded',
-    state: cutAt22,
+    state: compactedTo22,
     calls: [{ call: 'log.truncateFrom', args: [24] }],
     leaves: { log: entries(23, 23), lastDiscardedIndex: 22 },
     because: 'Truncating must delete entry 24 and keep entry 23.',
   },
   {
     name: 'truncateFrom(12) after ten entries were discarded',
-    state: cutAt10,
+    state: compactedTo10,
     calls: [{ call: 'log.truncateFrom', args: [12] }],
     leaves: { log: entries(11, 11), lastDiscardedIndex: 10 },
     because: 'Truncating must keep only entry 11, the first element of state.log.',
@@ -328,22 +328,22 @@ const termsAt =
     const termAtCalls = outcomes.slice(-indices.length);
     for (const [i, index] of indices.entries()) {
       const { result, state } = termAtCalls[i] as CallOutcome;
-      const isGone = result === undefined && index <= state.lastDiscardedIndex;
-      if (result !== termOf(index) && !isGone)
+      const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
+      if (result !== termOf(index) && !isDiscarded)
         return `termAt ${index}: ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
     }
     return undefined;
   };
 
-const aroundTheCut: readonly Index[] = [19, 20, 21, 22, 23, 24];
+const indicesNearSnapshotEnd: readonly Index[] = [19, 20, 21, 22, 23, 24];
 
-/** A solution that retains some applied entries cuts its log before the snapshot's last index. */
+/** A solution may retain some applied entries, so its lastDiscardedIndex may be below the snapshot's last index. */
 const termAfterCompactRow: Row = {
   name: 'termAt after compact has discarded entries',
   tags: ['own-compaction'],
   state: stateAfterApplying(24),
-  calls: [...compactTwice, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
-  check: termsAt(aroundTheCut),
+  calls: [...compactTwice, ...indicesNearSnapshotEnd.map((index) => ({ call: 'log.termAt', args: [index] }))],
+  check: termsAt(indicesNearSnapshotEnd),
   because:
     'Entries 21 to 23 have term 2, and entry 24 has term 3. lastIncludedTerm applies only to the snapshot’s ' +
     'last entry.',
@@ -359,7 +359,7 @@ test('finds log entries by index before and after compaction', async () => {
 
 // Taking and restoring snapshots.
 
-const fresh: Partial<RaftState> = {
+const afterRestart: Partial<RaftState> = {
   commitIndex: 0,
   lastApplied: 0,
   machine: machineAt(0),
@@ -403,7 +403,7 @@ const beforeRequests: Partial<RaftState> = {
  * Requires restoring the snapshot of entry 24 to roll the sessions back. Applies only if the preceding call reached
  * entry 26.
  */
-const forgetsLaterRequests: Check = (outcomes) => {
+const rollsBackSessions: Check = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
   return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
     ? {
@@ -414,8 +414,8 @@ const forgetsLaterRequests: Check = (outcomes) => {
 };
 
 /**
- * Returns the persistent state after the solution has compacted. Rows that start from it call only the solution's
- * `restore`, so no other function is blamed.
+ * Returns the persistent state after the solution has compacted its log. Rows that start from this state call only the
+ * solution's `restore`, so the grader can't attribute their failure to another function.
  */
 async function buildPersistedState(): Promise<Partial<RaftState>> {
   const outcomes = await results({
@@ -427,10 +427,10 @@ async function buildPersistedState(): Promise<Partial<RaftState>> {
   return { currentTerm, log, lastDiscardedIndex, snapshot };
 }
 
-const restoredTwice: Row['calls'] = [
+const restoreApplyRestore: Row['calls'] = [
   { call: 'restore' },
   { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
-  { call: 'restore', sets: fresh },
+  { call: 'restore', sets: afterRestart },
 ];
 
 test('saves exactly the applied state in a snapshot, and restores it', async () => {
@@ -470,16 +470,16 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         name: 'the snapshot is restored after a restart',
         tags: ['restored-after-restart'],
         state: stateAfterApplying(24),
-        calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        check: allOf(appliedUpTo(history, 24), commitIs(24)),
+        calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
+        check: allOf(appliedUpTo(history, 24), commitIndexIs(24)),
         because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
       },
       {
         name: 'the snapshot is restored after a restart, and the log has later entries',
         tags: ['restored-after-restart'],
         state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
-        calls: [...compactTwice, { call: 'restore', sets: fresh }],
-        check: allOf(appliedUpTo(history, 22), commitIs(22), endsAt(history, 26)),
+        calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
+        check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
         because:
           'Entries 23 to 26 stay in the log, unapplied. The server must wait for the leader to say which of ' +
           'them are committed.',
@@ -492,7 +492,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           { call: 'parts.machine.applyCommitted' },
           ...compactTwice,
           { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
-          { call: 'restore', sets: fresh },
+          { call: 'restore', sets: afterRestart },
         ],
         check: machineAsAfterCall(0, 24),
         because: 'The snapshot of entry 24 must not change when the state machine applies entries 25 and 26.',
@@ -505,9 +505,9 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           { call: 'parts.channel.onCommitAdvanced' },
           ...compactTwice,
           { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
-          { call: 'restore', sets: fresh },
+          { call: 'restore', sets: afterRestart },
         ],
-        check: forgetsLaterRequests,
+        check: rollsBackSessions,
         because:
           'The snapshot needs its own copy of the sessions. Otherwise a server that restores it skips requests 25 and 26 as duplicates.',
       },
@@ -521,7 +521,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         name: 'more entries are applied after the snapshot is restored',
         tags: ['applied-after-snapshot'],
         state,
-        calls: restoredTwice,
+        calls: restoreApplyRestore,
         check: machineAsAfterCall(0, 24),
         because:
           'The snapshot of entry 24 must not change when a state machine restored from it applies entries 25 and 26.',
@@ -529,8 +529,8 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
       {
         name: 'more client requests are executed after the snapshot is restored',
         state,
-        calls: restoredTwice,
-        check: forgetsLaterRequests,
+        calls: restoreApplyRestore,
+        check: rollsBackSessions,
         because: 'restore must copy the sessions too, so that later requests don’t modify the snapshot.',
       },
     ],
@@ -546,14 +546,14 @@ test('discards only the entries that the snapshot covers', () =>
         name: 'all 24 entries are applied',
         state: stateAfterApplying(24),
         calls: [...compactTwice],
-        check: allOf(isBounded, isCovered(history), endsAt(history, 24)),
+        check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 24)),
         because: `At most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
       },
       {
         name: '24 of 27 entries are applied',
         state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
         calls: [...compactTwice],
-        check: allOf(isBounded, isCovered(history), endsAt(history, 27)),
+        check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 27)),
         because: 'Entries 25 to 27 are not applied yet, so they must stay in the log.',
       },
       {
@@ -573,14 +573,14 @@ test('discards only the entries that the snapshot covers', () =>
           },
           { call: 'compact' },
         ],
-        check: allOf(isBounded, isCovered(history), endsAt(history, 48)),
+        check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 48)),
         because: 'The log must be compacted every time it grows too long, not only once.',
       },
       {
         name: 'nothing is applied yet',
         state: stateAfterApplying(0, { length: 24 }),
         calls: [...compactTwice],
-        check: allOf(isCovered(history), endsAt(history, 24)),
+        check: allOf(hasValidSnapshot(history), logEndsAt(history, 24)),
         because: 'A snapshot covers only applied entries. Unapplied entries must stay, even if the log is long.',
       },
       {
@@ -616,7 +616,7 @@ const sendsSnapshot: Check = (outcomes) => {
       message: 'result of makeInstallSnapshot: undefined; expected an InstallSnapshot message',
     };
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
-  const got = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
+  const actual = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
   const expected = {
     type: 'InstallSnapshot',
     term: 3,
@@ -625,16 +625,16 @@ const sendsSnapshot: Check = (outcomes) => {
     lastIncludedTerm: 3,
     offset: 0,
   };
-  return stringify(got) === stringify(expected)
+  return stringify(actual) === stringify(expected)
     ? undefined
-    : `result of makeInstallSnapshot: ${stringify(got)}, not ${stringify(expected)}`;
+    : `result of makeInstallSnapshot: ${stringify(actual)}, not ${stringify(expected)}`;
 };
 const sendsNothing: Check = (outcomes) =>
   last(outcomes).result === undefined
     ? undefined
     : `result of makeInstallSnapshot: ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
 
-/** A leader with entries 25 and 26 in its log, and everything before in its snapshot. */
+/** Builds a row in which the leader has entries 25 and 26 in its log, and all earlier entries in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, check: Check, because: string): Row => ({
   name,
   state: stateAfterApplying(24, leaderFields),
@@ -650,10 +650,13 @@ const sendRow = (name: string, nextIndex: Index, check: Check, because: string):
   because,
 });
 
-/** A solution that retains some applied entries may not know the term of the entry before them. */
+/**
+ * Builds a row in which the peer needs the first retained entry. A solution that retains some applied entries may not
+ * know the term of the entry before that one.
+ */
 async function firstRetainedEntryRow(): Promise<Row> {
   const state = stateAfterApplying(24, leaderFields);
-  const { lastDiscardedIndex: cut } = last(
+  const { lastDiscardedIndex } = last(
     await results({ rule: raftRules.sendSnapshot, state, calls: compactTwice }),
   ).state;
   return {
@@ -661,14 +664,14 @@ async function firstRetainedEntryRow(): Promise<Row> {
     state,
     calls: [
       ...compactTwice,
-      { call: 'log.termAt', args: [cut] },
-      { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } },
+      { call: 'log.termAt', args: [lastDiscardedIndex] },
+      { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: lastDiscardedIndex + 1, S3: 25 } } },
     ],
     check: (outcomes) =>
       outcomes.slice(-2).every(({ result }) => result === undefined)
         ? {
             kind: 'no-snapshot-sent',
-            message: `makeInstallSnapshot and termAt(${cut}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
+            message: `makeInstallSnapshot and termAt(${lastDiscardedIndex}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
           }
         : undefined,
     because: 'If prevLogTerm is no longer known, the leader can’t send AppendEntries and must send the snapshot.',
@@ -768,7 +771,7 @@ function trimRow(
   };
 }
 
-const trimUnchanged = (
+const trimUnchangedRow = (
   name: string,
   state: Partial<RaftState>,
   prevLogIndex: Index,
@@ -788,7 +791,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
     rows: [
       trimRow(
         'the message starts inside the snapshot and ends after it',
-        cutAt22,
+        compactedTo22,
         20,
         24,
         22,
@@ -797,7 +800,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
       ),
       trimRow(
         'the message starts inside the snapshot and also carries new entries',
-        cutAtEnd,
+        fullyCompacted,
         3,
         24,
         22,
@@ -805,7 +808,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
       ),
       trimRow(
         'the message starts at entry 1',
-        cutAt22,
+        compactedTo22,
         0,
         24,
         22,
@@ -813,7 +816,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
       ),
       trimRow(
         'the message ends at the last discarded entry',
-        cutAt22,
+        compactedTo22,
         20,
         22,
         22,
@@ -821,7 +824,7 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
       ),
       trimRow(
         'the message ends before the last discarded entry',
-        cutAt22,
+        compactedTo22,
         3,
         8,
         22,
@@ -829,34 +832,34 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
       ),
       trimRow(
         'an old heartbeat',
-        cutAt22,
+        compactedTo22,
         3,
         3,
         22,
         'The snapshot covers prevLogIndex 3, so this heartbeat must pass the consistency check.',
       ),
-      trimUnchanged(
+      trimUnchangedRow(
         'prevLogIndex is the last discarded entry',
-        cutAt22,
+        compactedTo22,
         22,
         24,
         'The consistency check works for entry 22, because the snapshot stores its term.',
       ),
-      trimUnchanged(
+      trimUnchangedRow(
         'the entry at prevLogIndex is still in the log',
-        cutAt22,
+        compactedTo22,
         23,
         24,
         'The message refers to no discarded entry, so it stays unchanged.',
       ),
-      trimUnchanged(
+      trimUnchangedRow(
         'prevLogIndex is past the end of the log',
-        cutAtEnd,
+        fullyCompacted,
         23,
         24,
         'Leave the message unchanged. The consistency check from task 2 will reject it.',
       ),
-      trimUnchanged(
+      trimUnchangedRow(
         'the log was never compacted',
         uncompacted,
         20,
@@ -873,59 +876,68 @@ test('skips the part of an AppendEntries that the snapshot already covers', asyn
 interface InstallExample {
   readonly name: string;
   /** The state of the receiver. The snapshot covers 24 entries. */
-  readonly holds: Partial<RaftState>;
+  readonly receiverState: Partial<RaftState>;
   /** Calls made on the receiver before the snapshot arrives. */
-  readonly first?: Row['calls'];
+  readonly callsBefore?: Row['calls'];
   readonly term?: Term;
   /** The expected term of the reply. */
-  readonly replies?: Term;
+  readonly replyTerm?: Term;
   /** Checks role, term and vote. Unlike `checks`, it also runs if the message is only the first of several chunks. */
-  readonly role?: Check;
+  readonly roleCheck?: Check;
   readonly checks: readonly Check[];
   readonly because: string;
 }
 
 /**
- * S1 builds the message as leader and then receives it in the state `holds`, because only the solution knows its
- * snapshot format.
+ * Builds a row in which a server receives a snapshot. Only the solution knows its snapshot format, so S1 first builds
+ * the message as leader. S1 then switches to `receiverState` and receives its own message.
  */
-function installRow({ name, holds, first, term = 3, replies = term, role, checks, because }: InstallExample): Row {
-  const sets = followerState(holds);
+function installRow({
+  name,
+  receiverState,
+  callsBefore,
+  term = 3,
+  replyTerm = term,
+  roleCheck,
+  checks,
+  because,
+}: InstallExample): Row {
+  const sets = followerState(receiverState);
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
-  const calls: Row['calls'] = first
-    ? [...buildMessageCalls, ...first.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
+  const calls: Row['calls'] = callsBefore
+    ? [...buildMessageCalls, ...callsBefore.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
     : [...buildMessageCalls, { ...install, sets }];
   const check: Check = (outcomes) => {
     const { result } = last(outcomes);
-    const got = (result as { term?: unknown } | undefined)?.term;
-    if (got !== replies)
-      return `result of onInstallSnapshot: ${stringify(result)}; expected a reply with term ${replies}`;
+    const actual = (result as { term?: unknown } | undefined)?.term;
+    if (actual !== replyTerm)
+      return `result of onInstallSnapshot: ${stringify(result)}; expected a reply with term ${replyTerm}`;
     // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
-    return role?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
+    return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
   };
   return { name, state: stateAfterApplying(24, leaderFields), calls, check, because };
 }
 
-const forgetsNoClient: Check = (outcomes) => {
+const keepsWaitingClient: Check = (outcomes) => {
   const { state, effects } = last(outcomes);
-  const isAnswered = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
-  return isAnswered || state.waiting.length > 0
+  const hasReplied = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
+  return hasReplied || state.waiting.length > 0
     ? undefined
     : 'request 105 was removed from state.waiting without a reply';
 };
 
-const isInstalled: readonly Check[] = [
+const installedChecks: readonly Check[] = [
   snapshotIs(24),
   appliedUpTo(history, 24),
-  commitIs(24),
-  endsAt(history, 24),
-  isCovered(history),
+  commitIndexIs(24),
+  logEndsAt(history, 24),
+  hasValidSnapshot(history),
 ];
-const isUntouched = (lastApplied: Index, length: number): readonly Check[] => [
+const unchangedChecks = (lastApplied: Index, length: number): readonly Check[] => [
   appliedUpTo(history, lastApplied),
-  commitIs(lastApplied),
-  endsAt(history, length),
+  commitIndexIs(lastApplied),
+  logEndsAt(history, length),
   snapshotIs(0),
 ];
 
@@ -935,61 +947,63 @@ test("installs a snapshot unless the leader's term is stale", () =>
     rows: [
       installRow({
         name: 'a snapshot reaches a server with an empty log',
-        holds: stateAfterApplying(0),
-        role: roleIs('follower', 3, null),
-        checks: isInstalled,
+        receiverState: stateAfterApplying(0),
+        roleCheck: roleIs('follower', 3, null),
+        checks: installedChecks,
         because: 'A server with an empty log installs the snapshot and continues after entry 24.',
       }),
       installRow({
         name: 'a snapshot reaches a server with a few entries',
-        holds: stateAfterApplying(2, { length: 5 }),
-        checks: isInstalled,
+        receiverState: stateAfterApplying(2, { length: 5 }),
+        checks: installedChecks,
         because: 'The snapshot covers the server’s whole log and replaces it.',
       }),
       installRow({
         name: 'the snapshot must be on disk before the reply is sent',
-        holds: stateAfterApplying(2, { length: 5 }),
+        receiverState: stateAfterApplying(2, { length: 5 }),
         checks: [persistsBeforeReply],
         because:
           'Persist the snapshot before replying: the leader will count this server as having all entries up to 24.',
       }),
       installRow({
         name: 'the log has a conflicting entry at index 24',
-        holds: stateAfterApplying(2, { log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)] }),
-        checks: isInstalled,
+        receiverState: stateAfterApplying(2, {
+          log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)],
+        }),
+        checks: installedChecks,
         because:
           'This server’s entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole ' +
           'log.',
       }),
       installRow({
         name: 'the snapshot comes from a leader with a stale term',
-        holds: stateAfterApplying(2, { currentTerm: 10, votedFor: 'S1', role: 'candidate', length: 5 }),
+        receiverState: stateAfterApplying(2, { currentTerm: 10, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 9,
-        replies: 10,
-        role: roleIs('candidate', 10, 'S1'),
-        checks: isUntouched(2, 5),
+        replyTerm: 10,
+        roleCheck: roleIs('candidate', 10, 'S1'),
+        checks: unchangedChecks(2, 5),
         because: 'Reject a snapshot from a stale term: reply with the current term and change nothing.',
       }),
       installRow({
         name: 'the snapshot comes from a leader with a higher term',
-        holds: stateAfterApplying(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
+        receiverState: stateAfterApplying(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
         term: 10,
-        role: roleIs('follower', 10, null),
-        checks: [...isInstalled, persistsBeforeReply],
+        roleCheck: roleIs('follower', 10, null),
+        checks: [...installedChecks, persistsBeforeReply],
         because: 'Adopt the higher term, clear votedFor, and persist both before replying.',
       }),
       installRow({
         name: 'a snapshot reaches a candidate in the same term',
-        holds: stateAfterApplying(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
+        receiverState: stateAfterApplying(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 4,
-        role: roleIs('follower', 4, 'S1'),
-        checks: isInstalled,
+        roleCheck: roleIs('follower', 4, 'S1'),
+        checks: installedChecks,
         because:
           'Another server has won term 4, so the candidate becomes a follower. It must keep its vote for term 4.',
       }),
       installRow({
         name: 'a snapshot reaches a leader with a lower term',
-        holds: stateAfterApplying(2, {
+        receiverState: stateAfterApplying(2, {
           currentTerm: 3,
           votedFor: 'S1',
           role: 'leader',
@@ -998,24 +1012,28 @@ test("installs a snapshot unless the leader's term is stale", () =>
           matchIndex: { S2: 0, S3: 0 },
         }),
         term: 4,
-        role: roleIs('follower', 4, null),
-        checks: isInstalled,
+        roleCheck: roleIs('follower', 4, null),
+        checks: installedChecks,
         because: 'A leader that receives a snapshot from a higher term steps down.',
       }),
       installRow({
         name: 'a snapshot reaches a leader with a lower term, while a client waits for entry 5',
-        holds: stateAfterApplying(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
+        receiverState: stateAfterApplying(2, {
+          role: 'leader',
+          length: 5,
+          waiting: [{ index: 5, term: 1, request: 105 }],
+        }),
         term: 4,
-        checks: [forgetsNoClient],
+        checks: [keepsWaitingClient],
         because:
           'Installing a snapshot must not drop waiting clients. After the server steps down, task 7 replies that their outcome is unknown.',
       }),
       installRow({
         name: 'the snapshot has a higher term but no new entries',
-        holds: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
+        receiverState: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
         term: 5,
-        role: roleIs('follower', 5, null),
-        checks: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 24), persistsBeforeReply],
+        roleCheck: roleIs('follower', 5, null),
+        checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24), persistsBeforeReply],
         because: 'The server already has these entries, but must still persist the new term.',
       }),
     ],
@@ -1029,8 +1047,8 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         'log-beyond-snapshot',
         installRow({
           name: 'the log has the snapshot’s last entry and two more',
-          holds: stateAfterApplying(2, { length: 26 }),
-          checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
+          receiverState: stateAfterApplying(2, { length: 26 }),
+          checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
           because:
             'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them.',
         }),
@@ -1039,9 +1057,9 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         'log-beyond-snapshot',
         installRow({
           name: 'the log has the snapshot’s last entry and two more, and the leader’s term is higher',
-          holds: stateAfterApplying(2, { length: 26 }),
+          receiverState: stateAfterApplying(2, { length: 26 }),
           term: 4,
-          checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 26), isCovered(history)],
+          checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
           because:
             'Entry 24 has term 3 in both the log and the snapshot, so entries 25 and 26 must stay. The ' +
             'leader’s current term doesn’t matter here.',
@@ -1049,31 +1067,31 @@ test('keeps entries and state that are newer than a received snapshot', async ()
       ),
       installRow({
         name: 'the log ends with the snapshot’s last entry',
-        holds: stateAfterApplying(2, { length: 24 }),
-        checks: [appliedUpTo(history, 2, 24), commitIs(24), endsAt(history, 24), isCovered(history)],
+        receiverState: stateAfterApplying(2, { length: 24 }),
+        checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 24), hasValidSnapshot(history)],
         because: 'A snapshot covers only committed entries, so commitIndex must reach the snapshot’s last index.',
       }),
       tagged(
         'late-snapshot',
         installRow({
           name: 'a snapshot arrives late, after the server has applied six more entries',
-          holds: stateAfterApplying(30),
-          checks: isUntouched(30, 30),
+          receiverState: stateAfterApplying(30),
+          checks: unchangedChecks(30, 30),
           because: 'This snapshot is stale. Restoring it would roll the state machine back to entry 24.',
         }),
       ),
       installRow({
         name: 'the same snapshot arrives twice',
-        holds: stateAfterApplying(24, { length: 26 }),
-        checks: [appliedUpTo(history, 24), commitIs(24), endsAt(history, 26)],
+        receiverState: stateAfterApplying(24, { length: 26 }),
+        checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 26)],
         because: 'The server has already applied every entry in this snapshot.',
       }),
       tagged(
         'commit-beyond-snapshot',
         installRow({
           name: 'commitIndex is past the snapshot’s end, but lastApplied is not',
-          holds: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
-          checks: [appliedUpTo(history, 20, 24), commitIs(30), endsAt(history, 30), isCovered(history)],
+          receiverState: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
+          checks: [appliedUpTo(history, 20, 24), commitIndexIs(30), logEndsAt(history, 30), hasValidSnapshot(history)],
           because: 'commitIndex never decreases, and the entries up to 30 must stay.',
         }),
       ),
@@ -1081,9 +1099,15 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         'late-snapshot',
         installRow({
           name: 'a snapshot arrives late, and the server already has a newer one',
-          holds: stateAfterApplying(48),
-          first: [...compactTwice],
-          checks: [appliedUpTo(history, 48), commitIs(48), endsAt(history, 48), snapshotIs(48), isCovered(history)],
+          receiverState: stateAfterApplying(48),
+          callsBefore: [...compactTwice],
+          checks: [
+            appliedUpTo(history, 48),
+            commitIndexIs(48),
+            logEndsAt(history, 48),
+            snapshotIs(48),
+            hasValidSnapshot(history),
+          ],
           because: 'The server must keep its newer snapshot. The older one does not cover all the discarded entries.',
         }),
       ),
@@ -1094,13 +1118,13 @@ test('keeps entries and state that are newer than a received snapshot', async ()
 
 // Replies to InstallSnapshot.
 
-const leaderState = (more: Partial<RaftState> = {}): Partial<RaftState> =>
+const leaderState = (overrides: Partial<RaftState> = {}): Partial<RaftState> =>
   stateAfterApplying(26, {
     ...leaderFields,
     votedFor: 'S1',
     nextIndex: { S2: 1, S3: 27 },
     matchIndex: { S2: 0, S3: 26 },
-    ...more,
+    ...overrides,
   });
 
 /**

@@ -40,8 +40,8 @@ export const mistake: Mistake = {
       says: 'compact never sets lastDiscardedIndex',
       find: (code) => {
         const compact = code.in('compact');
-        const cuts = [...compact.writes('lastDiscardedIndex'), ...compact.fields('lastDiscardedIndex')];
-        return cuts.length === 0 ? compact : undefined;
+        const updates = [...compact.writes('lastDiscardedIndex'), ...compact.fields('lastDiscardedIndex')];
+        return updates.length === 0 ? compact : undefined;
       },
       examples: {
         wrong: [

@@ -30,8 +30,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'takeSnapshot never reads state.sessions',
       find: (code) => {
-        const take = code.in('takeSnapshot');
-        return take.reads('sessions') ? undefined : take;
+        const takeSnapshot = code.in('takeSnapshot');
+        return takeSnapshot.reads('sessions') ? undefined : takeSnapshot;
       },
       examples: {
         wrong: [

@@ -6,8 +6,8 @@ const SEND_TEST = 'sends its snapshot to whom the log no longer reaches';
 const COMPACT_TEST = 'cuts off what a snapshot includes, and nothing else';
 
 /**
- * Whether the log accessors fail only on compacted logs. The test case in which the solution compacts the log itself is
- * ignored, because it can fail merely over the last discarded entry's term.
+ * Whether the log accessors fail only on compacted logs. Ignores the test case in which the solution compacts the log
+ * itself, because a wrong term for the last discarded entry is enough to fail it.
  */
 function failsOnlyAfterCompaction({ rows }: Evidence): boolean {
   return (

@@ -17,7 +17,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
-import { checkers, LEASE_EXPIRY_MS, space, takesOver } from './fuzz.ts';
+import { checkers, LEASE_EXPIRY_MS, space, takeOver } from './fuzz.ts';
 import { cas, read, write } from './rows.ts';
 
 const { until, elect } = stepsWithin(20_000);
@@ -30,26 +30,26 @@ const submit = (client: NodeId, operation: KvOperation): ScriptStep => ({
 
 const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
-/** Time allowed for an unobstructed operation, including a redirect from a non-leader. */
+/** Time allowed for an operation without faults, including a redirect from a non-leader. */
 const OPERATION_MS = 150;
 
 /** Time allowed for an operation whose client first tries an unresponsive server. */
 const FAILOVER_MS = 2000;
 
-/** Time allowed for a client to give up. A client that retries forever is answered once the network heals. */
+/** Time allowed for a client to give up. A client that retries forever gets its reply once the network heals. */
 const GIVE_UP_MS = 5000;
 /** Time allowed for a client with backoff to give up. Cheap to simulate, because little happens without a leader. */
 const LEADERLESS_MS = 15_000;
 
 type ReachableServers = Readonly<Record<NodeId, readonly NodeId[]>>;
 
-/** Partitions the servers into `groups`. A client listed in `reach` is connected only to the given servers. */
-function partition(groups: readonly (readonly NodeId[])[], reach: ReachableServers = {}): ScriptStep {
+/** Partitions the servers into `groups`. A client listed in `clientReach` is connected only to the given servers. */
+function partition(groups: readonly (readonly NodeId[])[], clientReach: ReachableServers = {}): ScriptStep {
   const isTogether = (a: NodeId, b: NodeId): boolean => groups.some((group) => group.includes(a) && group.includes(b));
   const serverLinks = serverIds.flatMap((from) =>
     serverIds.filter((to) => to !== from && !isTogether(from, to)).map((to) => [from, to] as const),
   );
-  const clientLinks = Object.entries(reach).flatMap(([client, reachable]) =>
+  const clientLinks = Object.entries(clientReach).flatMap(([client, reachable]) =>
     serverIds
       .filter((server) => !reachable.includes(server))
       .flatMap((server) => [[client, server] as const, [server, client] as const]),
@@ -58,9 +58,9 @@ function partition(groups: readonly (readonly NodeId[])[], reach: ReachableServe
 }
 
 /** C1's requests arrive, but the replies are dropped. */
-const repliesCut: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
+const dropRepliesToC1: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
 
-const healed: ScriptStep = { do: 'heal' };
+const healNetwork: ScriptStep = { do: 'heal' };
 
 const threeServers = { ...allHoldEntry1(serverIds), clients: 2, settleWithinMs: 20_000, mustAnswer: true } as const;
 
@@ -76,7 +76,7 @@ const startWithC1: readonly ScriptStep[] = [
 const startWithBothClients: readonly ScriptStep[] = [...startWithC1, submit('C2', read('x')), wait(OPERATION_MS)];
 
 /** Heals the network and enables the election timers. */
-const healAll: readonly ScriptStep[] = [healed, { do: 'free-timers' }];
+const healAll: readonly ScriptStep[] = [healNetwork, { do: 'free-timers' }];
 
 // Reads.
 
@@ -90,7 +90,7 @@ const isolatedLeader: Scenario = {
     submit('C3', read('x')),
     wait(OPERATION_MS),
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'], C3: ['S1'] }),
-    ...takesOver('S2'),
+    ...takeOver('S2'),
     submit('C2', write('x', 1)),
     wait(FAILOVER_MS),
     submit('C1', read('x')),
@@ -115,7 +115,10 @@ const isolatedFollower: Scenario = {
   ],
 };
 
-/** Answering locally because an operation appears to change nothing amounts to a stale read. */
+/**
+ * Catches a leader that replies from local state because the operation seems to change nothing. Such a reply is a stale
+ * read.
+ */
 const noChangeAtStaleLeader = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name:
@@ -124,7 +127,7 @@ const noChangeAtStaleLeader = (operation: KvOperation): Scenario => ({
   script: [
     ...startWithBothClients,
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
-    ...takesOver('S2'),
+    ...takeOver('S2'),
     submit('C2', write('x', 1)),
     wait(FAILOVER_MS),
     submit('C1', operation),
@@ -182,7 +185,7 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
 
 const readers: readonly NodeId[] = ['C2', 'C3', 'C4', 'C5'];
 
-const readBy = (...clients: readonly NodeId[]): readonly ScriptStep[] =>
+const submitReads = (...clients: readonly NodeId[]): readonly ScriptStep[] =>
   clients.map((client) => submit(client, read('x')));
 
 /**
@@ -191,7 +194,8 @@ const readBy = (...clients: readonly NodeId[]): readonly ScriptStep[] =>
  */
 const allRestart: Scenario = {
   ...threeServers,
-  // Six entries make the state machine lag where indices reach two digits, which exposes string comparison.
+  // With six initial entries, the state machine lags just as the indices reach two digits. That catches indices
+  // compared as strings.
   start: Object.fromEntries(serverIds.map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1) }])),
   clients: 5,
   network: fixedDelay,
@@ -200,7 +204,7 @@ const allRestart: Scenario = {
     ...startWithC1,
     note('the readers reach S1 alone, and find it'),
     partition([serverIds], Object.fromEntries(readers.map((client) => [client, ['S1']]))),
-    ...readBy(...readers),
+    ...submitReads(...readers),
     wait(FAILOVER_MS),
     submit('C1', write('x', 1)),
     wait(OPERATION_MS),
@@ -210,16 +214,17 @@ const allRestart: Scenario = {
     note('S1 leads again, and its machine is slow'),
     { do: 'slow-machine', node: 'S1', byMs: 20 },
     ...elect('S1', 3),
-    ...readBy('C2', 'C3'),
+    ...submitReads('C2', 'C3'),
     wait(12),
-    ...readBy('C4', 'C5'),
+    ...submitReads('C4', 'C5'),
     wait(FAILOVER_MS),
     ...healAll,
   ],
 };
 
 /**
- * If reads share confirmation rounds, the second read's round starts when S1 is a follower with an overwritten entry.
+ * Tests solutions that confirm leadership for several reads in one round. The second read's round starts after S1 has
+ * become a follower and its entry has been overwritten.
  */
 const deposedBetweenReads: Scenario = {
   ...threeServers,
@@ -228,13 +233,13 @@ const deposedBetweenReads: Scenario = {
   name: 'the leader sees a higher term while two reads are pending',
   script: [
     ...startWithBothClients,
-    ...readBy('C3'),
+    ...submitReads('C3'),
     wait(OPERATION_MS),
     note('S1 is cut off with all clients, and appends a write; S2 takes over'),
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S1'], C3: ['S1'] }),
     submit('C1', write('x', 1)),
-    ...takesOver('S2'),
-    ...readBy('C2', 'C3'),
+    ...takeOver('S2'),
+    ...submitReads('C2', 'C3'),
     wait(5),
     note('S1 reaches S3 again, and not S2'),
     partition([
@@ -256,9 +261,9 @@ test('confirms its leadership with a majority before it serves a read', async ()
 
 // Clock drift. These rates stay within the permitted bound.
 
-const slowLeader = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
+const slowLeaderClockRates = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
 
-/** S2 campaigns as early as its clock allows. A write follows, and immediately afterwards a read at S1. */
+/** S2 starts an election as early as its clock allows. C2 then writes, and C1 reads from S1 immediately afterwards. */
 const earliestTakeover: readonly ScriptStep[] = [
   partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
   wait(135),
@@ -274,7 +279,7 @@ const earliestTakeover: readonly ScriptStep[] = [
 const slowClock: Scenario = {
   ...threeServers,
   network: fixedDelay,
-  clockRates: slowLeader,
+  clockRates: slowLeaderClockRates,
   name: 'the leader’s clock is slow and the other clocks are fast; the leader is partitioned right after a read',
   script: [
     ...startWithC1,
@@ -285,10 +290,10 @@ const slowClock: Scenario = {
   ],
 };
 
-const slowAnswers: Scenario = {
+const slowReplies: Scenario = {
   ...threeServers,
   network: fixedDelay,
-  clockRates: slowLeader,
+  clockRates: slowLeaderClockRates,
   name: 'the replies that confirm the leader arrive much later than they were sent',
   script: [
     ...startWithC1,
@@ -351,13 +356,13 @@ const eagerCandidate: Scenario = {
 };
 
 test("serves no stale read when the servers' clocks run at different speeds", async () => {
-  for (const scenario of [slowClock, slowAnswers, eagerCandidate]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [slowClock, slowReplies, eagerCandidate]) await simulate({ scenario, checkers, seeds: 2 });
 });
 
 // Definite and indefinite failures.
 
 /** S1 and S3 hold the command. S2 deposes S1 but cannot win the election. Later S3 becomes leader. */
-const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario => ({
+const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario => ({
   ...threeServers,
   name:
     `the leader steps down with a ${operation.type} in its log, and a later leader commits ` +
@@ -381,8 +386,8 @@ const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario
     { do: 'timeout', node: 'S2', timer: 'election' },
     wait(leaderlessMs),
     note('S3 leads, and commits what it has'),
-    healed,
-    ...takesOver('S3'),
+    healNetwork,
+    ...takeOver('S3'),
     submit('C2', read('x')),
     wait(OPERATION_MS),
     ...healAll,
@@ -411,17 +416,17 @@ const forwarded: Scenario = {
     wait(60),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
-    healed,
+    healNetwork,
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
-    ...takesOver('S3'),
+    ...takeOver('S3'),
     submit('C2', read('x')),
     wait(OPERATION_MS),
     ...healAll,
   ],
 };
 
-const asksS2Once: ScriptStep = {
+const sendOnceToS2: ScriptStep = {
   do: 'inject',
   from: 'C2',
   to: 'S2',
@@ -430,7 +435,7 @@ const asksS2Once: ScriptStep = {
 
 /**
  * Like `forwarded`, but the client sends once and trusts the reply, as Maelstrom's clients do. The solution's own
- * client might never trust a rejection.
+ * client might never trust a rejection, which would hide a wrong one.
  */
 const forwardedOnce: Scenario = {
   ...allHoldEntry1(serverIds),
@@ -439,14 +444,14 @@ const forwardedOnce: Scenario = {
   script: [
     ...startWithC1,
     { do: 'cut', links: [['S1', 'S2']] },
-    asksS2Once,
+    sendOnceToS2,
     wait(60),
     { do: 'crash', node: 'S1' },
     wait(LEADERLESS_MS),
   ],
 };
 
-const deposedUnknownToS2: readonly ScriptStep[] = [
+const deposeS1WithoutTellingS2: readonly ScriptStep[] = [
   ...startWithC1,
   note('S3 asks S1 for its vote: S1 hears of a later term, and leads no longer. S2 has not heard of that'),
   {
@@ -471,11 +476,11 @@ const forwardedTwice: Scenario = {
     'a follower may forward a write to a former leader, which rejects it; a duplicate arrives when that server ' +
     'leads again',
   script: [
-    ...deposedUnknownToS2,
+    ...deposeS1WithoutTellingS2,
     submit('C1', write('x', 1)),
     wait(GIVE_UP_MS),
-    healed,
-    ...takesOver('S1'),
+    healNetwork,
+    ...takeOver('S1'),
     wait(2 * GIVE_UP_MS),
     submit('C2', read('x')),
     wait(OPERATION_MS),
@@ -484,22 +489,22 @@ const forwardedTwice: Scenario = {
 };
 
 /** Like `forwardedTwice`, but the client sends once, since a retry would get the write executed anyway. */
-const copyAfterRefusal: Scenario = {
+const duplicateAfterRejection: Scenario = {
   ...allHoldEntry1(serverIds),
   clients: 2,
   network: { duplication: 1, lateMsMax: GIVE_UP_MS },
   name: 'a client sends one request to a follower; a forwarded copy is rejected, but its duplicate reaches a leader',
-  script: [...deposedUnknownToS2, asksS2Once, wait(60), healed, ...takesOver('S1'), wait(GIVE_UP_MS)],
+  script: [...deposeS1WithoutTellingS2, sendOnceToS2, wait(60), healNetwork, ...takeOver('S1'), wait(GIVE_UP_MS)],
 };
 
 test('does not report failure for a command that may still commit', async () => {
   for (const scenario of [
-    deposed(write('x', 1)),
-    deposed(cas('x', 0, 1)),
+    deposedWithPendingCommand(write('x', 1)),
+    deposedWithPendingCommand(cas('x', 0, 1)),
     forwarded,
     forwardedOnce,
     forwardedTwice,
-    copyAfterRefusal,
+    duplicateAfterRejection,
   ])
     await simulate({ scenario, checkers, seeds: 2 });
 });
@@ -510,7 +515,7 @@ const repliesLost = (operation: KvOperation): Scenario => ({
   name: `the reply to a ${operation.type} is lost, and the client retries after another client has written`,
   script: [
     ...startWithBothClients,
-    repliesCut,
+    dropRepliesToC1,
     submit('C1', operation),
     wait(40),
     submit('C2', read('x')),
@@ -518,7 +523,7 @@ const repliesLost = (operation: KvOperation): Scenario => ({
     submit('C2', write('x', 0)),
     wait(40),
     note('from here on C1 gets its replies'),
-    healed,
+    healNetwork,
     wait(1000),
     submit('C2', read('x')),
     wait(OPERATION_MS),
@@ -527,16 +532,19 @@ const repliesLost = (operation: KvOperation): Scenario => ({
   ],
 });
 
-/** The reply to a cas is lost and no other client writes, so a second execution would fail on the value it wrote. */
+/**
+ * The reply to a cas is lost, and no other client writes. A second execution would fail, because the first has changed
+ * the value.
+ */
 const ownReplyLost: Scenario = {
   ...threeServers,
   name: 'the reply to a cas is lost, and the client retries',
   script: [
     ...startWithBothClients,
-    repliesCut,
+    dropRepliesToC1,
     submit('C1', cas('x', 0, 1)),
     wait(60),
-    healed,
+    healNetwork,
     wait(1000),
     submit('C2', read('x')),
     wait(OPERATION_MS),
@@ -547,7 +555,7 @@ const ownReplyLost: Scenario = {
  * Catches a client that awaits between receiving a reply and completing the operation, and so completes it once per
  * reply.
  */
-const repliesAtOnce: Scenario = {
+const simultaneousReplies: Scenario = {
   ...threeServers,
   name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
   script: [
@@ -566,25 +574,25 @@ const repliesAtOnce: Scenario = {
 test('executes an operation once, even if the client retries', async () => {
   for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost])
     await simulate({ scenario, checkers, seeds: 4 });
-  await simulate({ scenario: deposed(cas('x', 0, 1), 50), checkers, seeds: 2 });
-  await simulate({ scenario: repliesAtOnce, checkers, seeds: 2 });
+  await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers, seeds: 2 });
+  await simulate({ scenario: simultaneousReplies, checkers, seeds: 2 });
 });
 
 /** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
-const leaderGone: Scenario = {
+const leaderCrashesAfterCommit: Scenario = {
   ...threeServers,
   name: 'the first attempt takes effect but gets no reply, and then the cluster has no leader',
   script: [
     ...startWithBothClients,
-    repliesCut,
+    dropRepliesToC1,
     submit('C1', write('x', 1)),
     wait(100),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
-    healed,
+    healNetwork,
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
-    ...takesOver('S2'),
+    ...takeOver('S2'),
     submit('C2', read('x')),
     wait(OPERATION_MS),
     ...healAll,
@@ -592,19 +600,19 @@ const leaderGone: Scenario = {
 };
 
 test('does not report failure when an earlier attempt got no reply', () =>
-  simulate({ scenario: leaderGone, checkers, seeds: 3 }));
+  simulate({ scenario: leaderCrashesAfterCommit, checkers, seeds: 3 }));
 
 const allRepliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `a ${operation.type} is executed, but all replies are lost`,
   script: [
     ...startWithBothClients,
-    repliesCut,
+    dropRepliesToC1,
     submit('C1', operation),
     wait(GIVE_UP_MS),
     submit('C2', read('x')),
     wait(OPERATION_MS),
-    healed,
+    healNetwork,
     wait(1000),
   ],
 });
@@ -619,7 +627,7 @@ const neverArrives = (operation: KvOperation): Scenario => ({
     wait(GIVE_UP_MS),
     submit('C2', read('x')),
     wait(OPERATION_MS),
-    healed,
+    healNetwork,
     wait(1000),
   ],
 });
@@ -645,7 +653,7 @@ const untilProgress = (nodes: readonly NodeId[], otherwise: string): ScriptStep 
   );
 
 /** Submits a series of writes. The client skips any that arrive while it is busy. */
-const writes = (client: NodeId, values: readonly number[]): readonly ScriptStep[] =>
+const submitWrites = (client: NodeId, values: readonly number[]): readonly ScriptStep[] =>
   values.flatMap((value) => [submit(client, write('y', value)), wait(100)]);
 
 /** The majority makes progress while the minority stalls. All servers converge after the partition heals. */
@@ -660,10 +668,10 @@ const leaderInMinority: Scenario = {
     submit('C1', write('x', 'lost or not')),
     { do: 'free-timers' },
     wait(1000),
-    ...writes('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
+    ...submitWrites('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
     // C2 may spend all this time trying S1. `leaderLost` tests that clients fail over.
     untilProgress(['S2', 'S3'], 'S2 and S3 are a majority, but make no progress without S1'),
-    healed,
+    healNetwork,
     untilProgress(serverIds, 'all servers are connected again, but S1 does not catch up'),
     submit('C2', write('x', 'after')),
     wait(OPERATION_MS),
@@ -675,21 +683,21 @@ const leaderInMinority: Scenario = {
   ],
 };
 
-/** C1's known leader stops serving it for good. C1 must find the new leader in the remaining majority. */
-const leaderLost = (name: string, fault: ScriptStep, next: NodeId = 'S2'): Scenario => ({
+/** C1's leader permanently stops serving requests. C1 must find the new leader in the remaining majority. */
+const leaderLost = (name: string, fault: ScriptStep, newLeader: NodeId = 'S2'): Scenario => ({
   ...threeServers,
   name,
   script: [
     ...startWithC1,
     fault,
-    ...takesOver(next),
+    ...takeOver(newLeader),
     { do: 'free-timers' },
     // A client that tries only one server per operation needs several operations.
     ...[1, 2, 3].flatMap((value) => [submit('C1', write('x', value)), wait(GIVE_UP_MS)]),
     until(
       // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
-      [{ node: next, field: 'lastApplied', atLeast: 5 }],
-      `${next} leads a majority and C1 can reach it, but C1’s writes never arrive there`,
+      [{ node: newLeader, field: 'lastApplied', atLeast: 5 }],
+      `${newLeader} leads a majority and C1 can reach it, but C1’s writes never arrive there`,
       raftRules.clientRetries,
     ),
     ...healAll,
@@ -778,7 +786,7 @@ const randomFaults: Scenario = {
   mustAnswer: true,
 };
 
-const badClocks: Scenario = {
+const driftingClocks: Scenario = {
   ...randomFaults,
   name: 'five servers and four clients with random faults and clock drift',
   clockRates: { S1: 0.8, S2: 1.2, S3: 1, S4: 0.9, S5: 1.1 },
@@ -796,7 +804,7 @@ const lateReply: Scenario = {
     submit('C1', read('x')),
     wait(OPERATION_MS),
     partition([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
-    ...takesOver('S2'),
+    ...takeOver('S2'),
     submit('C2', write('x', 1)),
     wait(FAILOVER_MS),
     note('C1 reads again, and the old answers arrive'),
@@ -811,7 +819,7 @@ const lateReply: Scenario = {
 test('stays linearizable despite crashes, partitions and message loss', async () => {
   await simulate({ scenario: lateReply, checkers, seeds: 1 });
   await simulate({ scenario: randomFaults, checkers, seeds: 6 });
-  await simulate({ scenario: badClocks, checkers, seeds: 6 });
+  await simulate({ scenario: driftingClocks, checkers, seeds: 6 });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));

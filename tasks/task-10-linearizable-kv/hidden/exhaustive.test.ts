@@ -2,7 +2,9 @@ import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
 
 const initialState = { currentTerm: 1, log: logOf(1) };
 
-/** S1 was elected long ago. Messages may now be lost, and S2 may campaign unless it has had recent contact with S1. */
+/**
+ * S1 was elected long ago. Messages may now be lost, and S2 may start an election unless it has recently heard from S1.
+ */
 test('stays linearizable in every order of events', () =>
   explore({
     name: 'one client writes and another reads, while S2 may replace S1 as leader without S1 noticing',

@@ -32,21 +32,21 @@ import type { Command, KvOperation, NodeId, Plain } from '#tasks/task-10-lineari
 import {
   appends,
   cas,
+  failed,
   failedCasRow,
   fromClient,
-  isCode,
+  isErrorCode,
+  isReadOf,
   isType,
-  isValue,
-  leader,
+  leaderState,
   noEarlyResult,
   ok,
   read,
-  refused,
-  reply,
+  replyRow,
   requestRow,
   specRow,
+  stringify,
   successRow,
-  text,
   write,
 } from './rows.ts';
 
@@ -95,24 +95,27 @@ const { until, elect } = stepsWithin(20_000);
 export const LEASE_EXPIRY_MS = 240;
 
 /**
- * Waits for leases to expire and starts an election at `node`. It wins unless a new entry has just made its log
- * outdated.
+ * Waits for leases to expire and starts an election at `node`. The node wins unless its log lacks an entry that was
+ * just appended.
  */
-export const takesOver = (node: NodeId): readonly ScriptStep[] => [
+export const takeOver = (node: NodeId): readonly ScriptStep[] => [
   wait(LEASE_EXPIRY_MS),
   { do: 'timeout', node, timer: 'election' },
   wait(100),
 ];
 
-/** The leader that C1 knows is lost for good, along with as many followers as the cluster tolerates. */
+/**
+ * Draws a scenario in which C1's leader fails permanently. Followers fail too, until only the smallest possible
+ * majority remains.
+ */
 function drawFailover(random: Random): Scenario {
-  const { servers, self: first, peers } = drawCluster(random, 3, 7);
+  const { servers, self: oldLeader, peers } = drawCluster(random, 3, 7);
   const majority = (random.chance(0.5) ? shuffled(peers, random) : peers.toReversed()).slice(
     0,
     (servers.length >> 1) + 1,
   );
   const minority = servers.filter((id) => !majority.includes(id));
-  const next = random.pick(majority);
+  const newLeader = random.pick(majority);
   const isPartition = random.chance(0.5);
   const writeAndWait = (value: number, ms: number): ScriptStep[] => [
     { do: 'ask', node: 'C1', message: write('x', value) },
@@ -121,19 +124,19 @@ function drawFailover(random: Random): Scenario {
   return {
     ...allHoldEntry1(servers),
     clients: 1,
-    name: `a cluster of ${servers.length} loses ${minority.join(', ')} to a ${isPartition ? 'partition' : 'crash'}, and ${next} takes over from ${first}`,
+    name: `a cluster of ${servers.length} loses ${minority.join(', ')} to a ${isPartition ? 'partition' : 'crash'}, and ${newLeader} takes over from ${oldLeader}`,
     script: [
       wait(LEASE_EXPIRY_MS),
-      ...elect(first, 2),
+      ...elect(oldLeader, 2),
       ...writeAndWait(0, 1000),
       ...(isPartition ? [connect(minority, majority)] : minority.map((node) => crash(node))),
-      ...takesOver(next),
+      ...takeOver(newLeader),
       { do: 'free-timers' },
       // A client that gives up after a few servers needs several operations.
       ...servers.flatMap((_, i) => writeAndWait(i + 1, 3000)),
       until(
         // Entry 1, two no-ops and two writes.
-        [{ node: next, field: 'lastApplied', atLeast: 5 }],
+        [{ node: newLeader, field: 'lastApplied', atLeast: 5 }],
         'a majority has a leader and C1 can reach it, but C1’s writes never arrive there',
         raftRules.clientRetries,
       ),
@@ -147,12 +150,15 @@ function drawOperation(random: Random, from: Plain = drawStoredValue(random)): K
   return random.pick([cas(key, from, value), cas(key, from, value), write(key, value), read(key)]);
 }
 
-/** Reads are left out, because they need not go through the log. */
+/**
+ * Builds a row in which the leader receives writes and cas requests. It has no reads, because reads need not go through
+ * the log.
+ */
 function updatesRow(random: Random): Row {
   const firstSeq = drawCounter(random, 1);
   const operationOf = drawKvOperations(random);
   const requests = drawList(random, 6, (i) =>
-    // Joined without a separator, C1 with seq 11 and C11 with seq 1 look alike.
+    // Catches code that concatenates clientId and seq: C1 with seq 11 and C11 with seq 1 give the same string.
     fromClient(
       ['C1', 'C11', 'C2'][i % 3] as string,
       firstSeq + (i % 3 === 0 ? 10 : 0) + Math.floor(i / 3),
@@ -166,7 +172,7 @@ function updatesRow(random: Random): Row {
   );
   return requestRow({
     name: 'the leader receives updates from several clients',
-    state: leader,
+    state: leaderState,
     requests,
     check: allOf(appends(...commands), noEarlyResult),
     because:
@@ -177,20 +183,20 @@ function updatesRow(random: Random): Row {
 function outcomeRow(random: Random): Row {
   const operation = drawOperation(random);
   const { type } = operation;
-  const name = `the outcome of ${text(operation)}`;
+  const name = `the outcome of ${stringify(operation)}`;
   if (type === 'read') {
     const value = drawStoredValue(random);
-    return reply(
+    return replyRow(
       name,
       operation,
       ok(value),
-      isValue(value),
-      `read_ok with ${text(value)}`,
+      isReadOf(value),
+      `read_ok with ${stringify(value)}`,
       'Only null means that the key is missing.',
     );
   }
   if (type === 'write' || !random.chance(0.7))
-    return reply(name, operation, ok(), isType(`${type}_ok`), `${type}_ok`, 'The command was executed.');
+    return replyRow(name, operation, ok(), isType(`${type}_ok`), `${type}_ok`, 'The command was executed.');
   const error = random.pick([
     'another value',
     'mismatch',
@@ -198,11 +204,11 @@ function outcomeRow(random: Random): Row {
     'no such value',
     'not equal',
   ]);
-  return reply(
+  return replyRow(
     name,
     operation,
-    refused(error),
-    isCode(22),
+    failed(error),
+    isErrorCode(22),
     'error 22',
     'The state machine rejected the cas. Reply with error 20 only if the error text is "no such key". Any other text means a different error.',
   );
@@ -215,17 +221,17 @@ function registerRow(random: Random): Row {
     withFieldsReversed(random.chance(0.6) ? (drawSimilarValue(random, value) ?? 0) : value),
   );
   const before = random.chance(0.1) ? undefined : value;
-  const name = `${text(operation)} on ${before === undefined ? 'a missing key' : text(before)}`;
+  const name = `${stringify(operation)} on ${before === undefined ? 'a missing key' : stringify(before)}`;
   if (operation.type === 'write') return successRow(name, before, operation, operation.value, 'write_ok');
   if (before === undefined)
     return specRow({
       name,
       operation,
-      hears: operation.type === 'cas' ? isCode(20, 22) : isCode(20),
+      isCorrect: operation.type === 'cas' ? isErrorCode(20, 22) : isErrorCode(20),
       expected: 'error 20',
     });
-  if (operation.type === 'read') return successRow(name, value, operation, value, `read_ok with ${text(value)}`);
-  return text(value) === text(operation.from)
+  if (operation.type === 'read') return successRow(name, value, operation, value, `read_ok with ${stringify(value)}`);
+  return stringify(value) === stringify(operation.from)
     ? successRow(name, value, operation, operation.to, 'cas_ok')
     : failedCasRow(name, value, operation);
 }

@@ -21,20 +21,22 @@ export const write = (key: string, value: Plain): KvOperation => ({ type: 'write
 export const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
 
 const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
-export const text = (value: unknown): string => canonicalText(value);
+export const stringify = (value: unknown): string => canonicalText(value);
 
 /** Returns `result` as a reply if it is an object with a `type`. */
 function asReply(result: unknown): KvReply | undefined {
   return typeof result === 'object' && result !== null && 'type' in result ? (result as KvReply) : undefined;
 }
 
-/** Whether a Maelstrom error code leaves the outcome unknown. Custom codes (1000 and up) do. */
+/**
+ * Whether a Maelstrom error code leaves the outcome unknown: 0 (timeout), 13 (crash) or a custom code (1000 and up).
+ */
 const isIndefinite = (code: number): boolean => code === 0 || code === 13 || code >= 1000;
 
 // From requests to commands.
 
 /** A leader of term 2 that has committed an entry of its own term. */
-export const leader: Partial<RaftState> = {
+export const leaderState: Partial<RaftState> = {
   currentTerm: 2,
   role: 'leader',
   leaderId: 'S1',
@@ -43,7 +45,7 @@ export const leader: Partial<RaftState> = {
   nextIndex: { S2: 3, S3: 3 },
   matchIndex: { S2: 2, S3: 2 },
 };
-export const follower: Partial<RaftState> = {
+export const followerState: Partial<RaftState> = {
   currentTerm: 2,
   role: 'follower',
   leaderId: 'S2',
@@ -70,11 +72,11 @@ const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
 export const appends =
   (...commands: readonly Command[]): Check =>
   (outcomes) =>
-    text(appendedCommands(outcomes)) === text(commands)
+    stringify(appendedCommands(outcomes)) === stringify(commands)
       ? undefined
       : {
           kind: 'wrong-commands',
-          message: `it appended ${text(appendedCommands(outcomes))} to the log; expected ${text(commands)}`,
+          message: `it appended ${stringify(appendedCommands(outcomes))} to the log; expected ${stringify(commands)}`,
           details: {
             lacksSeq:
               appendedCommands(outcomes).some((command) => 'op' in command) &&
@@ -82,7 +84,7 @@ export const appends =
           },
         };
 
-/** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
+/** Fails on any reply that reports an operation's result, because nothing has been committed or confirmed yet. */
 export const noEarlyResult: Check = (outcomes) => {
   for (const { result, effects } of outcomes) {
     const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
@@ -90,7 +92,8 @@ export const noEarlyResult: Check = (outcomes) => {
     const early = replies
       .map(asReply)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
-    if (early) return { kind: 'premature-reply', message: `it replied ${text(early)} without waiting for a majority` };
+    if (early)
+      return { kind: 'premature-reply', message: `it replied ${stringify(early)} without waiting for a majority` };
   }
   return undefined;
 };
@@ -118,12 +121,12 @@ export const requestRow = ({ name, state, requests, check, because }: RequestExa
 // Replies to clients.
 
 export const ok = (value: Plain = null): ProposalOutcome => ({ ok: true, value });
-export const refused = (error: string): ProposalOutcome => ({ ok: false, error });
+export const failed = (error: string): ProposalOutcome => ({ ok: false, error });
 export const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
 export const unknownOutcome: ProposalOutcome = { ok: false, error: 'unknown' };
 
-/** Calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */
-export function reply(
+/** Builds a row that calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */
+export function replyRow(
   name: string,
   operation: KvOperation,
   outcome: ProposalOutcome,
@@ -143,7 +146,7 @@ export function reply(
         ? undefined
         : {
             kind: 'wrong-reply',
-            message: `toReply returned ${text(result)}; expected ${expected}`,
+            message: `toReply returned ${stringify(result)}; expected ${expected}`,
             details: {
               hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
             },
@@ -153,11 +156,11 @@ export function reply(
   };
 }
 
-export const isValue =
+export const isReadOf =
   (value: Plain) =>
   (actual: KvReply): boolean =>
-    actual.type === 'read_ok' && text(actual.value) === text(value);
-export const isCode =
+    actual.type === 'read_ok' && stringify(actual.value) === stringify(value);
+export const isErrorCode =
   (...codes: readonly number[]) =>
   (actual: KvReply): boolean =>
     actual.type === 'error' && codes.includes(actual.code);
@@ -169,7 +172,7 @@ export const isType =
 const indefiniteErrorText = 'an indefinite error, 0 or 13';
 
 export const indefiniteRow = (name: string, operation: KvOperation): Row =>
-  reply(
+  replyRow(
     name,
     operation,
     unknownOutcome,
@@ -179,7 +182,7 @@ export const indefiniteRow = (name: string, operation: KvOperation): Row =>
   );
 
 export const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | null): Row =>
-  reply(
+  replyRow(
     name,
     operation,
     notLeader(leaderId),
@@ -196,21 +199,23 @@ interface SpecExample {
   readonly value?: Plain;
   readonly operation: KvOperation;
   readonly after?: Plain;
-  readonly hears: (reply: KvReply) => boolean;
+  readonly isCorrect: (reply: KvReply) => boolean;
   readonly expected: string;
 }
 
-export const specRow = ({ name, value, operation, after, hears, expected }: SpecExample): Row => ({
+export const specRow = ({ name, value, operation, after, isCorrect, expected }: SpecExample): Row => ({
   name,
   state: { own: value === undefined ? {} : { value } },
   calls: [{ call: 'specify', on: 'own.value', with: operation }],
   check: (outcomes) => {
     const { result } = last(outcomes);
     const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
-    if (text(actual.value) !== text(after))
-      return `afterwards the key holds ${text(actual.value)}; expected ${text(after)}`;
+    if (stringify(actual.value) !== stringify(after))
+      return `afterwards the key holds ${stringify(actual.value)}; expected ${stringify(after)}`;
     const actualReply = asReply(actual.result);
-    return actualReply && hears(actualReply) ? undefined : `the result is ${text(actual.result)}; expected ${expected}`;
+    return actualReply && isCorrect(actualReply)
+      ? undefined
+      : `the result is ${stringify(actual.result)}; expected ${expected}`;
   },
   because:
     'The specification runs one operation at a time. A read changes nothing, a write always succeeds, and a ' +
@@ -223,8 +228,8 @@ export const successRow = (name: string, value: Plain, operation: KvOperation, a
     value,
     operation,
     after,
-    hears: (actual) => (operation.type === 'read' ? isValue(value)(actual) : isType(expected)(actual)),
+    isCorrect: (actual) => (operation.type === 'read' ? isReadOf(value)(actual) : isType(expected)(actual)),
     expected,
   });
 export const failedCasRow = (name: string, value: Plain, operation: KvOperation): Row =>
-  specRow({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
+  specRow({ name, value, operation, after: value, isCorrect: isErrorCode(22), expected: 'error 22' });

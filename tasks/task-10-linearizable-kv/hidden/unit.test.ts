@@ -4,24 +4,24 @@ import { anyOperation, anyOutcome, anyUpdates } from './fuzz.ts';
 import {
   appends,
   cas,
+  failed,
   failedCasRow,
-  follower,
+  followerState,
   fromClient,
   indefiniteRow,
-  isCode,
+  isErrorCode,
+  isReadOf,
   isType,
-  isValue,
-  leader,
+  leaderState,
   noEarlyResult,
   notLeaderRow,
   ok,
   read,
-  refused,
-  reply,
+  replyRow,
   requestRow,
   specRow,
+  stringify,
   successRow,
-  text,
   unknownOutcome,
   write,
 } from './rows.ts';
@@ -32,7 +32,7 @@ test('appends each write and cas with its clientId and seq', async () => {
     rows: [
       requestRow({
         name: 'a write at the leader',
-        state: leader,
+        state: leaderState,
         requests: [fromClient('C1', 4, write('x', { a: [1, 2] }))],
         check: allOf(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), noEarlyResult),
         because:
@@ -40,28 +40,28 @@ test('appends each write and cas with its clientId and seq', async () => {
       }),
       requestRow({
         name: 'a cas at the leader',
-        state: leader,
+        state: leaderState,
         requests: [fromClient('C2', 1, cas('x', 1, 2))],
         check: allOf(appends({ op: 'cas', key: 'x', expected: 1, value: 2, clientId: 'C2', seq: 1 }), noEarlyResult),
         because: 'A cas goes into the log. The state machine evaluates it after applying all earlier entries.',
       }),
       requestRow({
         name: 'a write of the value 0 to the key __proto__',
-        state: leader,
+        state: leaderState,
         requests: [fromClient('C1', 7, write('__proto__', 0))],
         check: allOf(appends({ op: 'put', key: '__proto__', value: 0, clientId: 'C1', seq: 7 }), noEarlyResult),
         because: 'Keys and values can be any JSON value, including 0.',
       }),
       requestRow({
         name: 'a write at a follower',
-        state: follower,
+        state: followerState,
         requests: [fromClient('C1', 4, write('x', 1))],
         check: allOf(appends(), noEarlyResult),
         because: 'Only the leader appends. A follower redirects the client to the leader or forwards the request.',
       }),
       requestRow({
         name: 'a write at a server that knows of no leader',
-        state: { ...follower, leaderId: null },
+        state: { ...followerState, leaderId: null },
         requests: [fromClient('C1', 4, write('x', 1))],
         check: allOf(appends(), noEarlyResult),
         because: 'This server knows of no leader, so it must not append the command or return a result.',
@@ -77,14 +77,14 @@ test('does not serve a read from local state alone', () =>
     rows: [
       requestRow({
         name: 'a read at a follower',
-        state: follower,
+        state: followerState,
         requests: [fromClient('C1', 1, read('k1'))],
         check: noEarlyResult,
         because: 'A follower must not serve a read from its own state, which may be stale.',
       }),
       requestRow({
         name: 'a read at a leader that has received no messages for ten seconds',
-        state: leader,
+        state: leaderState,
         requests: [fromClient('C1', 1, read('k1'))],
         check: noEarlyResult,
         because:
@@ -98,8 +98,8 @@ test("converts a command's outcome into the client's reply", async () => {
   await table({
     rule: raftRules.replies,
     rows: [
-      reply('a write was executed', write('x', 1), ok(), isType('write_ok'), 'write_ok', 'The put was executed.'),
-      reply(
+      replyRow('a write was executed', write('x', 1), ok(), isType('write_ok'), 'write_ok', 'The put was executed.'),
+      replyRow(
         'a cas was executed',
         cas('x', 1, 2),
         ok(),
@@ -107,53 +107,53 @@ test("converts a command's outcome into the client's reply", async () => {
         'cas_ok',
         'The key held the expected value, so the cas succeeded.',
       ),
-      reply(
+      replyRow(
         'a read found 3',
         read('x'),
         ok(3),
-        isValue(3),
+        isReadOf(3),
         'read_ok with 3',
         'A successful read returns the key’s value.',
       ),
       ...[0, false, ''].map((value) =>
-        reply(
-          `a read found ${text(value)}`,
+        replyRow(
+          `a read found ${stringify(value)}`,
           read('x'),
           ok(value),
-          isValue(value),
-          `read_ok with ${text(value)}`,
+          isReadOf(value),
+          `read_ok with ${stringify(value)}`,
           'Only null means that the key is missing. Any other value is a successful read.',
         ),
       ),
-      reply(
+      replyRow(
         'a read found an object',
         read('x'),
         ok({ a: [1, { b: null }] }),
-        isValue({ a: [1, { b: null }] }),
+        isReadOf({ a: [1, { b: null }] }),
         'read_ok with that object',
         'A value can be any JSON value, including an object.',
       ),
-      reply(
+      replyRow(
         'a read found no such key',
         read('x'),
         ok(null),
-        isCode(20),
+        isErrorCode(20),
         'error 20',
         'The state machine returns null for a missing key. In that case, reply with error 20.',
       ),
-      reply(
+      replyRow(
         'a cas found a different value',
         cas('x', 1, 2),
-        refused('another value'),
-        isCode(20, 22),
+        failed('another value'),
+        isErrorCode(20, 22),
         'error 22',
         'The state machine executed the cas, and it failed because the key did not hold the expected value.',
       ),
-      reply(
+      replyRow(
         'a cas found no such key',
         cas('x', 1, 2),
-        refused('no such key'),
-        isCode(20, 22),
+        failed('no such key'),
+        isErrorCode(20, 22),
         'error 20 or 22',
         'The state machine executed the cas, and it failed because the key did not hold the expected value.',
       ),
@@ -179,7 +179,7 @@ test('returns a definite error only when the outcome is certain', () =>
         ),
       tagged(
         'leadership-lost',
-        reply(
+        replyRow(
           'the leader loses leadership while a read is pending',
           read('x'),
           unknownOutcome,
@@ -201,22 +201,27 @@ test('specifies read, write and cas on a single register', async () => {
   await table({
     rule: raftRules.specification,
     rows: [
-      specRow({ name: 'a read of a missing key', operation: read('x'), hears: isCode(20), expected: 'error 20' }),
+      specRow({
+        name: 'a read of a missing key',
+        operation: read('x'),
+        isCorrect: isErrorCode(20),
+        expected: 'error 20',
+      }),
       specRow({
         name: 'a write creates the key',
         operation: write('x', 1),
         after: 1,
-        hears: isType('write_ok'),
+        isCorrect: isType('write_ok'),
         expected: 'write_ok',
       }),
       specRow({
         name: 'a cas on a missing key',
         operation: cas('x', 1, 2),
-        hears: isCode(20, 22),
+        isCorrect: isErrorCode(20, 22),
         expected: 'error 20',
       }),
       ...[1, 0, false, '', 'text', [1, 2], { a: 1 }].map((value) =>
-        successRow(`a read of ${text(value)}`, value, read('x'), value, `read_ok with ${text(value)}`),
+        successRow(`a read of ${stringify(value)}`, value, read('x'), value, `read_ok with ${stringify(value)}`),
       ),
       successRow('a write over another value', 1, write('x', 2), 2, 'write_ok'),
       successRow('a write of the same value', 1, write('x', 1), 1, 'write_ok'),

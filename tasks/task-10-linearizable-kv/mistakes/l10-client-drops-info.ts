@@ -1,12 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const TEST = 'records what nobody answered as unknown';
+const NO_REPLY_TEST = 'records what nobody answered as unknown';
 
 /** Whether a client recorded an operation as succeeded or failed although no attempt got a reply. */
 const inventsOutcome = ({ clients }: Evidence): boolean =>
   clients.operations.some(
     ({ test, attempts, outcome }) =>
-      test === TEST &&
+      test === NO_REPLY_TEST &&
       (outcome?.type === 'fail' || outcome?.type === 'ok') &&
       attempts.every(({ reply }) => reply === undefined),
   );

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /**
- * Whether a client recorded an operation as failed after one attempt was refused (error 11), although another had an
+ * Whether a client recorded an operation as failed after one attempt was rejected (error 11), although another had an
  * unknown outcome: no reply, a timeout (error 0) or a crash (error 13).
  */
 const failsDespiteUnknownAttempt = ({ clients }: Evidence): boolean =>

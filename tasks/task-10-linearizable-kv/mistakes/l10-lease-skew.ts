@@ -1,15 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const TEST = 'serves no read when another server may lead, however fast the clocks run';
+const CLOCK_DRIFT_TEST = 'serves no read when another server may lead, however fast the clocks run';
 
 /** Longer than any lease. A leader that no majority has acknowledged for this long can't be relying on one. */
 const LEASE_MS_MAX = 400;
 
-/** Whether a recently acknowledged leader answered a read immediately, without putting it in the log. */
+/** Whether a recently acknowledged leader served a read immediately, without putting it in the log. */
 const servesReadFromLease = ({ clients }: Evidence): boolean =>
   clients.reads.some(
     ({ test, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
-      test === TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LEASE_MS_MAX,
+      test === CLOCK_DRIFT_TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LEASE_MS_MAX,
   );
 
 export const mistake: Mistake = {

@@ -4,8 +4,8 @@ import type { Evidence, Mistake } from '#mistake';
 const LEASE_MS_MAX = 400;
 
 /**
- * Whether a read was answered immediately by a non-leader, or by a leader whose last acknowledgement by a majority is
- * too old for a lease.
+ * Whether a read was served immediately by a non-leader, or by a leader whose last acknowledgement by a majority is too
+ * old for a lease.
  */
 const servesReadLocally = ({ clients }: Evidence): boolean =>
   clients.reads.some(

@@ -27,30 +27,33 @@ import type {
   ProposerState,
 } from '#tasks/task-11-paxos-prepare';
 import {
-  accepted,
+  acceptedState,
   makeBallot,
   preparesSentBy,
   returnedQuorum,
-  start,
+  startPrepare,
   type Outcome,
   type ProposerRow,
 } from './calls.ts';
 
-type Answer = From<Prepare | Accept, PromiseReply | Nack>;
+type Reply = From<Prepare | Accept, PromiseReply | Nack>;
 type Step = RowStep<ProposerState>;
 
-/** What a proposer has heard since its current ballot began. */
+/** The replies that a proposer has received since it started its current ballot. */
 interface Attempt {
   readonly n: Ballot;
   readonly majority: number;
   readonly promises: readonly Promised[];
   /** After a nack, a proposer may abandon its ballot or continue with it. */
-  readonly isRefused: boolean;
+  readonly isRejected: boolean;
   /** The index of the attempt's first call. */
-  readonly begunAt: number;
+  readonly firstCallIndex: number;
 }
 
-/** Draws attempts of one proposer. Each is run first, because the replies must fit the solution's own prepares. */
+/**
+ * Draws a row in which one proposer makes several attempts. Runs the solution for each attempt first, because the
+ * replies must match the prepares that it sends.
+ */
 export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null): Promise<ProposerRow> {
   const { servers } = drawCluster(random, random.pick([1, 1, 10]));
   const setup = {
@@ -59,28 +62,30 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
     state: { proposal: { v: random.pick(edgeValues) }, lastBallot },
   };
   const majority = Math.floor(servers.length / 2) + 1;
-  const vote = lastBallot === null ? accepted(null) : accepted(lastBallot, random.pick(edgeValues));
+  const vote = lastBallot === null ? acceptedState(null) : acceptedState(lastBallot, random.pick(edgeValues));
   const voters = drawSubset(random, servers);
   const steps: Step[] = [];
-  const earlier: Answer[] = [];
+  const allReplies: Reply[] = [];
   let highest = lastBallot;
-  for (let left = random.between(1, 4); left > 0; left--) {
-    const calls = [...steps.flatMap((step) => step.calls), start];
+  for (let remaining = random.between(1, 4); remaining > 0; remaining--) {
+    const calls = [...steps.flatMap((step) => step.calls), startPrepare];
     const outcomes = await results<ProposerState>({ rule: paxosRules.ballots, calls, ...setup });
     const { n, to } = preparesSentBy(outcomes.at(-1) as Outcome);
     // A solution may wait for the previous attempt's RPCs, which never time out in a table.
     if (n === undefined && steps.length > 0) break;
     steps.push(startStep(highest, majority));
     if (n === undefined) break;
-    const fresh = await drawAnswers(random, n, to, (from) => (voters.includes(from) ? vote : accepted(null)));
-    earlier.push(...fresh);
+    const newReplies = await drawReplies(random, n, to, (from) => (voters.includes(from) ? vote : acceptedState(null)));
+    allReplies.push(...newReplies);
     const delivered = shuffled(
-      [...fresh.slice(random.chance(0.3) ? majority : 0), ...drawList(random, 6, () => random.pick(earlier))],
+      [...newReplies.slice(random.chance(0.3) ? majority : 0), ...drawList(random, 6, () => random.pick(allReplies))],
       random,
     );
-    steps.push(...answerSteps({ n, majority, promises: [], isRefused: false, begunAt: steps.length }, delivered));
+    steps.push(
+      ...replySteps({ n, majority, promises: [], isRejected: false, firstCallIndex: steps.length }, delivered),
+    );
     highest = delivered.reduce(
-      (top, { reply }) => (reply.type === 'nack' && isBelowBallot(top, reply.promised) ? reply.promised : top),
+      (max, { reply }) => (reply.type === 'nack' && isBelowBallot(max, reply.promised) ? reply.promised : max),
       n,
     );
   }
@@ -94,28 +99,29 @@ export async function drawAttemptsRow(random: Random, lastBallot: Ballot | null)
   };
 }
 
-async function drawAnswers(
+async function drawReplies(
   random: Random,
   n: Ballot,
-  asked: readonly NodeId[],
+  recipients: readonly NodeId[],
   voteOf: (from: NodeId) => Partial<AcceptorState>,
-): Promise<readonly Answer[]> {
-  const refusing = random.chance(0.3) ? drawSubset(random, asked) : [];
-  const rivals: Ballot[] = [];
-  while (refusing.length > 0 && rivals.length < 4) rivals.push(await makeBallot(rivals.at(-1) ?? n, 'C6'));
-  // An acceptor may refuse a duplicated prepare again, having promised more in between.
-  return shuffled([...asked, ...drawSubset(random, refusing)], random).map((from): Answer => ({
+): Promise<readonly Reply[]> {
+  const rejecting = random.chance(0.3) ? drawSubset(random, recipients) : [];
+  const higherBallots: Ballot[] = [];
+  while (rejecting.length > 0 && higherBallots.length < 4)
+    higherBallots.push(await makeBallot(higherBallots.at(-1) ?? n, 'C6'));
+  // An acceptor may reject a duplicate prepare too. By then it may have promised an even higher ballot.
+  return shuffled([...recipients, ...drawSubset(random, rejecting)], random).map((from): Reply => ({
     from,
     request: { type: 'prepare', n },
-    reply: refusing.includes(from)
-      ? { type: 'nack', n, promised: random.pick(rivals) }
+    reply: rejecting.includes(from)
+      ? { type: 'nack', n, promised: random.pick(higherBallots) }
       : ({ type: 'promise', n, ...voteOf(from) } as PromiseReply),
   }));
 }
 
 function startStep(highest: Ballot | null, majority: number): Step {
   return {
-    calls: [start],
+    calls: [startPrepare],
     check: (outcome) => {
       const { n, to } = preparesSentBy(outcome);
       if (n === undefined || to.length < majority)
@@ -127,39 +133,43 @@ function startStep(highest: Ballot | null, majority: number): Step {
   };
 }
 
-function answerSteps(begun: Attempt, answers: readonly Answer[]): readonly Step[] {
-  let latest = begun;
-  return answers.map((answer): Step => {
-    const attempt = afterAnswer(latest, answer);
+function replySteps(initial: Attempt, replies: readonly Reply[]): readonly Step[] {
+  let latest = initial;
+  return replies.map((received): Step => {
+    const attempt = afterReply(latest, received);
     latest = attempt;
-    if (answer.reply.type === 'nack') return { calls: [{ call: 'onNack', with: answer, mayWait: true }] };
+    if (received.reply.type === 'nack') return { calls: [{ call: 'onNack', with: received, mayWait: true }] };
     return {
-      calls: [{ call: 'onPromise', with: answer, mayWait: true }],
+      calls: [{ call: 'onPromise', with: received, mayWait: true }],
       check: (outcome) =>
-        checkQuorum(attempt, returnedQuorum(outcome), outcome.history.slice(attempt.begunAt, -1).some(returnedQuorum)),
+        checkQuorum(
+          attempt,
+          returnedQuorum(outcome),
+          outcome.history.slice(attempt.firstCallIndex, -1).some(returnedQuorum),
+        ),
     };
   });
 }
 
-function afterAnswer(attempt: Attempt, { from, reply }: Answer): Attempt {
-  if (reply.type === 'nack') return { ...attempt, isRefused: true };
+function afterReply(attempt: Attempt, { from, reply }: Reply): Attempt {
+  if (reply.type === 'nack') return { ...attempt, isRejected: true };
   const { n, acceptedN, acceptedV } = reply;
-  if (orderOf(n, attempt.n) !== 0 || attempt.promises.some((one) => one.from === from)) return attempt;
+  if (orderOf(n, attempt.n) !== 0 || attempt.promises.some((promise) => promise.from === from)) return attempt;
   return { ...attempt, promises: [...attempt.promises, { from, acceptedN, acceptedV }] };
 }
 
 const promiseText = ({ from, acceptedN, acceptedV }: Promised): string => canonicalText({ from, acceptedN, acceptedV });
 
 function checkQuorum(
-  { n, majority, promises, isRefused }: Attempt,
+  { n, majority, promises, isRejected }: Attempt,
   returned: readonly Promised[] | undefined,
-  hasBegun: boolean,
+  hasStartedPhase2: boolean,
 ): string | undefined {
   if (returned === undefined)
-    return hasBegun || isRefused || promises.length < majority
+    return hasStartedPhase2 || isRejected || promises.length < majority
       ? undefined
       : `it did not start phase 2, although a majority has promised ${ballotText(n)}`;
-  if (hasBegun) return `it started phase 2 of ${ballotText(n)} a second time`;
+  if (hasStartedPhase2) return `it started phase 2 of ${ballotText(n)} a second time`;
   const unknown = returned.map(promiseText).find((text) => !promises.map(promiseText).includes(text));
   if (unknown !== undefined) return `it returned ${unknown}, which is not among the promises for ${ballotText(n)}`;
   const senders = returned.map(({ from }) => from);

@@ -22,10 +22,14 @@ export async function makeBallot(highest: Ballot | null, id: NodeId): Promise<Ba
   return outcome?.result as Ballot;
 }
 
-export function uniqueBallotsRow(known: readonly (Ballot | null)[], proposers: readonly NodeId[]): ProposerRow {
-  const inputs = known.flatMap((highest) => proposers.map((id) => ({ highest, id })));
+/**
+ * Builds a row in which every proposer creates a ballot after each of `seenBallots`. No two proposers may create the
+ * same ballot.
+ */
+export function uniqueBallotsRow(seenBallots: readonly (Ballot | null)[], proposers: readonly NodeId[]): ProposerRow {
+  const inputs = seenBallots.flatMap((highest) => proposers.map((id) => ({ highest, id })));
   return {
-    name: `${proposers.length} proposers each create a ballot from ${known.length} starting points`,
+    name: `${proposers.length} proposers each create a ballot from ${seenBallots.length} starting points`,
     state: {},
     calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
     check: (outcomes) => {
@@ -46,12 +50,12 @@ export function uniqueBallotsRow(known: readonly (Ballot | null)[], proposers: r
   };
 }
 
-export const start: Call = { call: 'startPrepare', mayWait: true };
+export const startPrepare: Call = { call: 'startPrepare', mayWait: true };
 
 export interface SentPrepares {
   readonly to: readonly NodeId[];
   readonly n: Ballot | undefined;
-  readonly isWritten: boolean;
+  readonly isPersistedFirst: boolean;
 }
 
 /** Returns the recipients and ballot of a call's prepares, and whether a write preceded the first send. */
@@ -61,23 +65,27 @@ export function preparesSentBy({ effects }: Outcome): SentPrepares {
       ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
       : [],
   );
-  const [write, first] = [
+  const [firstWrite, firstSend] = [
     effects.findIndex(({ kind }) => kind === 'persist'),
     effects.findIndex(({ kind }) => kind === 'send'),
   ];
   return {
     to: [...new Set(prepares.map(({ to }) => to))],
     n: prepares.at(-1)?.n,
-    isWritten: write >= 0 && write < first,
+    isPersistedFirst: firstWrite >= 0 && firstWrite < firstSend,
   };
 }
 
 export const prepare = (n: Ballot | undefined): Call => ({ call: 'onPrepare', with: { type: 'prepare', n } });
 
-export const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null): Partial<AcceptorState> => ({
+export const acceptedState = (
+  acceptedN: Ballot | null | undefined,
+  acceptedV: Plain = null,
+): Partial<AcceptorState> => ({
   acceptedN: acceptedN ?? null,
   acceptedV,
 });
 
+/** Returns the promises that `onPromise` passed to phase 2, or undefined if the call did not start phase 2. */
 export const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
   Array.isArray(result) ? (result as Promised[]) : undefined;

@@ -21,7 +21,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
-import { acceptor, proposer } from './fuzz.ts';
+import { acceptorTarget, proposerTarget } from './fuzz.ts';
 
 const checkers = [
   'BALLOT-UNIQUE',
@@ -38,9 +38,9 @@ const connectProposers = (
   acceptors: readonly NodeId[] = threeAcceptors,
 ): ScriptStep => onlyHears(acceptors, reachable);
 
-/** Defaults to three acceptors and two proposers that retry automatically. */
-function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
-  return { name, servers: 3, clients: 2, script, ...more };
+/** Builds a scenario. By default it has three acceptors, and two proposers that retry automatically. */
+function scripted(name: string, script: readonly ScriptStep[], overrides: Partial<Scenario> = {}): Scenario {
+  return { name, servers: 3, clients: 2, script, ...overrides };
 }
 
 const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
@@ -49,7 +49,7 @@ const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> 
   simulateAll({ scenarios, checkers, seeds });
 
 /** C1 crashes after emitting `afterEffects` effects, restarts, and proposes another value. */
-function crashWhileAsking(afterEffects: number): Scenario {
+function crashWhileProposing(afterEffects: number): Scenario {
   return scripted(
     `C1 gets a value to propose and crashes ${afterEffects} effects later`,
     [
@@ -85,7 +85,7 @@ const manyBallots = scripted(
   manualRetry,
 );
 
-const refusedThenCrashed = scripted(
+const rejectedThenCrashed = scripted(
   'C1 is rejected, tries a higher ballot, crashes, and then proposes another value',
   [
     asks('C2', 'b'),
@@ -108,7 +108,7 @@ const refusedThenCrashed = scripted(
 );
 
 /** Catches a nack handler that compares ballots before a write and acts on the stale result afterwards. */
-const refusedWhileWriting = scripted(
+const rejectedWhileWriting = scripted(
   'C1 is rejected, retries several times with a slow disk, crashes, and then proposes another value',
   [
     connectProposers({ C1: ['S1'], C2: ['S1'] }),
@@ -134,7 +134,7 @@ const refusedWhileWriting = scripted(
 );
 
 /** Catches code that records a new ballot only after a write, lowering lastBallot if a nack has raised it meanwhile. */
-const refusedWhileBeginning = scripted(
+const rejectedWhileStartingBallot = scripted(
   'C1 gets a nack while persisting a new ballot, starts two more ballots, crashes, and then proposes another ' +
     'value',
   [
@@ -169,11 +169,11 @@ const simultaneousStart = scripted('C1 and C2 start at the same time', [asks('C1
 test('never reuses a ballot, even after a crash', () =>
   runScenarios([
     simultaneousStart,
-    ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking),
+    ...[0, 1, 2, 3, 4, 5].map(crashWhileProposing),
     manyBallots,
-    refusedThenCrashed,
-    refusedWhileWriting,
-    refusedWhileBeginning,
+    rejectedThenCrashed,
+    rejectedWhileWriting,
+    rejectedWhileStartingBallot,
   ]));
 
 /** S2 crashes `afterEffects` effects after C2 starts. It then receives C1's lower ballot. */
@@ -248,7 +248,7 @@ test('keeps its promise despite crashes and slow disk writes', () =>
 
 const withDuplicates: Partial<Scenario> = { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } };
 
-const onePromiseTwice = scripted(
+const duplicatePromise = scripted(
   'every message is duplicated, and at first C2 reaches only S3',
   [
     note('C1 has "a" chosen by S1 and S2'),
@@ -267,8 +267,8 @@ const onePromiseTwice = scripted(
   withDuplicates,
 );
 
-const fiveDoubled: Scenario = {
-  ...onePromiseTwice,
+const duplicatePromisesOfFive: Scenario = {
+  ...duplicatePromise,
   servers: 5,
   name: 'every message is duplicated, and at first C2 reaches only two of five acceptors',
   script: [
@@ -304,7 +304,7 @@ const latePromise = scripted(
   manualRetry,
 );
 
-const lateWhileWriting = scripted(
+const latePromiseWhileWriting = scripted(
   'a promise for an earlier ballot arrives while C1 is persisting its next ballot',
   [
     note('the answer of S2 to C1 is held back, and then the disk of C1 is slow'),
@@ -324,7 +324,7 @@ const lateWhileWriting = scripted(
   manualRetry,
 );
 
-const halfOfFour: Scenario = {
+const evenSplit: Scenario = {
   ...scripted(
     'with four acceptors, C1 reaches only S1 and S2, and C2 reaches only S3 and S4',
     [
@@ -344,7 +344,7 @@ const halfOfFour: Scenario = {
 };
 
 /** C2's majority contains only one acceptor that holds the chosen value. */
-const hiddenValue = scripted(
+const chosenValueAtOneAcceptor = scripted(
   '"a" is chosen, and C2 proposes "b"',
   [
     connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
@@ -364,18 +364,26 @@ const hiddenValue = scripted(
  * The second request starts no ballot, because a value is already chosen. It does change `proposal`, which must not
  * affect the existing ballot.
  */
-const askedAgain = scripted(
+const secondProposal = scripted(
   'C1 learns "a" and is then asked to propose "b"; duplicates of all messages arrive late',
   [connectProposers({ C1: ['S1', 'S2'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C1', 'b'), wait(400)],
   { ...manualRetry, network: { duplication: 1, lateMsMax: 300 } },
 );
 
 test('waits for a majority of promises and never replaces a chosen value', () =>
-  runScenarios([onePromiseTwice, fiveDoubled, latePromise, lateWhileWriting, halfOfFour, hiddenValue, askedAgain]));
+  runScenarios([
+    duplicatePromise,
+    duplicatePromisesOfFive,
+    latePromise,
+    latePromiseWhileWriting,
+    evenSplit,
+    chosenValueAtOneAcceptor,
+    secondProposal,
+  ]));
 
 const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
 
-const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
+const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
 
 const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then the partition heals', [
   connectProposers({ C1: [] }),
@@ -385,8 +393,8 @@ const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then th
   learns('C1', 'a'),
 ]);
 
-/** C1 must exceed the many ballots that were promised to a crashed rival. */
-const rivalIsGone = scripted('C2 uses many ballots and crashes; then C1 proposes', [
+/** C1 must find a ballot above the many ballots that the acceptors promised to C2 before C2 crashed. */
+const competitorCrashed = scripted('C2 uses many ballots and crashes; then C1 proposes', [
   note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
   ...hold(threeAcceptors, ['C2']),
   asks('C2', 'b'),
@@ -403,16 +411,19 @@ const bothLearn = scripted(
   { settleWithinMs: 10_000, mustAnswer: true },
 );
 
-/** All names have two digits, so that every solution orders them alike and all but the last are refused in phase 2. */
-const refusedTogether = scripted(
+/**
+ * All proposer names have two digits, so every solution orders their ballots in the same way. The acceptor then rejects
+ * all proposers but the last in phase 2.
+ */
+const simultaneousRejections = scripted(
   'C10 to C31 start at the same time, and all messages have the same delay',
   [...Array.from({ length: 22 }, (_, i) => asks(`C${i + 10}`, i)), wait(600)],
   { servers: 1, clients: 31, network: { delayMsMin: 5, delayMsMax: 5 }, disk: { writeMsMin: 0, writeMsMax: 0 } },
 );
 
 test('gets a value chosen despite rejections and lost messages', async () => {
-  await runScenarios([singleProposer, oneIsDown, initiallyIsolated, rivalIsGone, bothLearn]);
-  await simulate({ scenario: refusedTogether, checkers: ['RANDOM-WAIT'], seeds: 1 });
+  await runScenarios([singleProposer, oneAcceptorDown, initiallyIsolated, competitorCrashed, bothLearn]);
+  await simulate({ scenario: simultaneousRejections, checkers: ['RANDOM-WAIT'], seeds: 1 });
 });
 
 test('chooses one value despite crashes, lost messages and other proposers', async () => {
@@ -440,8 +451,8 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptor, 12);
-  await sample(proposer, 8);
+  await sample(acceptorTarget, 12);
+  await sample(proposerTarget, 8);
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

@@ -21,16 +21,16 @@ import {
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempts.ts';
-import { accepted, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';
+import { acceptedState, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';
 
-/** Returns a ballot of `id` from about this round, in the solution's format. */
+/** Returns a ballot for proposer `id` whose round is approximately `round`, in the solution's format. */
 async function ballotNear(round: number, id: NodeId): Promise<Ballot> {
   const first = await makeBallot(null, id);
   if (round === 1) return first;
   if (typeof first !== 'number')
     return makeBallot(Array.isArray(first) ? [round - 1, id] : { round: round - 1, id }, id);
   const stride = Number(await makeBallot(first, id)) - first;
-  // The limit keeps any encoding within the exact integers.
+  // The limit keeps an integer ballot below Number.MAX_SAFE_INTEGER, regardless of its encoding.
   return makeBallot(first + stride * Math.min(round - 2, Math.floor(2 ** 40 / stride)), id);
 }
 
@@ -61,65 +61,72 @@ function checkOrder(a: Ballot, b: Ballot, result: unknown, opposite?: unknown): 
 
 const callCompare = (a: Ballot, b: Ballot): Call => ({ call: 'compareBallots', stateless: true, args: [a, b] });
 
-/** Two proposers make a ballot each: both are above the one they know, and they differ and are ordered. */
-export const ballots = (drawRound: RoundGenerator): FuzzTarget => ({
+/**
+ * Two proposers each create a ballot. Checks that the first is above the ballot that its proposer has seen, and that
+ * the two are distinct and ordered consistently.
+ */
+export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
   weight: 6,
   check: async (random) => {
     const prefix = random.pick(['C', 'S']);
     const drawId = (): NodeId => `${prefix}${random.between(1, random.pick([3, 12, 99]))}`;
-    const [one, other] = [drawId(), drawId()];
-    const known = await ballotNear(drawRound(random), drawId());
-    const a = await makeBallot(known, one);
-    const b = await makeBallot(random.chance(0.3) ? await ballotNear(drawRound(random), one) : known, other);
+    const [firstId, secondId] = [drawId(), drawId()];
+    const seenBallot = await ballotNear(drawRound(random), drawId());
+    const a = await makeBallot(seenBallot, firstId);
+    const b = await makeBallot(
+      random.chance(0.3) ? await ballotNear(drawRound(random), firstId) : seenBallot,
+      secondId,
+    );
     const steps: RowStep<ProposerState>[] = [
       {
-        calls: [callCompare(known, a)],
+        calls: [callCompare(seenBallot, a)],
         check: ({ result }) =>
           (result as number) < 0
             ? undefined
-            : `nextBallot returned ${ballotText(a)} for ${one}, which is not above ${ballotText(known)}`,
+            : `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)}`,
       },
       { calls: [callCompare(a, b)], check: ({ result }) => checkOrder(a, b, result) },
       { calls: [callCompare(b, a)], check: ({ result, history }) => checkOrder(b, a, result, history.at(-2)?.result) },
     ];
     const row = {
-      name: `${one} and ${other} each create a ballot after seeing ${ballotText(known)}`,
+      name: `${firstId} and ${secondId} each create a ballot after seeing ${ballotText(seenBallot)}`,
       state: {},
       because:
         'A new ballot must be higher than the known ballot. Ballots are ordered by round and then by name, or ' +
         'numerically if they are integers.',
       ...inSteps(steps),
     };
-    const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [one, other];
+    const ids = random.chance(0.1) ? Array.from({ length: 99 }, (_, i) => `${prefix}${i + 1}`) : [firstId, secondId];
     await table({
       rule: paxosRules.ballots,
-      rows: [row, uniqueBallotsRow([random.pick([known, null])], ids)],
+      rows: [row, uniqueBallotsRow([random.pick([seenBallot, null])], ids)],
       once: true,
     });
   },
 });
 
 async function drawAscendingBallots(random: Random): Promise<readonly Ballot[]> {
-  const found = [await ballotNear(moderateRound(random), 'C1')];
-  while (found.length < 6) found.push(await makeBallot(random.pick(found.slice(-2)), `C${random.between(1, 4)}`));
-  return found.sort(orderOf);
+  const ballots = [await ballotNear(moderateRound(random), 'C1')];
+  while (ballots.length < 6) ballots.push(await makeBallot(random.pick(ballots.slice(-2)), `C${random.between(1, 4)}`));
+  return ballots.sort(orderOf);
 }
 
 /** An acceptor receives prepares in any order, and accepts values between them. */
-export const acceptor: FuzzTarget = {
+export const acceptorTarget: FuzzTarget = {
   weight: 4,
   check: async (random) => {
     const { servers, self } = drawCluster(random);
     const ascending = await drawAscendingBallots(random);
     let promised: Ballot | null = null;
-    let vote = accepted(null);
+    let vote = acceptedState(null);
     const drawStep = (i: number): RowStep<AcceptorState> => {
-      const voted = drawRisingBallot(random, ascending, i);
-      const isAcceptable = orderOf(voted, promised ?? voted) >= 0 && isBelowBallot(vote.acceptedN ?? null, voted);
-      const accepts = random.chance(0.3) && isAcceptable;
-      if (accepts) [promised, vote] = [voted, accepted(voted, random.pick(edgeValues))];
+      const votedBallot = drawRisingBallot(random, ascending, i);
+      const isAcceptable =
+        orderOf(votedBallot, promised ?? votedBallot) >= 0 && isBelowBallot(vote.acceptedN ?? null, votedBallot);
+      const doesAccept = random.chance(0.3) && isAcceptable;
+      if (doesAccept) [promised, vote] = [votedBallot, acceptedState(votedBallot, random.pick(edgeValues))];
       const n = drawRisingBallot(random, ascending, i + 2);
-      const call = { ...prepare(n), ...(accepts && { sets: { promised, ...vote } }) };
+      const call = { ...prepare(n), ...(doesAccept && { sets: { promised, ...vote } }) };
       const isRepeat = !isBelowBallot(promised, n);
       const expected = { promised, reply: { type: 'promise', n, ...vote }, isRepeat, leaves: vote } as const;
       if (!isRepeat) promised = n;
@@ -140,7 +147,7 @@ export const acceptor: FuzzTarget = {
 };
 
 /** A proposer makes several attempts, and receives late and duplicated replies to all of them. */
-export const proposer: FuzzTarget = {
+export const proposerTarget: FuzzTarget = {
   weight: 4,
   check: async (random) => {
     const lastBallot = random.chance(0.7) ? await ballotNear(moderateRound(random), 'C5') : null;
@@ -150,7 +157,7 @@ export const proposer: FuzzTarget = {
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(paxosSpace), weight: 5 },
-  ballots(anyRound),
-  acceptor,
-  proposer,
+  ballotTarget(anyRound),
+  acceptorTarget,
+  proposerTarget,
 ];

@@ -15,19 +15,19 @@ import {
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-11-paxos-prepare';
 import {
-  accepted,
+  acceptedState,
   callNextBallot,
   makeBallot,
   prepare,
   preparesSentBy,
   returnedQuorum,
-  start,
+  startPrepare,
   uniqueBallotsRow,
   type Outcome,
   type ProposerRow,
   type SentPrepares,
 } from './calls.ts';
-import { ballots, moderateRound } from './fuzz.ts';
+import { ballotTarget, moderateRound } from './fuzz.ts';
 
 type AcceptorRow = Row<AcceptorState>;
 
@@ -69,16 +69,19 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
 
 test('compares ballots in the correct order', async () => {
   const chain = await makeIncreasingBallots(...twelveTimesC1);
-  const rivals: Ballot[] = [];
+  const otherBallots: Ballot[] = [];
   for (const highest of [null, chain[8] ?? null])
-    for (const id of ['C1', 'C2', 'C3']) rivals.push(await makeBallot(highest, id));
-  const all = [...chain, ...rivals];
+    for (const id of ['C1', 'C2', 'C3']) otherBallots.push(await makeBallot(highest, id));
+  const all = [...chain, ...otherBallots];
   await table({ rule: paxosRules.ballotOrder, rows: all.map((ballot) => compareRow(ballot, all)) });
 });
 
 const proposers = ['C1', 'C2', 'C3', 'C11', 'C12', 'C99'];
 
-/** Uses the solution's own `compareBallots`, since C11 may sort either before or after C2. */
+/**
+ * Builds a row that requires each proposer's next ballot to be above `highest`. It uses the solution's own
+ * `compareBallots`, because C11 may sort either before or after C2.
+ */
 async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
   const ballots = (
     await results<ProposerState>({
@@ -105,7 +108,7 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
 
 test('creates higher ballots that are unique to each proposer', async () => {
   const chain = await makeIncreasingBallots(...twelveTimesC1);
-  const known = [
+  const seenBallots = [
     ...chain,
     await makeBallot(null, 'C2'),
     await makeBallot(null, 'C12'),
@@ -114,9 +117,12 @@ test('creates higher ballots that are unique to each proposer', async () => {
   ];
   await table({
     rule: paxosRules.ballots,
-    rows: [...(await Promise.all(known.map(higherBallotRow))), uniqueBallotsRow([null, ...known], proposers)],
+    rows: [
+      ...(await Promise.all(seenBallots.map(higherBallotRow))),
+      uniqueBallotsRow([null, ...seenBallots], proposers),
+    ],
   });
-  await sample(ballots(moderateRound), 24);
+  await sample(ballotTarget(moderateRound), 24);
 });
 
 // Starting phase 1.
@@ -140,32 +146,32 @@ const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const proposal = { v: 'x' };
 const atC1 = { self: 'C1', servers: threeAcceptors };
 
-async function startAfter(...calls: readonly Call[]): Promise<SentPrepares> {
+async function preparesAfter(...calls: readonly Call[]): Promise<SentPrepares> {
   const outcomes = await results<ProposerState>({
     rule: paxosRules.ballots,
     ...atC1,
     state: { proposal },
-    calls: [...calls, start],
+    calls: [...calls, startPrepare],
   });
   return preparesSentBy(outcomes.at(-1) as Outcome);
 }
 
 const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> =>
-  (await startAfter(...calls)).n ?? makeBallot(null, 'C1');
+  (await preparesAfter(...calls)).n ?? makeBallot(null, 'C1');
 
 /**
- * Returns a call that starts C1's next ballot, and that ballot. Normally this is `startPrepare`, which may initialize
- * `own`. If the solution waits for the previous attempt's RPCs, which never complete in a single-node fixture, the call
- * sets the ballot in the state instead.
+ * Returns a call that starts C1's next ballot, and that ballot. Normally the call is `startPrepare`, which may
+ * initialise `state.own`. But a solution may wait for the previous attempt's RPCs, which never complete in a table. In
+ * that case the call sets the ballot directly in the state.
  */
 async function attemptAfter(...calls: readonly Call[]): Promise<readonly [Call, Ballot]> {
   const n = await ballotAfter(...calls);
-  const waits = (await startAfter(start)).n === undefined;
-  return [waits ? { ...callNextBallot(n, 'C1'), sets: { lastBallot: n, ballot: n } } : start, n];
+  const waits = (await preparesAfter(startPrepare)).n === undefined;
+  return [waits ? { ...callNextBallot(n, 'C1'), sets: { lastBallot: n, ballot: n } } : startPrepare, n];
 }
 
 test('persists a new ballot and sends prepares to at least a majority', async () => {
-  const [first, b1] = await attemptAfter();
+  const [startFirst, b1] = await attemptAfter();
   const b2 = await makeBallot(b1, 'C2');
   const b3 = await makeBallot(b2, 'C2');
   const rows: ProposerRow[] = [
@@ -173,7 +179,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       ...atC1,
       name: 'a proposer that has never proposed anything',
       state: { proposal },
-      calls: [start],
+      calls: [startPrepare],
       check: ([outcome]) => {
         const { to, n } = preparesSentBy(outcome as Outcome);
         if (to.length < 2)
@@ -188,11 +194,11 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       ...atC1,
       name: 'the new ballot must be on disk before the first prepare is sent',
       state: { proposal },
-      calls: [start],
+      calls: [startPrepare],
       check: ([outcome]) => {
-        const { n, isWritten } = preparesSentBy(outcome as Outcome);
+        const { n, isPersistedFirst } = preparesSentBy(outcome as Outcome);
         if (n === undefined) return 'it sent no prepare with a ballot';
-        return isWritten
+        return isPersistedFirst
           ? undefined
           : { kind: 'sent-before-write', message: 'it sent a prepare before writing to disk' };
       },
@@ -203,7 +209,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       ...atC1,
       name: 'the proposer has seen a higher ballot from another proposer',
       state: { proposal, lastBallot: b3 },
-      calls: [start],
+      calls: [startPrepare],
       check: (outcomes) => checkBallotAbove(outcomes, b3),
       because: 'Acceptors reject any ballot below the ballot that they have promised.',
     },
@@ -211,7 +217,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       ...atC1,
       name: 'the proposer retries after its first ballot got no replies',
       state: { proposal },
-      calls: [first, start],
+      calls: [startFirst, startPrepare],
       check: (outcomes) => checkBallotAbove(outcomes, b1),
       because: 'Each attempt needs a new ballot.',
     },
@@ -219,7 +225,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       ...atC1,
       name: 'the proposer retries after seeing a ballot above its current one',
       state: { proposal },
-      calls: [first, { ...start, sets: { lastBallot: b2 } }],
+      calls: [startFirst, { ...startPrepare, sets: { lastBallot: b2 } }],
       check: (outcomes) => checkBallotAbove(outcomes, b2),
       because: 'The new ballot must be higher than every ballot that the proposer has seen.',
     },
@@ -229,8 +235,8 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
 
 // The acceptor.
 
-/** Accepts either no reply or a nack with the correct ballots. */
-const refusal =
+/** Requires either no reply or a nack with the correct ballots. */
+const rejectsPrepare =
   (n: Ballot | undefined, promised: Ballot | undefined): NonNullable<AcceptorRow['check']> =>
   (outcomes) => {
     const result = outcomes.at(-1)?.result as
@@ -239,8 +245,8 @@ const refusal =
     if (result === undefined) return undefined;
     if (result.type !== 'nack')
       return `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`;
-    const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
-    return isRight
+    const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
+    return isCorrect
       ? undefined
       : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
   };
@@ -248,8 +254,8 @@ const refusal =
 test('promises higher ballots and rejects lower ones', async () => {
   const [b1, b2, b3, b4, b5] = await makeIncreasingBallots('C1', 'C2', 'C1', 'C2', 'C1');
   const chain = await makeIncreasingBallots(...twelveTimesC1);
-  const [same1, same2] = [await makeBallot(null, 'C1'), await makeBallot(null, 'C2')].sort(orderOf);
-  const promises = (
+  const [sameRoundLow, sameRoundHigh] = [await makeBallot(null, 'C1'), await makeBallot(null, 'C2')].sort(orderOf);
+  const promiseRow = (
     name: string,
     promised: Ballot | null | undefined,
     n: Ballot | undefined,
@@ -262,7 +268,7 @@ test('promises higher ballots and rejects lower ones', async () => {
     leaves: { promised: n as Ballot },
     because,
   });
-  const refuses = (
+  const rejectionRow = (
     name: string,
     promised: Ballot | undefined,
     n: Ballot | undefined,
@@ -272,13 +278,13 @@ test('promises higher ballots and rejects lower ones', async () => {
     state: { promised: promised as Ballot },
     calls: [prepare(n)],
     leaves: { promised: promised as Ballot },
-    check: refusal(n, promised),
+    check: rejectsPrepare(n, promised),
     because,
   });
   const rows: AcceptorRow[] = [
     tagged(
       'higher-prepare',
-      promises(
+      promiseRow(
         'the acceptor has made no promise yet',
         null,
         b1,
@@ -287,20 +293,20 @@ test('promises higher ballots and rejects lower ones', async () => {
     ),
     tagged(
       'higher-prepare',
-      promises(
+      promiseRow(
         'the acceptor has promised a lower ballot',
         b1,
         b2,
         'An acceptor may always promise a higher ballot. The new promise replaces the old one.',
       ),
     ),
-    promises(
+    promiseRow(
       'the acceptor has promised a lower ballot in the same round',
-      same1,
-      same2,
+      sameRoundLow,
+      sameRoundHigh,
       'Ballots with the same round are ordered by proposer name.',
     ),
-    promises(
+    promiseRow(
       'the acceptor has promised round 9 and gets a prepare for round 10',
       chain[8],
       chain[9],
@@ -308,7 +314,7 @@ test('promises higher ballots and rejects lower ones', async () => {
     ),
     tagged(
       'lower-prepare',
-      refuses(
+      rejectionRow(
         'the acceptor has promised a higher ballot',
         b3,
         b2,
@@ -317,16 +323,16 @@ test('promises higher ballots and rejects lower ones', async () => {
     ),
     tagged(
       'lower-prepare',
-      refuses(
+      rejectionRow(
         'the acceptor has promised a higher ballot in the same round',
-        same2,
-        same1,
+        sameRoundHigh,
+        sameRoundLow,
         'Ballots with the same round are ordered by proposer name.',
       ),
     ),
     tagged(
       'lower-prepare',
-      refuses(
+      rejectionRow(
         'the acceptor has promised round 10 and gets a prepare for round 9',
         chain[9],
         chain[8],
@@ -338,7 +344,7 @@ test('promises higher ballots and rejects lower ones', async () => {
       state: {},
       calls: [prepare(b1), prepare(b5), prepare(b3)],
       leaves: { promised: b5 as Ballot },
-      check: refusal(b3, b5),
+      check: rejectsPrepare(b3, b5),
       because: 'The acceptor has promised round 5, so it must reject round 3.',
     },
     {
@@ -368,10 +374,10 @@ test('reports the accepted ballot and value in its promise', async () => {
   const [first, second, third] = [b1, b2 as Ballot, b3 as Ballot];
   const reportsValueRow = (value: Plain): AcceptorRow => ({
     name: `the acceptor has accepted ${canonicalText(value)}`,
-    state: { promised: second, ...accepted(first, value) },
+    state: { promised: second, ...acceptedState(first, value) },
     calls: [prepare(third)],
     returns: { type: 'promise', acceptedN: first, acceptedV: value },
-    leaves: accepted(first, value),
+    leaves: acceptedState(first, value),
     because:
       'A promise must report the accepted value, because that value may already be chosen. It also reports the ' +
       'value’s ballot, so the proposer can pick the highest.',
@@ -387,14 +393,14 @@ test('reports the accepted ballot and value in its promise', async () => {
     },
     {
       name: 'the acceptor has accepted the ballot that it last promised',
-      state: { promised: second, ...accepted(second, 'a') },
+      state: { promised: second, ...acceptedState(second, 'a') },
       calls: [prepare(third)],
       returns: { type: 'promise', acceptedN: second, acceptedV: 'a' },
       because: 'acceptedN is the ballot under which the value was accepted, not the ballot of the prepare.',
     },
     {
       name: 'two prepares, one after the other',
-      state: { ...accepted(first, 'a'), promised: first },
+      state: { ...acceptedState(first, 'a'), promised: first },
       calls: [prepare(second), prepare(third)],
       returns: { type: 'promise', acceptedN: first, acceptedV: 'a' },
       because: 'The acceptor keeps its accepted value and reports it in every promise.',
@@ -428,7 +434,7 @@ test('persists a promise before replying', async () => {
       },
       {
         name: 'the acceptor makes a promise after it has accepted a value',
-        state: { promised: b1, ...accepted(b1, 'a') },
+        state: { promised: b1, ...acceptedState(b1, 'a') },
         calls: [prepare(b2)],
         returns: { type: 'promise' },
         check: persistsBeforeReply,
@@ -441,7 +447,7 @@ test('persists a promise before replying', async () => {
 // Counting promises.
 
 /** Delivers a promise for `n` from `from`. By default it reports no accepted value. */
-function promise(from: NodeId, n: Ballot | undefined, reported: Partial<AcceptorState> = accepted(null)): Call {
+function promise(from: NodeId, n: Ballot | undefined, reported: Partial<AcceptorState> = acceptedState(null)): Call {
   return {
     call: 'onPromise',
     with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...reported } },
@@ -466,13 +472,13 @@ interface QuorumExample {
   readonly restarted?: Partial<ProposerState>;
   readonly calls: readonly Call[];
   /** The acceptors whose promises must start phase 2 at the last call. If omitted, that call must not start it. */
-  readonly behind?: readonly NodeId[];
+  readonly quorum?: readonly NodeId[];
   readonly because: string;
 }
 
 function countRowAfter(
   before: readonly Call[],
-  { behind, servers = threeAcceptors, restarted, calls, ...example }: QuorumExample,
+  { quorum, servers = threeAcceptors, restarted, calls, ...example }: QuorumExample,
 ): ProposerRow {
   return {
     ...example,
@@ -483,36 +489,36 @@ function countRowAfter(
     check: (outcomes) => {
       const returned = returnedQuorum(outcomes.at(-1) as Outcome);
       const senders = returned?.map(({ from }) => from) ?? [];
-      if (behind === undefined)
+      if (quorum === undefined)
         return returned === undefined
           ? undefined
           : {
               kind: 'unexpected-phase-2',
               message: `it started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
             };
-      if (returned === undefined) return `it did not start phase 2, although ${behind.join(' and ')} have promised`;
-      const isRight = behind.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
-      return isRight
+      if (returned === undefined) return `it did not start phase 2, although ${quorum.join(' and ')} have promised`;
+      const isCorrect = quorum.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
+      return isCorrect
         ? undefined
-        : `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${behind.join(' and ')}`;
+        : `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${quorum.join(' and ')}`;
     },
   };
 }
 
 test('starts phase 2 exactly once, after a majority promises the ballot', async () => {
-  const [first, b1] = await attemptAfter();
-  const [again, second] = await attemptAfter(first);
-  const countRow = (count: QuorumExample): ProposerRow => countRowAfter([first, again], count);
+  const [startFirst, b1] = await attemptAfter();
+  const [startAgain, second] = await attemptAfter(startFirst);
+  const countRow = (example: QuorumExample): ProposerRow => countRowAfter([startFirst, startAgain], example);
   const b3 = await makeBallot(second, 'C2');
-  const [four, five] = [
+  const [fourAcceptors, fiveAcceptors] = [
     [...threeAcceptors, 'S4'],
     [...threeAcceptors, 'S4', 'S5'],
   ];
-  const reported = values.slice(3).map((value): ProposerRow => ({
+  const reportedValueRows = values.slice(3).map((value): ProposerRow => ({
     ...atC1,
     name: `a promise reports the accepted value ${canonicalText(value)}`,
     state: { proposal },
-    calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
+    calls: [startFirst, startAgain, promise('S1', second), promise('S3', second, acceptedState(b1, value))],
     check: (outcomes) => {
       const found = returnedQuorum(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
@@ -527,18 +533,18 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     },
     because: 'Pass each promise’s acceptedN and acceptedV to phase 2 unchanged.',
   }));
-  const third = await ballotAfter(first, again, promise('S1', second));
-  const afterMajority = await ballotAfter(first, again, promise('S1', second), promise('S2', second));
+  const third = await ballotAfter(startFirst, startAgain, promise('S1', second));
+  const afterMajority = await ballotAfter(startFirst, startAgain, promise('S1', second), promise('S2', second));
   const rows: ProposerRow[] = [
     countRow({
       name: 'S1 promises the previous ballot, and S2 promises the current one',
-      calls: [promise('S1', second), start, promise('S2', third)],
+      calls: [promise('S1', second), startPrepare, promise('S2', third)],
       because: 'S1 has promised the previous ballot, but not the current one.',
     }),
     countRow({
       name: 'S1 promises the previous ballot; then S2 and S1 promise the current one',
-      calls: [promise('S1', second), start, promise('S2', third), promise('S1', third)],
-      behind: ['S1', 'S2'],
+      calls: [promise('S1', second), startPrepare, promise('S2', third), promise('S1', third)],
+      quorum: ['S1', 'S2'],
       because: 'Both S1 and S2 have now promised the current ballot.',
     }),
     countRow({
@@ -546,11 +552,11 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       calls: [
         promise('S1', second),
         promise('S2', second),
-        start,
+        startPrepare,
         promise('S1', afterMajority),
         promise('S2', afterMajority),
       ],
-      behind: ['S1', 'S2'],
+      quorum: ['S1', 'S2'],
       because: 'Each ballot needs its own promises, even from acceptors that promised the previous ballot.',
     }),
     countRow({
@@ -561,7 +567,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     countRow({
       name: 'two of three acceptors promise',
       calls: [promise('S1', second), promise('S3', second)],
-      behind: ['S1', 'S3'],
+      quorum: ['S1', 'S3'],
       because: 'Two out of three is a majority.',
     }),
     countRow({
@@ -572,31 +578,31 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     countRow({
       name: 'one acceptor’s promise is duplicated, and then a second acceptor promises',
       calls: [promise('S1', second), promise('S1', second), promise('S2', second)],
-      behind: ['S1', 'S2'],
+      quorum: ['S1', 'S2'],
       because: 'Now two acceptors have promised.',
     }),
     countRow({
       name: 'two of four acceptors promise',
-      servers: four,
+      servers: fourAcceptors,
       calls: [promise('S1', second), promise('S2', second)],
       because: 'Two out of four is not a majority. The other two may have promised another ballot.',
     }),
     countRow({
       name: 'two of five acceptors promise',
-      servers: five,
+      servers: fiveAcceptors,
       calls: [promise('S4', second), promise('S5', second)],
       because: 'Two out of five is not a majority.',
     }),
     countRow({
       name: 'three of five acceptors promise',
-      servers: five,
+      servers: fiveAcceptors,
       calls: ['S4', 'S1', 'S5'].map((from) => promise(from, second)),
-      behind: ['S1', 'S4', 'S5'],
+      quorum: ['S1', 'S4', 'S5'],
       because: 'Three out of five is a majority.',
     }),
     countRow({
       name: 'two of five acceptors promise, and one promise is duplicated',
-      servers: five,
+      servers: fiveAcceptors,
       calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)),
       because: 'A majority of five requires three different acceptors.',
     }),
@@ -609,7 +615,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
           name: `${majority.length} of ${count} acceptors promise`,
           servers,
           calls: calls.slice(0, majority.length),
-          behind: majority,
+          quorum: majority,
           because: `More than half of the ${count} acceptors have promised.`,
         }),
         tagged(
@@ -680,7 +686,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
           'Phase 2 starts only once per ballot, even after a nack. Starting it again could give the ballot two values.',
       }),
     ),
-    ...reported,
+    ...reportedValueRows,
   ];
   await table({ rule: paxosRules.majorityPromised, rows });
 });
@@ -688,15 +694,15 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
 // Retrying.
 
 test('retries with a higher ballot than the nack reports', async () => {
-  const [first, b1] = await attemptAfter();
+  const [startFirst, b1] = await attemptAfter();
   const b2 = await makeBallot(b1, 'C2');
   const b4 = await makeBallot(await makeBallot(b2, 'C2'), 'C2');
-  const [again, b5] = await attemptAfter(first, nack('prepare', b1, b4));
+  const [startAgain, b5] = await attemptAfter(startFirst, nack('prepare', b1, b4));
   const row = (name: string, calls: readonly Call[], above: Ballot, because: string): ProposerRow => ({
     ...atC1,
     name,
     state: { proposal },
-    calls: [first, ...calls, start],
+    calls: [startFirst, ...calls, startPrepare],
     check: (outcomes) => checkBallotAbove(outcomes, above),
     because,
   });
@@ -723,7 +729,7 @@ test('retries with a higher ballot than the nack reports', async () => {
       ),
       row(
         'a late nack arrives after the proposer has started a higher ballot',
-        [nack('prepare', b1, b4), again, nack('prepare', b1, b2)],
+        [nack('prepare', b1, b4), startAgain, nack('prepare', b1, b2)],
         b5,
         'A late nack must not lower the next ballot: a proposer never reuses a ballot.',
       ),

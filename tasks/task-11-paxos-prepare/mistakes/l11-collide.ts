@@ -67,10 +67,8 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'startPrepare sends prepares but never calls ctx.persist',
       find: (code) => {
-        const beginning = code.in('startPrepare');
-        return beginning.calls('persist').length === 0 && beginning.calls('send', 'rpc').length > 0
-          ? beginning
-          : undefined;
+        const handler = code.in('startPrepare');
+        return handler.calls('persist').length === 0 && handler.calls('send', 'rpc').length > 0 ? handler : undefined;
       },
       examples: {
         wrong: [

@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether counting promises fails only in the test cases where phase 2 has already begun. */
 const restartsPhase2 = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: 'counts acceptors, and for one ballot' });
-  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('in-phase-2'));
+  const failedRows = rows({ test: 'counts acceptors, and for one ballot' });
+  return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('in-phase-2'));
 };
 
 export const mistake: Mistake = {

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const writing = 'writes its promise to disk before it answers';
+const persistenceTest = 'writes its promise to disk before it answers';
 const promiseTests = [
   'promises what is higher, and nothing that is lower',
   'tells with its promise what it has accepted',
@@ -29,7 +29,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'onPrepare replies before it persists, or never persists',
-      seen: ({ rows }) => rows({ test: writing, kind: 'reply-before-write' }).length > 0,
+      seen: ({ rows }) => rows({ test: persistenceTest, kind: 'reply-before-write' }).length > 0,
     },
     {
       kind: 'test',

@@ -12,16 +12,16 @@ export interface ReportedVote {
 export const toPromises = (reported: readonly ReportedVote[]): readonly Promised[] =>
   reported.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
 
-export interface Proposed {
+export interface SentAccept {
   readonly to: NodeId;
   readonly n: Ballot;
   readonly v: Plain;
 }
 
-export const proposedBy = ({ effects }: Outcome): readonly Proposed[] =>
+export const acceptsSentBy = ({ effects }: Outcome): readonly SentAccept[] =>
   effects.flatMap((effect) =>
     effect.kind === 'send' && effect.message.type === 'accept'
-      ? [{ to: effect.to, ...(effect.message as unknown as Omit<Proposed, 'to'>) }]
+      ? [{ to: effect.to, ...(effect.message as unknown as Omit<SentAccept, 'to'>) }]
       : [],
   );
 

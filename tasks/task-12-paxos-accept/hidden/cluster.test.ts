@@ -23,7 +23,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
-import { acceptor, formats, learner } from './fuzz.ts';
+import { acceptorTarget, ballotFormats, learnerTarget } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -40,13 +40,13 @@ const connectProposers = (
   acceptors: readonly NodeId[] = threeAcceptors,
 ): ScriptStep => onlyHears(acceptors, reachable);
 /** Cuts the proposer's outgoing links to all acceptors but one. Incoming links are open. */
-const sendOnlyTo = (from: NodeId, only: NodeId, acceptors: readonly NodeId[] = threeAcceptors): ScriptStep => ({
+const sendOnlyTo = (from: NodeId, recipient: NodeId, acceptors: readonly NodeId[] = threeAcceptors): ScriptStep => ({
   do: 'cut',
-  links: acceptors.filter((to) => to !== only).map((to) => [from, to] as const),
+  links: acceptors.filter((to) => to !== recipient).map((to) => [from, to] as const),
 });
 
-function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
-  return { name, servers: 3, clients: 3, script, ...more };
+function scripted(name: string, script: readonly ScriptStep[], overrides: Partial<Scenario> = {}): Scenario {
+  return { name, servers: 3, clients: 3, script, ...overrides };
 }
 
 const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
@@ -56,7 +56,7 @@ const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> 
 
 // A chosen value never changes.
 
-const chosenBySome = (value: Plain): Scenario =>
+const chosenByMajority = (value: Plain): Scenario =>
   scripted(
     `${JSON.stringify(value)} is chosen by S1 and S2, and C2 proposes "b"`,
     [
@@ -86,7 +86,7 @@ const chosenButNotLearned = scripted('"a" is chosen, but its proposer crashes be
   learns('C2', 'a'),
 ]);
 
-const chosenOfFive = scripted(
+const chosenByThreeOfFive = scripted(
   'with five acceptors, S1, S2 and S3 choose "a"; C2 reaches only S3, S4 and S5',
   [
     connectProposers({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, fiveAcceptors),
@@ -99,36 +99,36 @@ const chosenOfFive = scripted(
 );
 
 test('keeps a chosen value when another proposer starts a ballot', () =>
-  runScenarios([...['a', 0, '', false, null].map(chosenBySome), chosenButNotLearned, chosenOfFive]));
+  runScenarios([...['a', 0, '', false, null].map(chosenByMajority), chosenButNotLearned, chosenByThreeOfFive]));
 
 // Three ballots.
 
 /**
- * The acceptors in `low` accepted "a" in ballot 1, and the others chose "b" in ballot 2. C3 gets promises from
- * `reachable`, with that of `last` delayed.
+ * The acceptors in `lowBallotVoters` accepted "a" in ballot 1, and the others chose "b" in ballot 2. C3 gets promises
+ * from `reachable`. The promise from `delayed` arrives last.
  */
 function thirdBallot(
   servers: readonly NodeId[],
-  low: readonly NodeId[],
+  lowBallotVoters: readonly NodeId[],
   reachable: readonly NodeId[],
-  last: NodeId,
+  delayed: NodeId,
 ): Scenario {
   const [lower, higher] = [ballot(1, 'C1'), ballot(2, 'C2')];
-  const acceptor = (id: NodeId): Record<string, unknown> =>
-    low.includes(id)
+  const acceptorState = (id: NodeId): Record<string, unknown> =>
+    lowBallotVoters.includes(id)
       ? { promised: lower, acceptedN: lower, acceptedV: 'a' }
       : { promised: higher, acceptedN: higher, acceptedV: 'b' };
   return {
     ...manualRetry,
     name:
-      `${low.join(' and ')} accepted "a" under ballot 1, and the others accepted "b" under ballot 2; C3 reaches ` +
-      `${reachable.join(', ')}, and the promise from ${last} arrives last`,
+      `${lowBallotVoters.join(' and ')} accepted "a" under ballot 1, and the others accepted "b" under ballot 2; C3 reaches ` +
+      `${reachable.join(', ')}, and the promise from ${delayed} arrives last`,
     servers: servers.length,
     clients: 3,
-    start: { ...Object.fromEntries(servers.map((id) => [id, acceptor(id)])), C3: { lastBallot: ballot(2, 'C2') } },
+    start: { ...Object.fromEntries(servers.map((id) => [id, acceptorState(id)])), C3: { lastBallot: ballot(2, 'C2') } },
     script: [
       connectProposers({ C3: reachable }, servers),
-      ...hold([last], ['C3']),
+      ...hold([delayed], ['C3']),
       asks('C3', 'c'),
       wait(30),
       release,
@@ -189,20 +189,20 @@ test("proposes the highest ballot's value if promises report several values", ()
 
 // Learning.
 
-/** The proposer gets promises from both of `asked`, but its accept request reaches just the acceptor `only`. */
+/** The proposer gets promises from both `promisers`, but its accept request reaches only `recipient`. */
 function acceptedByOne(
   proposer: NodeId,
-  begin: ScriptStep,
-  asked: readonly [NodeId, NodeId],
-  only: NodeId,
+  startStep: ScriptStep,
+  promisers: readonly [NodeId, NodeId],
+  recipient: NodeId,
 ): readonly ScriptStep[] {
   return [
-    note(`${asked.join(' and ')} promise; then what ${proposer} sends reaches ${only} alone`),
-    ...hold(asked, [proposer]),
-    connectProposers({ [proposer]: asked }),
-    begin,
+    note(`${promisers.join(' and ')} promise; then what ${proposer} sends reaches ${recipient} alone`),
+    ...hold(promisers, [proposer]),
+    connectProposers({ [proposer]: promisers }),
+    startStep,
     wait(30),
-    sendOnlyTo(proposer, only),
+    sendOnlyTo(proposer, recipient),
     release,
     wait(30),
   ];
@@ -215,7 +215,7 @@ const acrossBallots = scripted(
     ...acceptedByOne('C2', asks('C2', 'w'), ['S2', 'S3'], 'S3'),
     ...acceptedByOne('C1', retry('C1'), ['S1', 'S2'], 'S2'),
     note('C3 hears S1 and S3'),
-    // C1 stays cut off from S3, where a late accept request would rightly replace "w".
+    // C1 stays partitioned from S3, because a late accept request would legitimately replace "w" there.
     connectProposers({ C1: ['S1', 'S2'], C3: ['S1', 'S3'] }),
     asks('C3', 'x'),
     learns('C3', 'w'),
@@ -242,7 +242,7 @@ const duplicateAcceptance = scripted(
   { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } },
 );
 
-const halfOfFour = scripted(
+const acceptedByTwoOfFour = scripted(
   'all four acceptors promise C1’s ballot, but only S1 and S2 accept',
   [
     ...hold(['S3', 'S4'], ['C1']),
@@ -289,7 +289,7 @@ const lateAcceptance = scripted(
 );
 
 test('does not learn a value before it is chosen', () =>
-  runScenarios([acrossBallots, duplicateAcceptance, halfOfFour, lateAcceptance]));
+  runScenarios([acrossBallots, duplicateAcceptance, acceptedByTwoOfFour, lateAcceptance]));
 
 // Persistence.
 
@@ -374,7 +374,7 @@ const promisedByAccepting = scripted(
   },
 );
 
-/** Catches code that awaits a lock or a write before accepting, and promises a higher ballot meanwhile. */
+/** Catches code that awaits a lock or a write before accepting, and promises a higher ballot while it waits. */
 const promiseWhileWaiting = scripted(
   'S1 has a slow disk; it gets accept requests for two ballots that it had not promised, and then a prepare ' +
     'for a third',
@@ -420,8 +420,8 @@ test('keeps accepted values despite crashes and slow disk writes', () =>
 // Progress.
 
 const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
-const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
-const twoAreDown = scripted(
+const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
+const twoAcceptorsDown = scripted(
   'two of five acceptors, S1 and S5, are down',
   [{ do: 'crash', node: 'S1' }, { do: 'crash', node: 'S5' }, asks('C1', 'a'), learns('C1', 'a')],
   { servers: 5 },
@@ -446,7 +446,7 @@ const allLearn = scripted(
 );
 
 test('gets a value chosen, and every proposer learns it', () =>
-  runScenarios([singleProposer, oneIsDown, twoAreDown, missedPrepare, allLearn]));
+  runScenarios([singleProposer, oneAcceptorDown, twoAcceptorsDown, missedPrepare, allLearn]));
 
 /** Catches code that awaits a write before sending accept requests, while the next ballot starts. */
 const retryDuringWrite = (afterMs: number): Scenario =>
@@ -464,7 +464,10 @@ const retryDuringWrite = (afterMs: number): Scenario =>
     manualRetry,
   );
 
-/** Catches code that resends accept requests after a timeout under its current ballot, which may have no promises. */
+/**
+ * Catches code that resends its accept requests after a timeout, but uses its current ballot. That ballot may have no
+ * promises yet.
+ */
 const lateResend = scripted(
   'C1’s accept requests are lost, and so are the prepares of its next ballot; then the network heals',
   [
@@ -510,8 +513,8 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptor(formats), 40);
-  await sample(learner(formats), 30);
+  await sample(acceptorTarget(ballotFormats), 40);
+  await sample(learnerTarget(ballotFormats), 30);
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

@@ -65,8 +65,8 @@ test('chooses one value, regardless of message order', async () => {
 });
 
 const [lower, higher] = [ballot(1, 'C2'), ballot(2, 'C2')];
-const low = { promised: lower, acceptedN: lower, acceptedV: 'a' };
-const high = { promised: higher, acceptedN: higher, acceptedV: 'b' };
+const acceptedLower = { promised: lower, acceptedN: lower, acceptedV: 'a' };
+const acceptedHigher = { promised: higher, acceptedN: higher, acceptedV: 'b' };
 
 test('never lets a third ballot change the chosen value', async () => {
   await explore({
@@ -75,7 +75,7 @@ test('never lets a third ballot change the chosen value', async () => {
       'reordered, duplicated or lost',
     servers: 3,
     clients: 1,
-    start: { S1: low, S2: high, S3: high, C1: { lastBallot: higher } },
+    start: { S1: acceptedLower, S2: acceptedHigher, S3: acceptedHigher, C1: { lastBallot: higher } },
     network: 'reordering',
     may: [{ do: 'ask', nodes: ['C1'], message: propose('c'), times: 1 }],
     goals: [canLearn('b')],
@@ -86,7 +86,14 @@ test('never lets a third ballot change the chosen value', async () => {
     name: '"b" is chosen under ballot 2, two of five have accepted "a" under ballot 1, and C1 proposes "c"; messages arrive at once or are lost',
     servers: 5,
     clients: 1,
-    start: { S1: low, S2: low, S3: high, S4: high, S5: high, C1: { lastBallot: higher } },
+    start: {
+      S1: acceptedLower,
+      S2: acceptedLower,
+      S3: acceptedHigher,
+      S4: acceptedHigher,
+      S5: acceptedHigher,
+      C1: { lastBallot: higher },
+    },
     network: 'immediate',
     may: [{ do: 'ask', nodes: ['C1'], message: propose('c'), times: 1 }],
     goals: [canLearn('b')],

@@ -25,19 +25,19 @@ import {
   type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
-import { accept, proposedBy, toPromises, type Outcome } from './calls.ts';
+import { accept, acceptsSentBy, toPromises, type Outcome } from './calls.ts';
 
-/** Builds the ballot of a round and a proposer's number. */
+/** Builds a ballot from a round and a proposer's number. */
 type BallotFormat = (round: number, proposer: number) => Ballot;
 
 /** The three formats that task 11 allows. */
-export const formats: readonly BallotFormat[] = [
+export const ballotFormats: readonly BallotFormat[] = [
   (round, proposer) => ({ round, id: `C${proposer}` }),
   (round, proposer) => [round, `C${proposer}`],
   (round, proposer) => 100 * round + proposer,
 ];
-/** Whole numbers may start at 0. Graded tests don't use this format. */
-const fromZero: BallotFormat = (round, proposer) => 3 * (round - 1) + proposer - 1;
+/** Integer ballots may start at 0. Graded tests don't use this format. */
+const zeroBasedFormat: BallotFormat = (round, proposer) => 3 * (round - 1) + proposer - 1;
 
 interface Proposal {
   readonly n: Ballot;
@@ -52,7 +52,7 @@ interface PastBallot extends Proposal {
   readonly voters: readonly NodeId[];
 }
 
-/** Draws at least two ballots in ascending order. Few acceptors vote in most, so that several values compete. */
+/** Draws at least two ballots in ascending order. Most ballots get few votes, so that several values compete. */
 function drawRun(random: Random, acceptors: readonly NodeId[], format: BallotFormat): readonly PastBallot[] {
   const votes = new Map<NodeId, Proposal>();
   const firstValue = random.between(0, edgeValues.length - 3);
@@ -74,13 +74,13 @@ function drawRun(random: Random, acceptors: readonly NodeId[], format: BallotFor
 }
 
 /** The proposer adopts the value of the highest reported ballot. */
-export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
+export const valueChoiceTarget = (formats: readonly BallotFormat[]): FuzzTarget =>
   property<ProposerState>({
     rule: paxosRules.choice,
     weight: 6,
     row: (random) => {
       const { servers } = drawCluster(random);
-      const { n, v, proposer, ownValue, promises } = drawRun(random, servers, random.pick(allowed)).at(
+      const { n, v, proposer, ownValue, promises } = drawRun(random, servers, random.pick(formats)).at(
         -1,
       ) as PastBallot;
       return {
@@ -100,25 +100,25 @@ export const choice = (allowed: readonly BallotFormat[]): FuzzTarget =>
   });
 
 /** An acceptor receives accept requests in any order, and makes promises between them. */
-export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
+export const acceptorTarget = (formats: readonly BallotFormat[]): FuzzTarget =>
   property<AcceptorState>({
     rule: paxosRules.acceptance,
     weight: 4,
     row: (random) => {
       const { servers, self } = drawCluster(random);
-      const run = drawRun(random, servers, random.pick(allowed));
+      const run = drawRun(random, servers, random.pick(formats));
       const ballots = run.map(({ n }) => n);
       let promised: Ballot | null = null;
-      let leaves: Partial<AcceptorState> = { acceptedN: null, acceptedV: null };
+      let expectedState: Partial<AcceptorState> = { acceptedN: null, acceptedV: null };
       const drawStep = (i: number): RowStep<AcceptorState> => {
         const prepared = drawRisingBallot(random, ballots, 2 * i);
-        const promises = random.chance(0.3) && isBelowBallot(promised, prepared);
-        if (promises) promised = prepared;
+        const doesPromise = random.chance(0.3) && isBelowBallot(promised, prepared);
+        if (doesPromise) promised = prepared;
         const { n, v } = run[ballots.indexOf(drawRisingBallot(random, ballots, 2 * i))] as PastBallot;
-        const call = { ...accept(n, v), ...(promises && { sets: { promised } }) };
-        const before = { promised, isRepeat: leaves.acceptedN === n };
-        if (orderOf(n, promised ?? n) >= 0) [promised, leaves] = [n, { acceptedN: n, acceptedV: v }];
-        const expected = { reply: { type: 'accepted', n, v }, leaves, ...before } as const;
+        const call = { ...accept(n, v), ...(doesPromise && { sets: { promised } }) };
+        const before = { promised, isRepeat: expectedState.acceptedN === n };
+        if (orderOf(n, promised ?? n) >= 0) [promised, expectedState] = [n, { acceptedN: n, acceptedV: v }];
+        const expected = { reply: { type: 'accepted', n, v }, leaves: expectedState, ...before } as const;
         return { calls: [call], check: (outcome) => checkAcceptor(outcome, expected) };
       };
       return {
@@ -136,8 +136,8 @@ export const acceptor = (allowed: readonly BallotFormat[]): FuzzTarget =>
 
 type Acceptance = Proposal & { readonly from: NodeId };
 
-/** Returns one of the acceptances by which a majority chose a value. */
-function findChoice(votes: readonly Acceptance[], acceptors: readonly NodeId[]): Acceptance | undefined {
+/** Returns an acceptance whose ballot a majority has accepted, or undefined if no ballot has a majority. */
+function findChosen(votes: readonly Acceptance[], acceptors: readonly NodeId[]): Acceptance | undefined {
   return votes.find(
     ({ n }) => 2 * new Set(votes.filter((vote) => vote.n === n).map(({ from }) => from)).size > acceptors.length,
   );
@@ -146,15 +146,18 @@ function findChoice(votes: readonly Acceptance[], acceptors: readonly NodeId[]):
 const decisionsIn = (outcomes: readonly Outcome[]): readonly unknown[] =>
   outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])));
 
-/** A learner may report any choice that it can prove, and must report that of its current ballot. */
+/**
+ * Checks what a learner reports. It may report `provable`, the value that it knows a majority has accepted under some
+ * ballot. It must report that value if that majority is for its current ballot (`mustDecide`).
+ */
 function checkLearner(
   outcomes: readonly Outcome[],
   provable: Proposal | undefined,
-  isDue: boolean,
+  mustDecide: boolean,
 ): string | undefined {
   const decided = decisionsIn(outcomes);
   const chosen = outcomes.at(-1)?.state.chosen ?? null;
-  if (decided.length === 0 && chosen === null && !isDue) return undefined;
+  if (decided.length === 0 && chosen === null && !mustDecide) return undefined;
   if (!provable) return 'it treated a value as chosen without knowing that a majority accepted it under one ballot';
   const { v } = provable;
   if (chosen === null || !isEqual(chosen.v, v))
@@ -179,8 +182,8 @@ function proposalStep(
       },
     ],
     check: (outcome) => {
-      const sent = proposedBy(outcome).filter((one) => isEqual(one.n, n));
-      const wrong = sent.find((one) => !isEqual(one.v, v));
+      const sent = acceptsSentBy(outcome).filter((request) => isEqual(request.n, n));
+      const wrong = sent.find((request) => !isEqual(request.v, v));
       if (wrong) return `it proposed ${canonicalText(wrong.v)}; expected ${canonicalText(v)}`;
       const isEnough = outcome.state.chosen !== null || 2 * new Set(sent.map(({ to }) => to)).size > acceptors.length;
       return isEnough ? undefined : `it did not send accept requests for its ballot ${ballotText(n)} to a majority`;
@@ -189,51 +192,51 @@ function proposalStep(
 }
 
 /** A proposer runs phase 2 of several ballots, and receives late and duplicated acceptances of all of them. */
-export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
+export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => ({
   weight: 4,
   check: async (random) => {
     const { servers } = drawCluster(random);
-    const run = drawRun(random, servers, random.pick(allowed));
+    const run = drawRun(random, servers, random.pick(formats));
     const setup = { servers, self: (run.at(-1) as PastBallot).proposer, state: {} };
     const steps: RowStep<ProposerState>[] = [];
-    const cast: Acceptance[] = [];
-    const known: Acceptance[] = [];
+    const sentVotes: Acceptance[] = [];
+    const knownVotes: Acceptance[] = [];
     for (const [i, ballot] of run.entries()) {
-      if (ballot.proposer !== setup.self || findChoice(known, servers)) continue;
+      if (ballot.proposer !== setup.self || findChosen(knownVotes, servers)) continue;
       const { n, v, voters, promises } = ballot;
       // A nack may have raised lastBallot while this ballot still got its majority.
-      const rival = run.slice(i, i + 2).find(({ proposer }) => proposer !== setup.self);
-      steps.push(proposalStep(ballot, rival && random.chance(0.3) ? rival.n : n, servers));
+      const competitor = run.slice(i, i + 2).find(({ proposer }) => proposer !== setup.self);
+      steps.push(proposalStep(ballot, competitor && random.chance(0.3) ? competitor.n : n, servers));
       const outcomes = await results<ProposerState>({
         rule: paxosRules.learning,
         calls: steps.flatMap(({ calls }) => calls),
         ...setup,
       });
-      const asked = proposedBy(outcomes.at(-1) as Outcome)
-        .filter((one) => isEqual(one.n, n))
+      const recipients = acceptsSentBy(outcomes.at(-1) as Outcome)
+        .filter((request) => isEqual(request.n, n))
         .map(({ to }) => to);
-      const fresh = voters.filter((from) => asked.includes(from)).map((from) => ({ from, n, v }));
-      cast.push(...fresh);
-      known.push(
+      const newVotes = voters.filter((from) => recipients.includes(from)).map((from) => ({ from, n, v }));
+      sentVotes.push(...newVotes);
+      knownVotes.push(
         ...promises.flatMap(({ from, acceptedN, acceptedV }) =>
           acceptedN === null ? [] : [{ from, n: acceptedN, v: acceptedV }],
         ),
       );
-      const repeated = drawList(random, Math.min(6, 2 * cast.length), () => random.pick(cast));
+      const duplicates = drawList(random, Math.min(6, 2 * sentVotes.length), () => random.pick(sentVotes));
       // Task 11's code may abandon the ballot after a nack.
       const isAbandoned = random.chance(0.15);
-      for (const vote of shuffled([...fresh.slice(random.between(0, 1)), ...repeated], random)) {
-        known.push(vote);
-        const provable = findChoice(known, servers);
-        const isDue =
+      for (const vote of shuffled([...newVotes.slice(random.between(0, 1)), ...duplicates], random)) {
+        knownVotes.push(vote);
+        const provable = findChosen(knownVotes, servers);
+        const mustDecide =
           !isAbandoned &&
-          findChoice(
-            known.filter((one) => one.n === n),
+          findChosen(
+            knownVotes.filter((knownVote) => knownVote.n === n),
             servers,
           ) !== undefined;
         steps.push({
           calls: [{ call: 'onAccepted', with: vote, mayWait: true, ...(isAbandoned && { sets: { ballot: null } }) }],
-          check: ({ history }) => checkLearner(history, provable, isDue),
+          check: ({ history }) => checkLearner(history, provable, mustDecide),
         });
       }
     }
@@ -251,5 +254,5 @@ export const learner = (allowed: readonly BallotFormat[]): FuzzTarget => ({
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(paxosSpace), weight: 4 },
-  ...[choice, acceptor, learner].map((target) => target([...formats, fromZero])),
+  ...[valueChoiceTarget, acceptorTarget, learnerTarget].map((target) => target([...ballotFormats, zeroBasedFormat])),
 ];

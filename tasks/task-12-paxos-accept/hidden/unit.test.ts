@@ -11,8 +11,8 @@ import {
   type Row,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
-import { accept, proposedBy, toPromises, type Outcome, type ReportedVote } from './calls.ts';
-import { choice, formats } from './fuzz.ts';
+import { accept, acceptsSentBy, toPromises, type Outcome, type ReportedVote } from './calls.ts';
+import { ballotFormats, valueChoiceTarget } from './fuzz.ts';
 
 type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
@@ -47,7 +47,7 @@ function choiceRow(
   };
 }
 
-const [one, two, ballot3] = [ballot(1), ballot(2), ballot(3)];
+const [ballot1, ballot2, ballot3] = [ballot(1), ballot(2), ballot(3)];
 
 test('picks the value of the highest ballot reported in the promises', () =>
   table({
@@ -63,29 +63,29 @@ test('picks the value of the highest ballot reported in the promises', () =>
         'one-accepted-value',
         choiceRow(
           'one promise reports an accepted value',
-          [{}, { n: one, v: 'a' }, {}],
+          [{}, { n: ballot1, v: 'a' }, {}],
           'a',
           'The proposer must use the reported value. It may already be chosen, because other acceptors may have accepted it too.',
         ),
       ),
       choiceRow(
         'the last promise reports the highest ballot',
-        [{ n: one, v: 'a' }, {}, { n: two, v: 'b' }],
+        [{ n: ballot1, v: 'a' }, {}, { n: ballot2, v: 'b' }],
         'b',
         'Use the value with the highest ballot. If "a" had been chosen, the leader of ballot 2 would have proposed "a" too.',
       ),
       choiceRow(
         'the first promise reports the highest ballot',
-        [{ n: two, v: 'b' }, { n: one, v: 'a' }, {}],
+        [{ n: ballot2, v: 'b' }, { n: ballot1, v: 'a' }, {}],
         'b',
         'The order of the promises doesn’t matter.',
       ),
       choiceRow(
         'the middle promise reports the highest ballot',
         [
-          { n: one, v: 'a' },
+          { n: ballot1, v: 'a' },
           { n: ballot3, v: 'c' },
-          { n: two, v: 'b' },
+          { n: ballot2, v: 'b' },
         ],
         'c',
         'Use the value with the highest ballot.',
@@ -93,16 +93,16 @@ test('picks the value of the highest ballot reported in the promises', () =>
       choiceRow(
         'more promises report the lower ballot than the higher one',
         [
-          { n: one, v: 'a' },
-          { n: one, v: 'a' },
-          { n: two, v: 'b' },
+          { n: ballot1, v: 'a' },
+          { n: ballot1, v: 'a' },
+          { n: ballot2, v: 'b' },
         ],
         'b',
         'Use the value with the highest ballot, not the value that the most acceptors report.',
       ),
       choiceRow(
         'two promises report different values, and the others report none',
-        [{}, { n: two, v: 'b' }, {}, { n: one, v: 'a' }, {}],
+        [{}, { n: ballot2, v: 'b' }, {}, { n: ballot1, v: 'a' }, {}],
         'b',
         'Use the value with the highest ballot, and ignore promises that report no accepted value.',
       ),
@@ -145,8 +145,8 @@ test('picks the value of the highest ballot reported in the promises', () =>
       choiceRow(
         'a promise reports the proposer’s own value, but under a lower ballot',
         [
-          { n: one, v: 'own' },
-          { n: two, v: 'b' },
+          { n: ballot1, v: 'own' },
+          { n: ballot2, v: 'b' },
         ],
         'b',
         'Use the value with the highest ballot, even if a lower ballot has the proposer’s own value.',
@@ -165,15 +165,15 @@ test('treats falsy and empty values like any other value', async () => {
         [
           choiceRow(
             `${canonicalText(v)} was accepted`,
-            [{}, { n: one, v }],
+            [{}, { n: ballot1, v }],
             v,
             'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
           ),
           choiceRow(
             `${canonicalText(v)} was accepted under the highest ballot`,
             [
-              { n: one, v: 'a' },
-              { n: two, v },
+              { n: ballot1, v: 'a' },
+              { n: ballot2, v },
             ],
             v,
             'Use the value with the highest ballot, even if that value is falsy or empty.',
@@ -181,8 +181,8 @@ test('treats falsy and empty values like any other value', async () => {
           choiceRow(
             `${canonicalText(v)} was accepted under a lower ballot`,
             [
-              { n: one, v },
-              { n: two, v: 'b' },
+              { n: ballot1, v },
+              { n: ballot2, v: 'b' },
             ],
             'b',
             'Use the value with the highest ballot. The values of lower ballots don’t matter.',
@@ -201,8 +201,8 @@ test('treats falsy and empty values like any other value', async () => {
         ...votesRow({
           name: `two of three acceptors accept ${canonicalText(v)}`,
           votes: [
-            ['S1', one, v],
-            ['S2', one, v],
+            ['S1', ballot1, v],
+            ['S2', ballot1, v],
           ],
           chosen: { v },
           because: 'Any value can be chosen and learned, including null and other falsy values.',
@@ -210,12 +210,15 @@ test('treats falsy and empty values like any other value', async () => {
       })),
     ],
   });
-  await sample(choice(formats), 60);
+  await sample(valueChoiceTarget(ballotFormats), 60);
 });
 
 // Sending accept requests.
 
-/** The promises in these rows never prove that a value is already chosen. */
+/**
+ * Builds a row that checks the accept requests of `startAccept`. `reported` must not prove that a value is already
+ * chosen.
+ */
 function proposalRow(name: string, reported: readonly ReportedVote[], value: Plain, because: string): ProposerRow {
   const n = ballot(7, 'C1');
   return {
@@ -225,11 +228,11 @@ function proposalRow(name: string, reported: readonly ReportedVote[], value: Pla
     calls: [{ call: 'startAccept', with: toPromises(reported), mayWait: true }],
     leaves: { chosen: null },
     check: (outcomes) => {
-      const proposals = proposedBy(outcomes.at(-1) as Outcome);
-      const asked = new Set(proposals.map(({ to }) => to));
-      if (2 * asked.size <= threeAcceptors.length)
-        return `it sent an accept request to ${[...asked].join(' and ') || 'no acceptor'}; expected at least a majority`;
-      const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
+      const proposals = acceptsSentBy(outcomes.at(-1) as Outcome);
+      const recipients = new Set(proposals.map(({ to }) => to));
+      if (2 * recipients.size <= threeAcceptors.length)
+        return `it sent an accept request to ${[...recipients].join(' and ') || 'no acceptor'}; expected at least a majority`;
+      const wrong = proposals.find((request) => canonicalText([request.n, request.v]) !== canonicalText([n, value]));
       return (
         wrong && {
           kind: 'wrong-proposal',
@@ -256,7 +259,7 @@ test('sends the same accept request to at least a majority', () =>
         'one-accepted-value',
         proposalRow(
           'one promise reports an accepted value',
-          [{ n: one, v: 'a' }, {}],
+          [{ n: ballot1, v: 'a' }, {}],
           'a',
           'The proposer asks at least a majority to accept the reported value. It uses its current ballot, not ' +
             'the reported ballot.',
@@ -267,8 +270,8 @@ test('sends the same accept request to at least a majority', () =>
         proposalRow(
           'both promises report "a", but under different ballots',
           [
-            { n: one, v: 'a' },
-            { n: two, v: 'a' },
+            { n: ballot1, v: 'a' },
+            { n: ballot2, v: 'a' },
           ],
           'a',
           'Neither ballot is known to have a majority, so "a" is not necessarily chosen. The proposer must ' +
@@ -279,7 +282,7 @@ test('sends the same accept request to at least a majority', () =>
         'falsy-value',
         proposalRow(
           'null was accepted',
-          [{ n: one, v: null }, {}],
+          [{ n: ballot1, v: null }, {}],
           null,
           'null is a valid value, so the proposer asks at least a majority to accept it.',
         ),
@@ -289,7 +292,7 @@ test('sends the same accept request to at least a majority', () =>
 
 // The acceptor.
 
-interface Example {
+interface AcceptorExample {
   readonly name: string;
   readonly state: Partial<AcceptorState>;
   readonly before?: readonly Call[];
@@ -298,15 +301,18 @@ interface Example {
   readonly because: string;
 }
 
-const accepts = ({ before = [], n, v = 'a', ...row }: Example): AcceptorRow => ({
+const acceptanceRow = ({ before = [], n, v = 'a', ...row }: AcceptorExample): AcceptorRow => ({
   ...row,
   calls: [...before, accept(n, v)],
   returns: { type: 'accepted', n },
   leaves: { acceptedN: n, acceptedV: v },
 });
 
-/** Accepts either no reply or a nack with the correct ballots. */
-function refuses({ before = [], n, v = 'a', ...row }: Example, expectedState: Partial<AcceptorState>): AcceptorRow {
+/** Builds a row that requires either no reply or a nack with the correct ballots. */
+function rejectionRow(
+  { before = [], n, v = 'a', ...row }: AcceptorExample,
+  expectedState: Partial<AcceptorState>,
+): AcceptorRow {
   return {
     ...row,
     calls: [...before, accept(n, v)],
@@ -318,8 +324,8 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, expectedState: Pa
       if (result === undefined) return undefined;
       if (result.type !== 'nack')
         return `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`;
-      const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
-      return isRight
+      const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
+      return isCorrect
         ? undefined
         : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`;
     },
@@ -334,64 +340,64 @@ test('accepts a ballot unless it has promised a higher one', () =>
     rows: [
       tagged(
         'equal-promise',
-        accepts({
+        acceptanceRow({
           name: 'the acceptor has promised exactly this ballot',
-          state: { promised: two },
-          n: two,
+          state: { promised: ballot2 },
+          n: ballot2,
           because: 'A promise forbids only lower ballots, so the acceptor accepts the promised ballot itself.',
         }),
       ),
-      accepts({
+      acceptanceRow({
         name: 'the acceptor has made no promise and never saw the prepare',
         state: {},
-        n: two,
+        n: ballot2,
         because: 'An acceptor accepts a ballot even without a prepare for it, unless it has promised a higher one.',
       }),
       tagged(
         'lower-promise',
-        accepts({
+        acceptanceRow({
           name: 'the acceptor has promised a lower ballot',
-          state: { promised: one },
-          n: two,
+          state: { promised: ballot1 },
+          n: ballot2,
           because: 'The acceptor promised to reject only ballots below 1, so it accepts ballot 2.',
         }),
       ),
-      accepts({
+      acceptanceRow({
         name: 'the acceptor has promised round 9 and gets an accept request for round 10',
         state: { promised: ballot(9) },
         n: ballot(10),
         because: 'Compare rounds as numbers: 10 is higher than 9.',
       }),
-      accepts({
+      acceptanceRow({
         name: 'the acceptor has accepted a different value under a lower ballot',
-        state: { promised: two, ...acceptedState(one, 'a') },
-        n: two,
+        state: { promised: ballot2, ...acceptedState(ballot1, 'a') },
+        n: ballot2,
         v: 'b',
         because: 'A higher ballot replaces a lower one.',
       }),
       ...edgeCaseValues.map((v) =>
-        accepts({
+        acceptanceRow({
           name: `the value is ${canonicalText(v)}`,
-          state: { promised: two },
-          n: two,
+          state: { promised: ballot2 },
+          n: ballot2,
           v,
           because: 'An acceptor accepts this value like any other.',
         }),
       ),
       tagged(
         'same-value-again',
-        accepts({
+        acceptanceRow({
           name: 'the acceptor has accepted the same value under a lower ballot',
-          state: { promised: two, ...acceptedState(one, 'a') },
-          n: two,
+          state: { promised: ballot2, ...acceptedState(ballot1, 'a') },
+          n: ballot2,
           because: 'Accepting the same value under a higher ballot updates acceptedN: "a" now has ballot 2.',
         }),
       ),
       {
         name: 'the same accept request arrives twice',
-        state: { promised: two },
-        calls: [accept(two, 'b'), accept(two, 'b')],
-        leaves: { promised: two, ...acceptedState(two, 'b') },
+        state: { promised: ballot2 },
+        calls: [accept(ballot2, 'b'), accept(ballot2, 'b')],
+        leaves: { promised: ballot2, ...acceptedState(ballot2, 'b') },
         // No reply is needed: either the first reply arrives or the proposer retries.
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
@@ -399,47 +405,47 @@ test('accepts a ballot unless it has promised a higher one', () =>
             : undefined,
         because: 'The network may duplicate a message. A duplicate changes nothing, and must not be rejected.',
       },
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor has promised a higher ballot',
-          state: { promised: two },
-          n: one,
+          state: { promised: ballot2 },
+          n: ballot1,
           because: 'An acceptor must reject a ballot lower than the one it has promised.',
         },
-        { promised: two, acceptedN: null },
+        { promised: ballot2, acceptedN: null },
       ),
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor has promised a higher ballot in the same round',
           state: { promised: ballot(2, 'C2') },
-          n: two,
+          n: ballot2,
           because: 'Ballots with the same round are ordered by proposer name.',
         },
         { promised: ballot(2, 'C2'), acceptedN: null },
       ),
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor has accepted a value and then promised a higher ballot',
-          state: { promised: ballot3, ...acceptedState(one, 'a') },
-          n: two,
+          state: { promised: ballot3, ...acceptedState(ballot1, 'a') },
+          n: ballot2,
           v: 'b',
           because: 'An acceptor must reject a ballot lower than the one it has promised.',
         },
-        { promised: ballot3, ...acceptedState(one, 'a') },
+        { promised: ballot3, ...acceptedState(ballot1, 'a') },
       ),
       tagged(
         'same-value-again',
-        refuses(
+        rejectionRow(
           {
             name: 'the acceptor has accepted the same value before, but has since promised a higher ballot',
-            state: { promised: ballot3, ...acceptedState(one, 'a') },
-            n: two,
+            state: { promised: ballot3, ...acceptedState(ballot1, 'a') },
+            n: ballot2,
             because: 'The acceptor has promised ballot 3, so it must reject lower ballots, even for the same value.',
           },
-          { promised: ballot3, ...acceptedState(one, 'a') },
+          { promised: ballot3, ...acceptedState(ballot1, 'a') },
         ),
       ),
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor has promised round 10 and gets an accept request for round 9',
           state: { promised: ballot(10) },
@@ -451,7 +457,7 @@ test('accepts a ballot unless it has promised a higher one', () =>
     ],
   }));
 
-const prepares = (n: Ballot): Call => ({ call: 'parts.prepare.onPrepare', with: { type: 'prepare', n } });
+const prepare = (n: Ballot): Call => ({ call: 'parts.prepare.onPrepare', with: { type: 'prepare', n } });
 
 test('updates its promised ballot when it accepts a higher ballot', () =>
   table<AcceptorState>({
@@ -461,43 +467,43 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
         name: 'an acceptor with no promise accepts ballot 2',
         tags: ['accept-raises-promise'],
         state: {},
-        calls: [accept(two)],
-        leaves: { promised: two },
+        calls: [accept(ballot2)],
+        leaves: { promised: ballot2 },
         because: 'An acceptor that accepts ballot 2 also promises ballot 2, so it must update state.promised.',
       },
       {
         name: 'an acceptor that promised ballot 1 accepts ballot 2',
         tags: ['accept-raises-promise'],
-        state: { promised: one },
-        calls: [accept(two)],
-        leaves: { promised: two },
+        state: { promised: ballot1 },
+        calls: [accept(ballot2)],
+        leaves: { promised: ballot2 },
         because: 'An acceptor that accepts ballot 2 also promises ballot 2, so it must update state.promised.',
       },
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor accepts ballot 2, and then gets a late accept request for ballot 1',
           state: {},
-          before: [accept(two, 'b')],
-          n: one,
+          before: [accept(ballot2, 'b')],
+          n: ballot1,
           because: 'Accepting ballot 1 would overwrite ballot 2, and the next proposer would get the wrong value.',
         },
-        { promised: two, ...acceptedState(two, 'b') },
+        { promised: ballot2, ...acceptedState(ballot2, 'b') },
       ),
-      refuses(
+      rejectionRow(
         {
           name: 'the acceptor promises ballot 1, accepts ballot 2, and then gets an accept request for ballot 1',
-          state: { promised: one },
-          before: [accept(two, 'b')],
-          n: one,
+          state: { promised: ballot1 },
+          before: [accept(ballot2, 'b')],
+          n: ballot1,
           because: 'After accepting ballot 2, the acceptor must reject ballot 1.',
         },
-        { promised: two, ...acceptedState(two, 'b') },
+        { promised: ballot2, ...acceptedState(ballot2, 'b') },
       ),
       {
         name: 'the acceptor accepts ballot 2, and then gets a prepare for ballot 1',
         state: {},
-        calls: [accept(two, 'b'), prepares(one)],
-        leaves: { promised: two },
+        calls: [accept(ballot2, 'b'), prepare(ballot1)],
+        leaves: { promised: ballot2 },
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
             ? 'it promised ballot 1 after accepting ballot 2'
@@ -507,8 +513,8 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
     ],
   }));
 
-const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): AcceptorRow => ({
-  ...accepts({
+const persistenceRow = (name: string, state: Partial<AcceptorState>, n: Ballot): AcceptorRow => ({
+  ...acceptanceRow({
     name,
     state,
     n,
@@ -521,15 +527,19 @@ test('persists an accepted value before replying', () =>
   table({
     rule: paxosRules.stableStorage,
     rows: [
-      writeRow('the acceptor has promised exactly this ballot', { promised: two }, two),
-      writeRow('the acceptor has made no promise', {}, two),
-      writeRow('the acceptor has already accepted a lower ballot', { promised: one, ...acceptedState(one, 'b') }, two),
+      persistenceRow('the acceptor has promised exactly this ballot', { promised: ballot2 }, ballot2),
+      persistenceRow('the acceptor has made no promise', {}, ballot2),
+      persistenceRow(
+        'the acceptor has already accepted a lower ballot',
+        { promised: ballot1, ...acceptedState(ballot1, 'b') },
+        ballot2,
+      ),
       tagged(
         'same-value-again',
-        writeRow(
+        persistenceRow(
           'the acceptor has accepted the same value under a lower ballot',
-          { promised: two, ...acceptedState(one, 'a') },
-          two,
+          { promised: ballot2, ...acceptedState(ballot1, 'a') },
+          ballot2,
         ),
       ),
     ],
@@ -549,14 +559,14 @@ interface LearningExample {
 }
 
 /**
- * Calls `startAccept` for each ballot, since a solution may set up its tally there. The last vote's ballot comes last
- * and so is the current one.
+ * Returns a `startAccept` call for each ballot, because a solution may initialise its vote count there. The last vote's
+ * ballot comes last, so it is the current ballot.
  */
-function proposalsOf(votes: readonly Vote[], servers: readonly NodeId[]): readonly Call[] {
-  const lastOfEach = votes.filter(
+function startAcceptCalls(votes: readonly Vote[], servers: readonly NodeId[]): readonly Call[] {
+  const lastVotePerBallot = votes.filter(
     ([, n], i) => !votes.slice(i + 1).some(([, later]) => canonicalText(later) === canonicalText(n)),
   );
-  return lastOfEach.map(([, n, v], i) => ({
+  return lastVotePerBallot.map(([, n, v], i) => ({
     call: 'startAccept',
     sets: { ballot: n, lastBallot: n },
     with: toPromises(servers.map((from) => (from === 'S1' ? { n: ballot(0, `C${i + 2}`), v } : {}))),
@@ -571,7 +581,7 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
     servers,
     state: { proposal: { v: 'own' } },
     calls: [
-      ...proposalsOf(votes, servers),
+      ...startAcceptCalls(votes, servers),
       ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true })),
     ],
     leaves: { chosen },
@@ -597,15 +607,15 @@ test('learns a value when a majority accepts it under one ballot', () => {
   const rows: ProposerRow[] = [
     votesRow({
       name: 'one of three acceptors accepts',
-      votes: [['S1', one, 'v']],
+      votes: [['S1', ballot1, 'v']],
       chosen: null,
       because: 'One out of three is not a majority.',
     }),
     votesRow({
       name: 'two of three acceptors accept',
       votes: [
-        ['S1', one, 'v'],
-        ['S3', one, 'v'],
+        ['S1', ballot1, 'v'],
+        ['S3', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'Two out of three is a majority.',
@@ -615,8 +625,8 @@ test('learns a value when a majority accepts it under one ballot', () => {
       votesRow({
         name: 'one of three acceptors accepts, and its reply is duplicated',
         votes: [
-          ['S1', one, 'v'],
-          ['S1', one, 'v'],
+          ['S1', ballot1, 'v'],
+          ['S1', ballot1, 'v'],
         ],
         chosen: null,
         because: 'A duplicate message counts once, so only one acceptor has accepted.',
@@ -628,8 +638,8 @@ test('learns a value when a majority accepts it under one ballot', () => {
         name: 'two of four acceptors accept',
         servers: [...threeAcceptors, 'S4'],
         votes: [
-          ['S1', one, 'v'],
-          ['S2', one, 'v'],
+          ['S1', ballot1, 'v'],
+          ['S2', ballot1, 'v'],
         ],
         chosen: null,
         because: 'Two out of four is not a majority.',
@@ -641,9 +651,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
         name: 'two of five acceptors accept, and one reply is duplicated',
         servers: fiveAcceptors,
         votes: [
-          ['S1', one, 'v'],
-          ['S2', one, 'v'],
-          ['S1', one, 'v'],
+          ['S1', ballot1, 'v'],
+          ['S2', ballot1, 'v'],
+          ['S1', ballot1, 'v'],
         ],
         chosen: null,
         because: 'A majority of five requires three different acceptors.',
@@ -652,7 +662,7 @@ test('learns a value when a majority accepts it under one ballot', () => {
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
       const majority = Math.ceil(count / 2);
-      const votes = servers.map((from): Vote => [from, one, 'v']);
+      const votes = servers.map((from): Vote => [from, ballot1, 'v']);
       return [
         votesRow({
           name: `${majority - 1} of ${count} acceptors accept`,
@@ -674,9 +684,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
       name: 'three of five acceptors accept',
       servers: fiveAcceptors,
       votes: [
-        ['S5', one, 'v'],
-        ['S2', one, 'v'],
-        ['S1', one, 'v'],
+        ['S5', ballot1, 'v'],
+        ['S2', ballot1, 'v'],
+        ['S1', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'Three out of five is a majority.',
@@ -686,9 +696,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
       votesRow({
         name: 'S1 accepts "v" under ballot 1, S2 accepts "v" under ballot 3, and S3 accepts "w" under ballot 2',
         votes: [
-          ['S1', one, 'v'],
+          ['S1', ballot1, 'v'],
           ['S2', ballot3, 'v'],
-          ['S3', two, 'w'],
+          ['S3', ballot2, 'w'],
         ],
         chosen: null,
         because:
@@ -702,7 +712,7 @@ test('learns a value when a majority accepts it under one ballot', () => {
         name: 'two acceptors accept the same value under different ballots',
         votes: [
           ['S2', ballot3, 'v'],
-          ['S1', one, 'v'],
+          ['S1', ballot1, 'v'],
         ],
         chosen: null,
         because: 'A value is chosen when a majority has accepted it under one ballot.',
@@ -711,7 +721,7 @@ test('learns a value when a majority accepts it under one ballot', () => {
     votesRow({
       name: 'one acceptor accepts under two ballots',
       votes: [
-        ['S1', one, 'v'],
+        ['S1', ballot1, 'v'],
         ['S1', ballot3, 'v'],
       ],
       chosen: null,
@@ -720,9 +730,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
     votesRow({
       name: 'one acceptor accepts ballot 1, and then two accept ballot 2',
       votes: [
-        ['S1', one, 'v'],
-        ['S2', two, 'w'],
-        ['S3', two, 'w'],
+        ['S1', ballot1, 'v'],
+        ['S2', ballot2, 'w'],
+        ['S3', ballot2, 'w'],
       ],
       chosen: { v: 'w' },
       because: 'A majority has accepted ballot 2.',
@@ -741,7 +751,7 @@ test('learns a value when a majority accepts it under one ballot', () => {
       name: 'a late vote for ballot 1 arrives between two votes for ballot 3',
       votes: [
         ['S1', ballot3, 'v'],
-        ['S1', one, 'v'],
+        ['S1', ballot1, 'v'],
         ['S2', ballot3, 'v'],
       ],
       chosen: { v: 'v' },
@@ -750,9 +760,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
     votesRow({
       name: 'a vote for ballot 2 arrives between two votes for ballot 1',
       votes: [
-        ['S1', one, 'v'],
-        ['S3', two, 'w'],
-        ['S2', one, 'v'],
+        ['S1', ballot1, 'v'],
+        ['S3', ballot2, 'w'],
+        ['S2', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'A majority has accepted ballot 1. The value stays chosen, even after a vote for another ballot.',
@@ -761,11 +771,11 @@ test('learns a value when a majority accepts it under one ballot', () => {
       name: 'three of five acceptors accept ballot 2, mixed with votes for ballots 1 and 3',
       servers: fiveAcceptors,
       votes: [
-        ['S1', two, 'v'],
+        ['S1', ballot2, 'v'],
         ['S5', ballot3, 'w'],
-        ['S2', two, 'v'],
-        ['S4', one, 'u'],
-        ['S3', two, 'v'],
+        ['S2', ballot2, 'v'],
+        ['S4', ballot1, 'u'],
+        ['S3', ballot2, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'A majority has accepted ballot 2. The value stays chosen, even after votes for other ballots.',
@@ -785,9 +795,9 @@ test('learns a value when a majority accepts it under one ballot', () => {
     votesRow({
       name: 'a third vote arrives after the value is chosen',
       votes: [
-        ['S1', one, 'v'],
-        ['S3', one, 'v'],
-        ['S2', one, 'v'],
+        ['S1', ballot1, 'v'],
+        ['S3', ballot1, 'v'],
+        ['S2', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'A chosen value never changes.',

@@ -12,8 +12,8 @@ const countsAcrossBallots = ({ rows }: Evidence): boolean =>
 
 /** Whether proposing fails only when the promises report the same value under two ballots. */
 const treatsReportedValueAsChosen = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: 'asks for one value under its ballot' });
-  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('reported-under-two-ballots'));
+  const failedRows = rows({ test: 'asks for one value under its ballot' });
+  return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('reported-under-two-ballots'));
 };
 
 export const mistake: Mistake = {

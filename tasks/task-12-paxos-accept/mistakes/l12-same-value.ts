@@ -7,8 +7,8 @@ const acceptorTests = [
 
 /** Whether the acceptor fails only in the test cases where it has already accepted the same value. */
 const failsOnlyOnSameValue = ({ rows }: Evidence): boolean => {
-  const wrong = acceptorTests.flatMap((test) => rows({ test }));
-  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('same-value-again'));
+  const failedRows = acceptorTests.flatMap((test) => rows({ test }));
+  return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('same-value-again'));
 };
 
 export const mistake: Mistake = {

@@ -43,15 +43,15 @@ export const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[]
 const appliedIn = (outcomes: readonly Outcome[]): readonly { index: Slot; entry: unknown; result: unknown }[] =>
   outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
 
-export const begin: Call = { call: 'startPrepare', mayWait: true };
+export const startPrepare: Call = { call: 'startPrepare', mayWait: true };
 
-export const learns = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
+export const learn = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
 
 export const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
 
-export const proposes = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
+export const propose = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
 
-export const seesBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
+export const seeBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
 
 export const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({
   call: 'onPrepare',
@@ -70,21 +70,21 @@ export interface BallotAttempt {
   readonly state: Partial<ReplicaState>;
   readonly servers: readonly NodeId[];
   /** Calls made before `startPrepare`, usually to learn chosen slots. */
-  readonly known: readonly Call[];
+  readonly priorCalls: readonly Call[];
   readonly n: Ballot;
   /** The first slot whose value isn't known to be chosen. */
-  readonly first: Slot;
+  readonly firstOpenSlot: Slot;
   /** The prepares sent to each peer, in order. */
-  readonly asked: readonly PrepareSlots[];
+  readonly prepares: readonly PrepareSlots[];
 }
 
-/** Delivers a promise from `from` for every prepare, reporting the `votes` in its slot range. */
+/** Returns calls that deliver a promise from `from` for every prepare. Each reports the `votes` in its slot range. */
 export function promises(
-  { asked, n }: Pick<BallotAttempt, 'asked' | 'n'>,
+  { prepares, n }: Pick<BallotAttempt, 'prepares' | 'n'>,
   from: NodeId,
   votes: readonly SlotVote[] = [],
 ): readonly Call[] {
-  return asked.map(({ fromSlot, toSlot }) => {
+  return prepares.map(({ fromSlot, toSlot }) => {
     const accepted = votes.filter(({ slot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
     const request: PrepareSlots = { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) };
     return {
@@ -101,19 +101,20 @@ export const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call 
   mayWait: true,
 });
 
-export const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean =>
-  asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
+export const covers = (prepares: readonly PrepareSlots[], slot: Slot): boolean =>
+  prepares.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
 
 interface ExecutionExample {
   readonly name: string;
   readonly calls: readonly Call[];
-  /** The results that must be reported, from slot 1 on; undefined where any result will do. */
+  /** The results that must be reported, from slot 1 on. An undefined element matches any result. */
   readonly results: readonly unknown[];
   readonly because: string;
 }
 
 export const ok = (value: unknown = null): unknown => ({ ok: true, value });
 
+/** Builds a row that requires the replica to execute one slot per expected result, in slot order. */
 export function executedRow({ name, calls, results: expected, because }: ExecutionExample): ReplicaRow {
   return {
     ...threeServerDefaults,

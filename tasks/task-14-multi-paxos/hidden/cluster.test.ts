@@ -29,7 +29,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import { acceptor, leader } from './fuzz.ts';
+import { acceptorTarget, leaderTarget } from './fuzz.ts';
 
 const { elect, executed, accepted } = replicasWithin(3000);
 const { until } = stepsWithin(3000);
@@ -55,7 +55,7 @@ const untilFollower = (node: NodeId, otherwise: string): ScriptStep =>
   until([{ node, field: 'role', is: 'follower' }], otherwise, multiPaxosRules.leadership);
 
 /** Cuts all links except these two-way links. */
-function onlyLinks(servers: readonly NodeId[], ...up: readonly (readonly [NodeId, NodeId])[]): ScriptStep {
+function keepOnlyLinks(servers: readonly NodeId[], ...up: readonly (readonly [NodeId, NodeId])[]): ScriptStep {
   const isUp = (from: NodeId, to: NodeId): boolean =>
     up.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
   return {
@@ -71,7 +71,7 @@ const command = (seq: number): Command => write(`v${seq}`, 'c1', seq);
 const submitRange = (node: NodeId, from: number, to: number): readonly ScriptStep[] =>
   Array.from({ length: to - from + 1 }, (_, i) => asksFor(node, command(from + i)));
 
-function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
+function scripted(name: string, script: readonly ScriptStep[], overrides: Partial<Scenario> = {}): Scenario {
   return {
     name,
     servers: 3,
@@ -79,7 +79,7 @@ function scripted(name: string, script: readonly ScriptStep[], more: Partial<Sce
     script: [...script, { do: 'free-timers' }],
     settleWithinMs: 3000,
     mustAnswer: true,
-    ...more,
+    ...overrides,
   };
 }
 
@@ -90,10 +90,10 @@ const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> 
 
 /**
  * All servers execute slots 1 to 3. Only S1 and S2 accept slots 4 to 6 (just slot 4 if the leader does not pipeline).
- * S1 then crashes and `next` takes over.
+ * S1 then crashes and `newLeader` takes over.
  */
-const threeOpen = (next: NodeId): Scenario =>
-  scripted(`S1 and S2 accept values from slot 4 on; then S1 crashes, and ${next} takes over`, [
+const threeOpenSlots = (newLeader: NodeId): Scenario =>
+  scripted(`S1 and S2 accept values from slot 4 on; then S1 crashes, and ${newLeader} takes over`, [
     ...elect('S1'),
     ...submitRange('S1', 1, 3),
     executed(threeServers, 3),
@@ -112,8 +112,8 @@ const threeOpen = (next: NodeId): Scenario =>
     wait(30),
     crash('S1'),
     connect(['S2', 'S3']),
-    ...elect(next),
-    asksFor(next, write('new', 'c2')),
+    ...elect(newLeader),
+    asksFor(newLeader, write('new', 'c2')),
     executed(['S2', 'S3'], 5),
     heal,
     restart('S1'),
@@ -123,7 +123,7 @@ const threeOpen = (next: NodeId): Scenario =>
 type CommandsBySlot = Readonly<Record<Slot, Command>>;
 
 /** The persistent state of an acceptor that cast all its votes in one ballot. */
-const disk = (promised: Ballot, votes: CommandsBySlot): Pick<ReplicaState, 'promised' | 'accepted'> => ({
+const persistedState = (promised: Ballot, votes: CommandsBySlot): Pick<ReplicaState, 'promised' | 'accepted'> => ({
   promised,
   accepted: Object.fromEntries(Object.entries(votes).map(([slot, v]) => [slot, { n: promised, v }])),
 });
@@ -136,22 +136,22 @@ const takeoverScenarios = (
   acceptedSlots: readonly [CommandsBySlot, CommandsBySlot],
   slots: number,
 ): readonly Scenario[] =>
-  (['S2', 'S3'] as const).map((next) =>
+  (['S2', 'S3'] as const).map((newLeader) =>
     scripted(
-      `${name}; S1 crashes, and ${next} takes over`,
+      `${name}; S1 crashes, and ${newLeader} takes over`,
       [
         crash('S1'),
-        ...elect(next),
-        asksFor(next, write('new', 'c2')),
+        ...elect(newLeader),
+        asksFor(newLeader, write('new', 'c2')),
         executed(['S2', 'S3'], slots + 1),
         restart('S1'),
         executed(threeServers, slots + 1),
       ],
       {
         start: {
-          S1: disk(oldBallot, { ...acceptedSlots[0], ...acceptedSlots[1] }),
-          S2: disk(oldBallot, acceptedSlots[0]),
-          S3: disk(oldBallot, acceptedSlots[1]),
+          S1: persistedState(oldBallot, { ...acceptedSlots[0], ...acceptedSlots[1] }),
+          S2: persistedState(oldBallot, acceptedSlots[0]),
+          S3: persistedState(oldBallot, acceptedSlots[1]),
         },
       },
     ),
@@ -166,7 +166,7 @@ const twoFormerLeaders = scripted(
   {
     servers: 3,
     start: {
-      S1: disk(oldBallot, { 1: v1, 3: v3 }),
+      S1: persistedState(oldBallot, { 1: v1, 3: v3 }),
       S2: {
         promised: roundOf(2, 'S2'),
         accepted: {
@@ -181,7 +181,7 @@ const twoFormerLeaders = scripted(
 );
 
 /** More commands than fit in one batch, for solutions that run phase 1 on batches of slots. */
-const manyAtOnce = scripted(
+const commandBurst = scripted(
   'S1 crashes with slot 1 open; S2 takes over and gets 25 commands at once',
   [
     crash('S1'),
@@ -191,13 +191,19 @@ const manyAtOnce = scripted(
     restart('S1'),
     executed(threeServers, 26),
   ],
-  { start: { S1: disk(oldBallot, { 1: v1 }), S2: disk(oldBallot, { 1: v1 }), S3: disk(oldBallot, {}) } },
+  {
+    start: {
+      S1: persistedState(oldBallot, { 1: v1 }),
+      S2: persistedState(oldBallot, { 1: v1 }),
+      S3: persistedState(oldBallot, {}),
+    },
+  },
 );
 
 test('completes the slots that a crashed leader left open', () =>
   runScenarios([
-    threeOpen('S2'),
-    threeOpen('S3'),
+    threeOpenSlots('S2'),
+    threeOpenSlots('S3'),
     ...takeoverScenarios(
       'slots 1 and 3 are chosen, and slot 2 was never proposed',
       [
@@ -212,12 +218,12 @@ test('completes the slots that a crashed leader left open', () =>
       4,
     ),
     twoFormerLeaders,
-    manyAtOnce,
+    commandBurst,
   ]));
 
 // Leader changes.
 
-const cutOff = scripted(
+const partitionedLeader = scripted(
   'the leader S1 is partitioned, and S2 is elected; both get a command, and then the partition heals',
   [
     ...elect('S1'),
@@ -235,27 +241,33 @@ const cutOff = scripted(
   ],
 );
 
-/** The higher ballot has no leader, so S1 learns of it only from nacks and may need two attempts to exceed it. */
-const refused = scripted('S3 promises S2’s higher ballot, and S2 crashes; the old leader S1 gets another command', [
-  ...elect('S1'),
-  asksFor('S1', command(1)),
-  executed(threeServers, 1),
-  connect(['S2', 'S3'], ['S1']),
-  ...hold(['S3'], ['S2']),
-  timeout('S2'),
-  wait(60),
-  crash('S2'),
-  connect(['S1', 'S3']),
-  asksFor('S1', command(2)),
-  untilFollower('S1', 'S3 has promised a higher ballot and rejects S1, but S1 does not step down'),
-  timeout('S1'),
-  wait(60),
-  ...elect('S1'),
-  asksFor('S1', command(2)),
-  executed(['S1', 'S3'], 2),
-  heal,
-  restart('S2'),
-]);
+/**
+ * The owner of the higher ballot has crashed, so S1 learns about that ballot only from nacks. S1 may need two attempts
+ * to exceed it.
+ */
+const rejectedLeader = scripted(
+  'S3 promises S2’s higher ballot, and S2 crashes; the old leader S1 gets another command',
+  [
+    ...elect('S1'),
+    asksFor('S1', command(1)),
+    executed(threeServers, 1),
+    connect(['S2', 'S3'], ['S1']),
+    ...hold(['S3'], ['S2']),
+    timeout('S2'),
+    wait(60),
+    crash('S2'),
+    connect(['S1', 'S3']),
+    asksFor('S1', command(2)),
+    untilFollower('S1', 'S3 has promised a higher ballot and rejects S1, but S1 does not step down'),
+    timeout('S1'),
+    wait(60),
+    ...elect('S1'),
+    asksFor('S1', command(2)),
+    executed(['S1', 'S3'], 2),
+    heal,
+    restart('S2'),
+  ],
+);
 
 const latePromise = scripted(
   'a promise for S1’s first ballot arrives after S1 has started its second',
@@ -282,7 +294,7 @@ const latePromise = scripted(
  * The old leader learns the new leader's decision without having seen its prepare or accept. S2 is connected only to
  * the old leader.
  */
-const learnsRivalDecision = scripted(
+const learnsNewLeadersDecision = scripted(
   'S1 and S2 accept "a", but the others choose "b" under S3; then S1 reconnects to S3, while S2 reaches only S1',
   [
     ...elect('S1'),
@@ -293,7 +305,7 @@ const learnsRivalDecision = scripted(
     asksFor('S3', write('b', 'c2')),
     executed(['S3', 'S4', 'S5'], 1),
     note('S1 hears S3 and S2, S2 hears S1 alone'),
-    onlyLinks(fiveServers, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
+    keepOnlyLinks(fiveServers, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
     wait(300),
     untilFollower('S1', 'S1 has seen a higher ballot, but does not step down'),
     heal,
@@ -303,12 +315,12 @@ const learnsRivalDecision = scripted(
 );
 
 test('steps down when another server starts a higher ballot', () =>
-  runScenarios([learnsRivalDecision, cutOff, refused, latePromise]));
+  runScenarios([learnsNewLeadersDecision, partitionedLeader, rejectedLeader, latePromise]));
 
 // Lagging replicas.
 
 /** Only S1 has accepted its value, and a different one is chosen for the slot. */
-const oldVote = scripted('only S1 accepts "a", while S2 and S3 choose "b"; then the partition heals', [
+const staleVote = scripted('only S1 accepts "a", while S2 and S3 choose "b"; then the partition heals', [
   ...elect('S1'),
   connect(['S1'], ['S2', 'S3']),
   asksFor('S1', write('a', 'c1')),
@@ -323,7 +335,7 @@ const oldVote = scripted('only S1 accepts "a", while S2 and S3 choose "b"; then 
 ]);
 
 /** Two of five servers have accepted values that were not chosen. They rejoin one after the other. */
-const oldVotes = scripted(
+const staleVotesOfFive = scripted(
   'S1 and S2 accept "a" and "a2", while the others choose "b", "c" and "d"; then the partition heals',
   [
     ...elect('S1'),
@@ -384,16 +396,16 @@ const lostAccepts = scripted('S1’s accept requests for slot 2 are lost, and S1
 ]);
 
 test('gives every server the same log, even a server that was behind', () =>
-  runScenarios([oldVote, oldVotes, laggingReplica, outOfOrder, lostAccepts]));
+  runScenarios([staleVote, staleVotesOfFive, laggingReplica, outOfOrder, lostAccepts]));
 
 // Retries.
 
 /**
- * A request is chosen but unanswered, and its client retries with the next leader. That leader may use a new slot or
- * return the stored result, so only distinct requests count towards the expected slots.
+ * The leader crashes before it replies to a chosen request, and the client retries at the next leader. That leader may
+ * use a new slot or return the stored result, so the expected number of slots counts only distinct requests.
  */
-const askedAgain = (next: NodeId): Scenario =>
-  scripted(`S1 crashes before replying to its client, and the client retries at ${next}`, [
+const retryAtNewLeader = (newLeader: NodeId): Scenario =>
+  scripted(`S1 crashes before replying to its client, and the client retries at ${newLeader}`, [
     ...elect('S1'),
     asksFor('S1', write('a', 'c1', 1)),
     executed(threeServers, 1),
@@ -408,33 +420,36 @@ const askedAgain = (next: NodeId): Scenario =>
     accepted(threeServers, 2, swap('a', 'b', 'c1', 2)),
     crash('S1'),
     heal,
-    ...elect(next),
-    asksFor(next, swap('a', 'b', 'c1', 2)),
-    asksFor(next, read('c2')),
+    ...elect(newLeader),
+    asksFor(newLeader, swap('a', 'b', 'c1', 2)),
+    asksFor(newLeader, read('c2')),
     executed(['S2', 'S3'], 3),
     restart('S1'),
     executed(threeServers, 3),
   ]);
 
-const askedThrice = scripted('a client sends the same request to the leader three times, while another client writes', [
-  ...elect('S1'),
-  asksFor('S1', write('a', 'c1', 1)),
-  asksFor('S1', swap('a', 'b', 'c2', 1)),
-  asksFor('S1', swap('a', 'b', 'c2', 1)),
-  executed(threeServers, 2),
-  asksFor('S1', write('a', 'c1', 2)),
-  asksFor('S1', swap('a', 'b', 'c2', 1)),
-  asksFor('S1', read('c3')),
-  executed(threeServers, 4),
-]);
+const retriesAtSameLeader = scripted(
+  'a client sends the same request to the leader three times, while another client writes',
+  [
+    ...elect('S1'),
+    asksFor('S1', write('a', 'c1', 1)),
+    asksFor('S1', swap('a', 'b', 'c2', 1)),
+    asksFor('S1', swap('a', 'b', 'c2', 1)),
+    executed(threeServers, 2),
+    asksFor('S1', write('a', 'c1', 2)),
+    asksFor('S1', swap('a', 'b', 'c2', 1)),
+    asksFor('S1', read('c3')),
+    executed(threeServers, 4),
+  ],
+);
 
 test('executes a request once when its client retries', () =>
-  runScenarios([askedAgain('S2'), askedAgain('S3'), askedThrice]));
+  runScenarios([retryAtNewLeader('S2'), retryAtNewLeader('S3'), retriesAtSameLeader]));
 
 // Crashes and new ballots during pending work.
 
 /** S1 must not reuse its ballot after the restart, since promises for it may still be in flight. */
-const campaignAfterCrash = scripted('S1 starts an election, crashes soon after, and starts another election', [
+const electionAfterCrash = scripted('S1 starts an election, crashes soon after, and starts another election', [
   timeout('S1'),
   wait(30),
   crash('S1'),
@@ -443,7 +458,9 @@ const campaignAfterCrash = scripted('S1 starts an election, crashes soon after, 
   wait(60),
 ]);
 
-/** Catches code that awaits a write before proposing, while its ballot is superseded. */
+/**
+ * Catches code that awaits a write before proposing, and doesn't notice that its ballot was replaced during the write.
+ */
 const newBallotDuringWrite = (afterMs: number): Scenario =>
   scripted(
     `the leader S1 has a slow disk and gets a command; S2 starts an election, and ${afterMs} ms later S1 ` +
@@ -496,7 +513,7 @@ const promisedByAccepting = scripted(
     start: {
       S1: { promised: roundOf(1, 'S2'), accepted: {} },
       S2: { promised: roundOf(2, 'S3'), accepted: {} },
-      S3: disk(roundOf(2, 'S3'), { 1: v1 }),
+      S3: persistedState(roundOf(2, 'S3'), { 1: v1 }),
     },
   },
 );
@@ -508,7 +525,7 @@ const promisedByAccepting = scripted(
 const acceptThenPrepare = scripted('an accept request from S1 and a higher prepare from S3 reach S2 at the same time', [
   ...elect('S1'),
   wait(60),
-  onlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
+  keepOnlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
   ...hold(['S1', 'S3'], ['S2']),
   asksFor('S1', v1),
   wait(60),
@@ -521,7 +538,7 @@ const acceptThenPrepare = scripted('an accept request from S1 and a higher prepa
   wait(60),
 ]);
 
-const outbidWhileWriting = scripted(
+const preemptedWhileWriting = scripted(
   'S1 promises a higher ballot while persisting its own; then S3 promises S1’s ballot',
   [
     {
@@ -544,8 +561,8 @@ const outbidWhileWriting = scripted(
 
 /**
  * Three clients at a time each send one request twice, so leaders see requests that an earlier leader proposed. A
- * client never sends a second request: it could overtake the first, and correct solutions differ on whether the first
- * is then executed.
+ * client never sends a second request, because that request could overtake the first. Correct solutions differ on
+ * whether they then execute the first.
  */
 function retriedCommand(count: number): Command {
   const round = Math.floor(count / 6) + 1;
@@ -558,7 +575,7 @@ function retriedCommand(count: number): Command {
 }
 
 test('agrees on one log despite crashes, lost messages and competing leaders', async () => {
-  await runScenarios([campaignAfterCrash, ...[20, 40, 60].map(newBallotDuringWrite), promisedByAccepting]);
+  await runScenarios([electionAfterCrash, ...[20, 40, 60].map(newBallotDuringWrite), promisedByAccepting]);
   const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
     network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 300 },
     faults: {
@@ -580,14 +597,14 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
     checkers,
     seeds: 6,
   });
-  await runScenarios([acceptThenPrepare, outbidWhileWriting], 2);
+  await runScenarios([acceptThenPrepare, preemptedWhileWriting], 2);
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => ({ command: retriedCommand(count) })),
     checkers,
     seeds: 8,
   });
-  await sample(acceptor, 8);
-  await sample(leader, 3);
+  await sample(acceptorTarget, 8);
+  await sample(leaderTarget, 3);
   await simulate(
     simulationOf(multiPaxosSpace, {
       servers: 2,

@@ -20,8 +20,8 @@ const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>
 });
 
 /**
- * With a server down, only leadership is guaranteed: a leader may send accepts to a bare majority and to the rest on a
- * heartbeat, which never fires here.
+ * While a server is down, the only goal is that S2 becomes the leader. Execution isn't guaranteed: a leader may send
+ * accept requests to just a majority, and to the rest on a heartbeat. No heartbeat fires here.
  */
 const s2CanLead: NonNullable<Explored['goals']> = [
   {
@@ -37,9 +37,9 @@ const s1Leads: NonNullable<Explored['setup']> = [
   { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
 ];
 
-/** S1's earlier ballot, in which only S1 accepted slot 1, and slot 2 was chosen. */
+/** S1's earlier ballot. In this ballot only S1 accepted slot 1, and a majority accepted slot 2. */
 const oldBallot = roundOf(1, 'S1');
-const [first, second] = [
+const [firstVote, secondVote] = [
   { n: oldBallot, v: write('first', 'c1') },
   { n: oldBallot, v: write('second', 'c2') },
 ];
@@ -68,8 +68,8 @@ test('chooses one value per slot, regardless of message order', async () => {
     servers: 3,
     network: 'immediate',
     start: {
-      S1: { promised: oldBallot, accepted: { 1: first, 2: second } },
-      S2: { promised: oldBallot, accepted: { 2: second } },
+      S1: { promised: oldBallot, accepted: { 1: firstVote, 2: secondVote } },
+      S2: { promised: oldBallot, accepted: { 2: secondVote } },
       S3: { promised: oldBallot },
     },
     setup: [{ do: 'crash', node: 'S1' }],
@@ -88,8 +88,8 @@ test('chooses one value per slot, regardless of message order', async () => {
     servers: 3,
     network: 'reordering',
     start: {
-      S1: { promised: oldBallot, accepted: { 1: first, 2: second } },
-      S2: { promised: oldBallot, accepted: { 2: second } },
+      S1: { promised: oldBallot, accepted: { 1: firstVote, 2: secondVote } },
+      S2: { promised: oldBallot, accepted: { 2: secondVote } },
       S3: { promised: oldBallot },
     },
     setup: [{ do: 'crash', node: 'S3' }],

@@ -25,9 +25,9 @@ import {
   type RowStep,
 } from '#harness/suite';
 import type { Ballot, Command, PrepareSlots, PromiseSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import { accept, covers, executedRow, learns, ok, prepare, seesBallot, type Outcome } from './calls.ts';
+import { accept, covers, executedRow, learn, ok, prepare, seeBallot, type Outcome } from './calls.ts';
 import { drawLeaderRow } from './leader-rows.ts';
-import { commandIn, drawLogLength, learnsUpTo, slotVotesOf, votesUpTo } from './logs.ts';
+import { commandIn, drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
 
 /** Checks that a promise reports every vote in the prepare's range, and nothing that wasn't accepted. */
 function checkReported(
@@ -39,31 +39,31 @@ function checkReported(
   if (reply?.type !== 'promise') return undefined;
   if (!Array.isArray(reply.accepted)) return 'its promise has no list of accepted values';
   const reported = reply.accepted.map(canonicalText);
-  const all = slotVotesOf(votes);
-  const missing = all.find((one) => covers([request], one.slot) && !reported.includes(canonicalText(one)));
+  const allVotes = slotVotesOf(votes);
+  const missing = allVotes.find((vote) => covers([request], vote.slot) && !reported.includes(canonicalText(vote)));
   if (missing) return `its promise omits ${canonicalText(missing)}`;
-  const texts = new Set(all.map(canonicalText));
-  const invented = reported.find((text) => !texts.has(text));
+  const voteTexts = new Set(allVotes.map(canonicalText));
+  const invented = reported.find((text) => !voteTexts.has(text));
   return invented && `its promise reports ${invented}, which is not its latest accepted value in that slot`;
 }
 
 /** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */
-export const acceptor: FuzzTarget = property<ReplicaState>({
+export const acceptorTarget: FuzzTarget = property<ReplicaState>({
   rule: multiPaxosRules.acceptance,
   row: (random) => {
     const { servers, self, peers } = drawCluster(random, 2);
     const round = drawCounter(random, 1);
     const ballots = Array.from({ length: 8 }, (_, i) => roundOf(round + (i >> 1), random.pick(peers))).sort(orderOf);
-    const executed = drawLogLength(random);
+    const lastExecuted = drawLogLength(random);
     let promised = ballots[0] as Ballot;
-    let votes = votesUpTo(executed, promised);
+    let votes = votesUpTo(lastExecuted, promised);
     const state = { promised, accepted: votes };
     const drawSlot = (): Slot =>
-      Math.max(1, random.pick([executed, executed, 1, executed + 100]) + random.between(-1, 3));
+      Math.max(1, random.pick([lastExecuted, lastExecuted, 1, lastExecuted + 100]) + random.between(-1, 3));
     const drawPrepare = (n: Ballot): RowStep<ReplicaState> => {
       const fromSlot = drawSlot();
       const call = prepare(n, fromSlot, random.chance(0.3) ? fromSlot + random.between(9, 11) : undefined);
-      const held = votes;
+      const votesAtPrepare = votes;
       const expected = {
         promised,
         reply: { type: 'promise', n },
@@ -72,13 +72,14 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
       } as const;
       return {
         calls: [call],
-        check: (outcome) => checkAcceptor(outcome, expected) ?? checkReported(outcome, held, call.with as PrepareSlots),
+        check: (outcome) =>
+          checkAcceptor(outcome, expected) ?? checkReported(outcome, votesAtPrepare, call.with as PrepareSlots),
       };
     };
     const drawAccept = (n: Ballot): RowStep<ReplicaState> => {
       const slot = drawSlot();
       // In every second open slot, each ballot proposes a different value.
-      const v = slot <= executed || slot % 2 === 0 ? commandIn(slot) : write(slot, `c${ballotText(n)}`, slot);
+      const v = slot <= lastExecuted || slot % 2 === 0 ? commandIn(slot) : write(slot, `c${ballotText(n)}`, slot);
       const isRepeat = canonicalText(votes[slot]?.n) === canonicalText(n);
       const expected = { promised, reply: { type: 'accepted', n, slot }, isRepeat, leaves: {} } as const;
       if (orderOf(n, promised) >= 0) votes = { ...votes, [slot]: { n, v } };
@@ -99,7 +100,7 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
         'An acceptor rejects ballots below its promise, and persists before it replies. A promise reports its ' +
         'last vote in every slot that the prepare covers.',
       ...inSteps([
-        ...learnsUpTo(executed).map((call) => ({ calls: [call] })),
+        ...learnUpTo(lastExecuted).map((call) => ({ calls: [call] })),
         ...steps,
         drawPrepare(roundOf(round + 4, random.pick(peers))),
       ]),
@@ -107,19 +108,19 @@ export const acceptor: FuzzTarget = property<ReplicaState>({
   },
 });
 
-/** A slot's command, and its result unless any will do. */
-interface Executed {
+/** A slot's command and its expected result. If `result` is omitted, any result is allowed. */
+interface LogSlot {
   readonly command: Command;
   readonly result?: unknown;
 }
 
-/** Draws a log in which requests recur. The first copies of each client's requests are in order. */
-function drawLog(random: Random, clients: readonly string[], firstSeq: number): readonly Executed[] {
+/** Draws a log that contains duplicate requests. Each client's requests first appear in seq order. */
+function drawLog(random: Random, clients: readonly string[], firstSeq: number): readonly LogSlot[] {
   const values = edgeValues.slice(random.between(0, edgeValues.length - 3)).slice(0, 3);
-  const latest = new Map<string | undefined, Executed>();
-  const requests: Executed[] = [];
+  const latest = new Map<string | undefined, LogSlot>();
+  const requests: LogSlot[] = [];
   let stored = values[0];
-  const drawRequest = (clientId: string): Executed => {
+  const drawRequest = (clientId: string): LogSlot => {
     const seq = (latest.get(clientId)?.command.seq ?? firstSeq - 1) + random.pick([1, 1, 1, 3]);
     const [op, expected, value] = [random.pick(['get', 'put', 'cas']), random.pick(values), random.pick(values)];
     if (op === 'get') return { command: read(clientId, seq), result: ok(stored) };
@@ -128,7 +129,7 @@ function drawLog(random: Random, clients: readonly string[], firstSeq: number): 
     stored = value;
     return { command, result: ok() };
   };
-  const drawSlot = (i: number): Executed => {
+  const drawSlot = (i: number): LogSlot => {
     if (random.chance(0.1)) return { command: noop };
     if (random.chance(0.3) && requests.length > 0) {
       const retry = random.pick(requests);
@@ -145,19 +146,19 @@ function drawLog(random: Random, clients: readonly string[], firstSeq: number): 
   ];
 }
 
-/** Groups of client ids. With the empty one, each request comes from a new client. */
+/** Groups of client ids. The empty group means that each request comes from a new client. */
 export const ordinaryClients: readonly (readonly string[])[] = [['c1'], ['c1', 'c11', 'c2'], []];
 
-/** A replica learns a log in any order, with repetitions, and hears of new ballots meanwhile. */
-export const execution = (clients: typeof ordinaryClients, seqMin: number): FuzzTarget =>
+/** A replica learns a log's slots in any order, some of them repeatedly. It also sees new ballots in between. */
+export const executionTarget = (clients: typeof ordinaryClients, seqMin: number): FuzzTarget =>
   property<ReplicaState>({
     rule: multiPaxosRules.once,
     weight: 6,
     row: (random) => {
       const log = drawLog(random, random.pick(clients), drawCounter(random, seqMin));
-      const inOrder = log.map(({ command }, i) => learns(i + 1, command));
+      const inOrder = log.map(({ command }, i) => learn(i + 1, command));
       const calls = (random.chance(0.4) ? shuffled(inOrder, random) : inOrder).flatMap((call, i) =>
-        random.chance(0.1) ? [call, random.pick([random.pick(inOrder), seesBallot(roundOf(i + 1, 'S2'))])] : [call],
+        random.chance(0.1) ? [call, random.pick([random.pick(inOrder), seeBallot(roundOf(i + 1, 'S2'))])] : [call],
       );
       return executedRow({
         name: 'a log with repeated requests',
@@ -170,15 +171,15 @@ export const execution = (clients: typeof ordinaryClients, seqMin: number): Fuzz
     },
   });
 
-/** A server leads several times, while other leaders leave values and holes in between. */
-export const leader: FuzzTarget = {
+/** A server becomes the leader several times. In between, other leaders leave accepted values and gaps in the log. */
+export const leaderTarget: FuzzTarget = {
   weight: 3,
   check: async (random) => table({ rule: multiPaxosRules.slotChoice, rows: [await drawLeaderRow(random)], once: true }),
 };
 
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(multiPaxosSpace, { converges: true }), weight: 4 },
-  acceptor,
-  execution([...ordinaryClients, ['constructor', 'toString', '1', '01']], 0),
-  leader,
+  acceptorTarget,
+  executionTarget([...ordinaryClients, ['constructor', 'toString', '1', '01']], 0),
+  leaderTarget,
 ];

@@ -16,9 +16,9 @@ import { slotsBetween, slotVotesOf } from './logs.ts';
 interface Leadership {
   readonly n: Ballot;
   readonly fromSlot: Slot;
-  /** With batches, the slot of a new command depends on how far phase 1 has come. */
+  /** Whether phase 1 covers slots in batches. If so, a new command's slot depends on which batches are complete. */
   readonly isBatched: boolean;
-  /** A candidate with a majority may still wait a moment for more promises. */
+  /** Whether the server has become the leader. A candidate with a majority may still wait briefly for more promises. */
   hasLed: boolean;
   readonly promisers: Set<NodeId>;
   readonly reported: SlotVote[];
@@ -27,12 +27,17 @@ interface Leadership {
   readonly proposed: Map<Slot, Command>;
 }
 
-/** Follows the calls of a server that tries to lead, and checks what it proposes and announces. */
-export class LeaderJudge {
+/**
+ * Tracks the calls of a server that tries to become the leader, and checks what it proposes and announces as chosen.
+ */
+export class LeaderChecker {
   readonly #majority: number;
-  /** The peers that are known to have accepted, by slot and ballot. Replies to any ballot can prove a choice. */
+  /**
+   * The peers that are known to have accepted, by slot and ballot. Replies for any ballot can prove that a slot is
+   * chosen.
+   */
   readonly #knownVoters = new Map<string, Set<NodeId>>();
-  readonly #provable = new Set<Slot>();
+  readonly #provablyChosen = new Set<Slot>();
   #leadership: Leadership | undefined;
 
   constructor(servers: number) {
@@ -40,7 +45,7 @@ export class LeaderJudge {
   }
 
   check(call: Call, outcome: Outcome): string | undefined {
-    if (call.call === 'startPrepare') return this.#begin(outcome);
+    if (call.call === 'startPrepare') return this.#checkStartPrepare(outcome);
     // The generator calls onBallot only with a higher ballot.
     if (call.call === 'onBallot') this.#leadership = undefined;
     const leadership = this.#leadership;
@@ -53,11 +58,11 @@ export class LeaderJudge {
     if (!this.#isMajority(leadership.promisers))
       return outcome.state.role === 'leader' ? 'it became the leader without promises from a majority' : undefined;
     return (
-      checkPhase1IsOver(leadership, outcome) ??
+      checkSkipsPhase1(leadership, outcome) ??
       checkProposals(leadership, outcome) ??
-      this.#checkNothingEarly(leadership, outcome) ??
+      this.#checkNoEarlyDecision(leadership, outcome) ??
       // A solution that polls its votes has had time to do so by the next heartbeat.
-      (call.call === 'onHeartbeat' ? this.#checkNothingMissed(leadership, outcome) : undefined)
+      (call.call === 'onHeartbeat' ? this.#checkChosenSlotsLearned(leadership, outcome) : undefined)
     );
   }
 
@@ -66,7 +71,7 @@ export class LeaderJudge {
     return (peers?.size ?? 0) + 1 >= this.#majority;
   }
 
-  #begin(outcome: Outcome): string | undefined {
+  #checkStartPrepare(outcome: Outcome): string | undefined {
     const [first] = preparesOf([outcome]);
     if (!first) return 'it sent no prepare';
     const { n, fromSlot, toSlot = Infinity } = first.message;
@@ -106,10 +111,10 @@ export class LeaderJudge {
   #recordVote(from: NodeId, { slot, n }: Pick<SlotVote, 'slot' | 'n'>): void {
     const key = `${slot} ${ballotText(n)}`;
     this.#knownVoters.set(key, new Set(this.#knownVoters.get(key)).add(from));
-    if (this.#isMajority(this.#knownVoters.get(key))) this.#provable.add(slot);
+    if (this.#isMajority(this.#knownVoters.get(key))) this.#provablyChosen.add(slot);
   }
 
-  #checkNothingMissed({ voters, proposed }: Leadership, outcome: Outcome): string | undefined {
+  #checkChosenSlotsLearned({ voters, proposed }: Leadership, outcome: Outcome): string | undefined {
     const missed = [...proposed].find(
       ([slot, v]) => this.#isMajority(voters.get(slot)) && !isEqual(outcome.state.chosen[slot], v),
     );
@@ -119,21 +124,21 @@ export class LeaderJudge {
     );
   }
 
-  #checkNothingEarly({ n, fromSlot }: Leadership, outcome: Outcome): string | undefined {
+  #checkNoEarlyDecision({ n, fromSlot }: Leadership, outcome: Outcome): string | undefined {
     const early = decidesOf([outcome])
       .filter(({ message }) => isEqual(message.n, n))
       .flatMap(({ message }) =>
         'slot' in message ? [message.slot] : slotsBetween(fromSlot, Math.min(message.chosenUpTo, fromSlot + 1000)),
       )
       .concat(Object.keys(outcome.state.chosen).map(Number))
-      .find((slot) => slot >= fromSlot && !this.#provable.has(slot));
+      .find((slot) => slot >= fromSlot && !this.#provablyChosen.has(slot));
     return early === undefined
       ? undefined
       : `it treated slot ${early} as chosen without knowing that a majority accepted it under one ballot`;
   }
 }
 
-function checkPhase1IsOver({ n, isBatched, hasLed }: Leadership, outcome: Outcome): string | undefined {
+function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome): string | undefined {
   if (isBatched || !hasLed) return undefined;
   if (outcome.state.role !== 'leader') return `it stepped down, although it has seen no ballot above ${ballotText(n)}`;
   return preparesOf([outcome]).some(({ message }) => orderOf(message.n, n) > 0)
@@ -146,19 +151,22 @@ function checkProposals(leadership: Leadership, outcome: Outcome): string | unde
     message: { n, slot, v },
   } of acceptsOf([outcome])) {
     if (!isEqual(n, leadership.n) || slot < leadership.fromSlot) continue;
-    const allowed = allowedIn(leadership, slot);
-    if (!allowed.some((one) => isEqual(one, v)))
+    const allowed = allowedCommands(leadership, slot);
+    if (!allowed.some((command) => isEqual(command, v)))
       return `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`;
     leadership.proposed.set(slot, v);
   }
   return undefined;
 }
 
-function allowedIn({ fromSlot, isBatched, reported, commands, proposed }: Leadership, slot: Slot): readonly Command[] {
-  const required = proposed.get(slot) ?? highestVote(reported.filter((one) => one.slot === slot))?.v;
+function allowedCommands(
+  { fromSlot, isBatched, reported, commands, proposed }: Leadership,
+  slot: Slot,
+): readonly Command[] {
+  const required = proposed.get(slot) ?? highestVote(reported.filter((vote) => vote.slot === slot))?.v;
   if (required) return [required];
   if (isBatched) return [noop, ...commands];
-  const lastReported = Math.max(fromSlot - 1, ...reported.map((one) => one.slot));
+  const lastReported = Math.max(fromSlot - 1, ...reported.map((vote) => vote.slot));
   if (slot <= lastReported) return [noop];
   return slot <= lastReported + commands.length ? commands : [];
 }

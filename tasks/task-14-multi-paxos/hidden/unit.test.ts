@@ -31,54 +31,65 @@ import {
   accept,
   accepted,
   acceptsOf,
-  begin,
   covers,
   decidesOf,
   executedRow,
   heartbeat,
-  learns,
+  learn,
   ok,
   prepare,
   preparesOf,
   promises,
-  proposes,
-  seesBallot,
+  propose,
+  seeBallot,
+  startPrepare,
   threeServerDefaults,
   threeServers,
   type BallotAttempt,
   type ReplicaRow,
 } from './calls.ts';
-import { execution, ordinaryClients } from './fuzz.ts';
+import { executionTarget, ordinaryClients } from './fuzz.ts';
 
 type Check = NonNullable<ReplicaRow['check']>;
 
 const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
 
-const [one, two, high] = [roundOf(1, 'S2'), roundOf(2, 'S3'), roundOf(90, 'S3')];
+const [ballot1, ballot2, highBallot] = [roundOf(1, 'S2'), roundOf(2, 'S3'), roundOf(90, 'S3')];
 
 const vote = (n: Ballot, v: Command): Vote => ({ n, v });
 const slotVote = (slot: Slot, n: Ballot, v: Command): SlotVote => ({ slot, n, v });
 const [a, b, c] = [write('a', 'c1'), write('b', 'c2'), write('c', 'c3')];
 
-// Calls. Those for a leader are built from the ballot and prepares that the solution itself produces.
+// Building calls. The calls for a leader use the ballot and the prepares that the solution itself produces.
 
+/** Runs the solution's `startPrepare` after `priorCalls`, and returns the ballot and the prepares that it sent. */
 async function startBallot(
   state: Partial<ReplicaState> = {},
   servers: readonly NodeId[] = threeServers,
-  known: readonly Call[] = [],
+  priorCalls: readonly Call[] = [],
 ): Promise<BallotAttempt> {
   const outcomes = await results<ReplicaState>({
     state,
     servers,
-    calls: [...known, begin],
+    calls: [...priorCalls, startPrepare],
     rule: multiPaxosRules.prepareAll,
   });
-  const prepares = preparesOf(outcomes.slice(-1));
-  const asked = prepares.filter(({ to }) => to === prepares[0]?.to).map(({ message }) => message);
-  return { state, servers, known, n: asked[0]?.n ?? roundOf(1), first: known.length + 1, asked };
+  const sent = preparesOf(outcomes.slice(-1));
+  const prepares = sent.filter(({ to }) => to === sent[0]?.to).map(({ message }) => message);
+  return {
+    state,
+    servers,
+    priorCalls,
+    n: prepares[0]?.n ?? roundOf(1),
+    firstOpenSlot: priorCalls.length + 1,
+    prepares,
+  };
 }
 
-/** Clusters of 9 and 21, where quorum arithmetic reaches two digits and so exposes string comparison. */
+/**
+ * Starts a ballot in clusters of 9 and 21 servers. Their quorum arithmetic reaches two digits, which catches numbers
+ * compared as strings.
+ */
 const startInLargeClusters = (): Promise<readonly BallotAttempt[]> =>
   Promise.all(
     [9, 21].map((count) =>
@@ -89,13 +100,13 @@ const startInLargeClusters = (): Promise<readonly BallotAttempt[]> =>
     ),
   );
 
-/** Starts the ballot and delivers a bare majority of promises, making S1 the leader. */
+/** Returns calls that start the ballot and deliver just enough promises to make S1 the leader. */
 function electionCalls(
   attempt: BallotAttempt,
   votes: Readonly<Record<NodeId, readonly SlotVote[]>> = {},
 ): readonly Call[] {
   const others = attempt.servers.slice(1, Math.floor(attempt.servers.length / 2) + 1);
-  return [...attempt.known, begin, ...others.flatMap((from) => promises(attempt, from, votes[from]))];
+  return [...attempt.priorCalls, startPrepare, ...others.flatMap((from) => promises(attempt, from, votes[from]))];
 }
 
 /** The state and servers for a row that replays `attempt`. */
@@ -106,7 +117,7 @@ const setupOf = ({ state, servers }: BallotAttempt): Pick<ReplicaRow, 'state' | 
 interface PrepareExample {
   readonly name: string;
   readonly state?: Partial<ReplicaState>;
-  readonly known?: readonly Call[];
+  readonly priorCalls?: readonly Call[];
   /** The slots that phase 1 must cover. */
   readonly slots: readonly Slot[];
   /** The new ballot must exceed this one. */
@@ -117,7 +128,7 @@ interface PrepareExample {
 function prepareRow({
   name,
   state = {},
-  known = [],
+  priorCalls = [],
   slots,
   above = state.promised ?? null,
   because,
@@ -126,17 +137,18 @@ function prepareRow({
     ...threeServerDefaults,
     name,
     state,
-    calls: [...known, begin],
+    calls: [...priorCalls, startPrepare],
     check: (outcomes) => {
       const last = outcomes.slice(-1);
       const sent = preparesOf(last);
-      const asked = new Set(sent.map(({ to }) => to));
-      if (asked.size < 2) return `it sent a prepare to ${[...asked].join(' and ') || 'no peer'}; expected both peers`;
-      const missing = [...asked].flatMap((to) =>
+      const recipients = new Set(sent.map(({ to }) => to));
+      if (recipients.size < 2)
+        return `it sent a prepare to ${[...recipients].join(' and ') || 'no peer'}; expected both peers`;
+      const missing = [...recipients].flatMap((to) =>
         slots.filter(
           (slot) =>
             !covers(
-              sent.filter((one) => one.to === to).map(({ message }) => message),
+              sent.filter((prepared) => prepared.to === to).map(({ message }) => message),
               slot,
             ),
         ),
@@ -145,13 +157,13 @@ function prepareRow({
         return { kind: 'slot-not-prepared', message: `its prepare does not cover slot ${String(missing[0])}` };
       const wrong = sent.find(
         ({ message }) =>
-          orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
+          orderOf(message.n, sent[0]?.message.n ?? ballot1) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
       );
       if (wrong)
         return `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`;
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
-      const write = kinds.indexOf('persist');
-      return write >= 0 && write < kinds.indexOf('send')
+      const firstWrite = kinds.indexOf('persist');
+      return firstWrite >= 0 && firstWrite < kinds.indexOf('send')
         ? undefined
         : 'it sent the prepare before its own promise was on disk';
     },
@@ -159,12 +171,12 @@ function prepareRow({
   };
 }
 
-const voted = (slots: readonly Slot[], n: Ballot = one): Partial<ReplicaState> => ({
+const acceptedState = (slots: readonly Slot[], n: Ballot = ballot1): Partial<ReplicaState> => ({
   promised: n,
   accepted: Object.fromEntries(slots.map((slot) => [slot, vote(n, write(`v${slot}`, 'c1', slot))])),
 });
-const learned = (...slots: readonly Slot[]): readonly Call[] =>
-  slots.map((slot) => learns(slot, write(`v${slot}`, 'c1', slot)));
+const learnSlots = (...slots: readonly Slot[]): readonly Call[] =>
+  slots.map((slot) => learn(slot, write(`v${slot}`, 'c1', slot)));
 
 test('sends a prepare that covers all open slots', () =>
   table<ReplicaState>({
@@ -177,22 +189,22 @@ test('sends a prepare that covers all open slots', () =>
       }),
       prepareRow({
         name: 'slots 1 to 3 are known to be chosen',
-        state: voted([1, 2, 3]),
-        known: learned(1, 2, 3),
+        state: acceptedState([1, 2, 3]),
+        priorCalls: learnSlots(1, 2, 3),
         slots: [4, 5, 6, 9],
         because: 'The prepare must cover the slots after slot 3, where other servers may have accepted values.',
       }),
       prepareRow({
         name: 'slots 1 to 3 are known to be chosen, and this server has also accepted slots 4 to 6',
-        state: voted([1, 2, 3, 4, 5, 6]),
-        known: learned(1, 2, 3),
+        state: acceptedState([1, 2, 3, 4, 5, 6]),
+        priorCalls: learnSlots(1, 2, 3),
         slots: [4, 5, 6, 7, 9],
         because: 'The prepare must cover slots 4 to 6: a value accepted by one server is not necessarily chosen.',
       }),
       prepareRow({
         name: 'slot 4 is open, and slot 5 is known to be chosen',
-        state: voted([1, 2, 3, 5]),
-        known: learned(1, 2, 3, 5),
+        state: acceptedState([1, 2, 3, 5]),
+        priorCalls: learnSlots(1, 2, 3, 5),
         slots: [4, 6, 7],
         because: 'The first slot that isn’t known to be chosen is 4.',
       }),
@@ -204,18 +216,18 @@ test('sends a prepare that covers all open slots', () =>
       }),
       prepareRow({
         name: 'the server’s last ballot was rejected because of S3’s ballot 90',
-        known: [begin, seesBallot(high)],
+        priorCalls: [startPrepare, seeBallot(highBallot)],
         slots: [1, 2],
-        above: high,
+        above: highBallot,
         because:
           'This server has seen ballot 90, so it needs a higher one. Servers that promised 90 reject lower ' +
           'ballots.',
       }),
       prepareRow({
         name: 'the server saw S3’s ballot 90 while it was a follower',
-        known: [seesBallot(high)],
+        priorCalls: [seeBallot(highBallot)],
         slots: [1, 2],
-        above: high,
+        above: highBallot,
         because: 'A new ballot must be higher than every ballot that this server has seen, in any role.',
       }),
     ],
@@ -227,29 +239,29 @@ interface PromiseExample {
   readonly name: string;
   readonly state: Partial<ReplicaState>;
   /** Calls that make the server learn chosen slots first. */
-  readonly known?: readonly Call[];
+  readonly priorCalls?: readonly Call[];
   readonly call: Call;
   /** The slots that the promise must report. */
-  readonly tells: readonly Slot[];
+  readonly reportedSlots: readonly Slot[];
   readonly because: string;
 }
 
-function promiseRow({ name, state, known = [], call, tells, because }: PromiseExample): ReplicaRow {
+function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because }: PromiseExample): ReplicaRow {
   const { n } = call.with as PrepareSlots;
-  const expected = tells.map((slot) => ({ slot, ...state.accepted?.[slot] }));
+  const expected = reportedSlots.map((slot) => ({ slot, ...state.accepted?.[slot] }));
   return {
     ...threeServerDefaults,
     name,
     state,
-    calls: [...known, call],
+    calls: [...priorCalls, call],
     returns: { type: 'promise', n },
-    leaves: { promised: n, ...(state.accepted && known.length === 0 && { accepted: state.accepted }) },
+    leaves: { promised: n, ...(state.accepted && priorCalls.length === 0 && { accepted: state.accepted }) },
     check: (outcomes) => {
       const outcome = outcomes.at(-1);
       const list = (outcome?.result as Partial<PromiseSlots> | undefined)?.accepted;
       if (!Array.isArray(list)) return `the accepted field of its promise is ${canonicalText(list)}; expected an array`;
       const slots = list as readonly SlotVote[];
-      const missing = expected.find(({ slot }) => !slots.some((one) => one.slot === slot));
+      const missing = expected.find(({ slot }) => !slots.some((reported) => reported.slot === slot));
       if (missing)
         return {
           kind: 'slot-not-reported',
@@ -259,7 +271,8 @@ function promiseRow({ name, state, known = [], call, tells, because }: PromiseEx
           },
         };
       const wrong = slots.find(
-        (one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one),
+        (reported) =>
+          canonicalText({ ...state.accepted?.[reported.slot], slot: reported.slot }) !== canonicalText(reported),
       );
       if (wrong)
         return `its promise reports ${canonicalText(wrong)}, which does not match what it accepted in that slot`;
@@ -272,8 +285,8 @@ function promiseRow({ name, state, known = [], call, tells, because }: PromiseEx
   };
 }
 
-/** Accepts either no reply or a nack with the correct ballots. */
-function refuses(
+/** Builds a row that requires either no reply or a nack with the correct ballots. */
+function rejectionRow(
   row: Pick<ReplicaRow, 'name' | 'calls' | 'because'> & {
     readonly state?: Partial<ReplicaState>;
     readonly promised: Ballot;
@@ -299,9 +312,9 @@ function refuses(
   };
 }
 
-const mixed: Partial<ReplicaState> = {
-  promised: two,
-  accepted: { 2: vote(one, a), 4: vote(two, b), 5: vote(one, noop), 7: vote(two, c) },
+const mixedVotes: Partial<ReplicaState> = {
+  promised: ballot2,
+  accepted: { 2: vote(ballot1, a), 4: vote(ballot2, b), 5: vote(ballot1, noop), 7: vote(ballot2, c) },
 };
 
 test('reports its vote in every slot that the prepare covers', () =>
@@ -311,17 +324,17 @@ test('reports its vote in every slot that the prepare covers', () =>
       promiseRow({
         name: 'nothing was accepted',
         state: {},
-        call: prepare(one),
-        tells: [],
+        call: prepare(ballot1),
+        reportedSlots: [],
         because: 'An acceptor that has accepted nothing replies with a promise that lists no values.',
       }),
       tagged(
         ['open-slots', 'from-slot-1'],
         promiseRow({
           name: 'slots 2, 4, 5 and 7 were accepted, and the prepare starts at slot 1',
-          state: mixed,
-          call: prepare(high, 1),
-          tells: [2, 4, 5, 7],
+          state: mixedVotes,
+          call: prepare(highBallot, 1),
+          reportedSlots: [2, 4, 5, 7],
           because: 'The promise must report every accepted value, because any of them may be chosen.',
         }),
       ),
@@ -329,48 +342,48 @@ test('reports its vote in every slot that the prepare covers', () =>
         ['open-slots', 'from-slot-4'],
         promiseRow({
           name: 'slots 2, 4, 5 and 7 were accepted, and the prepare starts at slot 4',
-          state: mixed,
-          call: prepare(high, 4),
-          tells: [4, 5, 7],
+          state: mixedVotes,
+          call: prepare(highBallot, 4),
+          reportedSlots: [4, 5, 7],
           because: 'The promise is for slot 4 and all later ones, and each of their values may be chosen.',
         }),
       ),
       promiseRow({
         name: 'the prepare starts at slot 3, where nothing was accepted',
-        state: mixed,
-        call: prepare(high, 3),
-        tells: [4, 5, 7],
+        state: mixedVotes,
+        call: prepare(highBallot, 3),
+        reportedSlots: [4, 5, 7],
         because: 'Later slots may hold chosen values, even though slot 3 is empty.',
       }),
       promiseRow({
         name: 'the prepare covers only slots 4 and 5',
-        state: mixed,
-        call: prepare(high, 4, 5),
-        tells: [4, 5],
+        state: mixedVotes,
+        call: prepare(highBallot, 4, 5),
+        reportedSlots: [4, 5],
         because: 'The prepare is for a batch of slots, and the promise reports what was accepted in them.',
       }),
       promiseRow({
         name: 'slots 9, 10 and 11 were accepted, and the prepare is for slots 8 to 10',
-        state: voted([9, 10, 11]),
-        call: prepare(high, 8, 10),
-        tells: [9, 10],
+        state: acceptedState([9, 10, 11]),
+        call: prepare(highBallot, 8, 10),
+        reportedSlots: [9, 10],
         because: 'Compare slots as numbers: 9 is lower than 10.',
       }),
       promiseRow({
         name: 'slots 9, 10 and 11 were accepted, and the prepare starts at slot 10',
-        state: voted([9, 10, 11]),
-        call: prepare(high, 10),
-        tells: [10, 11],
+        state: acceptedState([9, 10, 11]),
+        call: prepare(highBallot, 10),
+        reportedSlots: [10, 11],
         because: 'Compare slots as numbers: 9 is lower than 10.',
       }),
       tagged(
         'chosen-slots',
         promiseRow({
           name: 'slots 1 to 3 were accepted, and are known to be chosen',
-          state: voted([1, 2, 3]),
-          known: learned(1, 2, 3),
-          call: prepare(high, 1),
-          tells: [1, 2, 3],
+          state: acceptedState([1, 2, 3]),
+          priorCalls: learnSlots(1, 2, 3),
+          call: prepare(highBallot, 1),
+          reportedSlots: [1, 2, 3],
           because:
             'The promise must report chosen slots too. Otherwise the new leader could propose different values for them.',
         }),
@@ -379,21 +392,21 @@ test('reports its vote in every slot that the prepare covers', () =>
         name: 'the acceptor has promised round 9 and gets a prepare for round 10',
         state: { promised: roundOf(9) },
         call: prepare(roundOf(10)),
-        tells: [],
+        reportedSlots: [],
         because: 'Compare rounds as numbers: 10 is higher than 9.',
       }),
-      refuses({
+      rejectionRow({
         name: 'the acceptor has promised a higher ballot',
-        state: { promised: two, accepted: { 1: vote(two, a) } },
-        calls: [prepare(one)],
-        promised: two,
-        accepted: { 1: vote(two, a) },
+        state: { promised: ballot2, accepted: { 1: vote(ballot2, a) } },
+        calls: [prepare(ballot1)],
+        promised: ballot2,
+        accepted: { 1: vote(ballot2, a) },
         because: 'An acceptor must reject a ballot lower than the one it has promised.',
       }),
-      refuses({
+      rejectionRow({
         name: 'the acceptor has promised a higher ballot, whose prepare covered only later slots',
-        calls: [prepare(two, 6), prepare(one, 1)],
-        promised: two,
+        calls: [prepare(ballot2, 6), prepare(ballot1, 1)],
+        promised: ballot2,
         accepted: {},
         because: 'An acceptor keeps a single promised ballot, which applies to all slots.',
       }),
@@ -402,12 +415,14 @@ test('reports its vote in every slot that the prepare covers', () =>
 
 // Proposals of a new leader.
 
-/** Makes the new ballot exceed those in the rows, since a promise can only report lower ballots. */
+/**
+ * Makes the new ballot higher than the ballots that the rows report, because a promise can only report lower ballots.
+ */
 const highPromise: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
 
-interface MergeExample {
+interface TakeoverExample {
   readonly name: string;
-  readonly begun: BallotAttempt;
+  readonly attempt: BallotAttempt;
   /** The votes that each peer reports in its promise. */
   readonly votes: Readonly<Record<NodeId, readonly SlotVote[]>>;
   /** The expected proposal for each slot, starting at the first open one. */
@@ -415,15 +430,18 @@ interface MergeExample {
   readonly because: string;
 }
 
-/** Peers accept the slots in order, so a leader may wait for one slot before proposing the next. */
-function mergeRow({ name, begun, votes, values, because }: MergeExample): ReplicaRow {
-  const { n, servers, first } = begun;
-  const expected = new Map(values.map((v, i) => [first + i, v]));
-  const answers = [...expected].flatMap(([slot, v]) => servers.slice(1).map((from) => accepted(from, n, slot, v)));
+/**
+ * Builds a row that checks what a new leader proposes in the open slots. Peers accept the slots in order, so a leader
+ * may wait for one slot before proposing the next.
+ */
+function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample): ReplicaRow {
+  const { n, servers, firstOpenSlot } = attempt;
+  const expected = new Map(values.map((v, i) => [firstOpenSlot + i, v]));
+  const replies = [...expected].flatMap(([slot, v]) => servers.slice(1).map((from) => accepted(from, n, slot, v)));
   return {
-    ...setupOf(begun),
+    ...setupOf(attempt),
     name,
-    calls: [...electionCalls(begun, votes), ...answers],
+    calls: [...electionCalls(attempt, votes), ...replies],
     check: (outcomes) => {
       const sent = acceptsOf(outcomes);
       for (const [slot, v] of expected) {
@@ -454,18 +472,26 @@ function mergeRow({ name, begun, votes, values, because }: MergeExample): Replic
 }
 
 test("proposes the highest reported ballot's value in each open slot", async () => {
-  const fresh = await startBallot(highPromise);
-  const ofFive = await startBallot(highPromise, fiveServers);
-  const holding = await startBallot({ ...highPromise, accepted: { 1: vote(two, b) } });
-  const behind = await startBallot({ ...voted([1, 2, 3]), ...highPromise }, threeServers, learned(1, 2, 3));
-  const eight = [1, 2, 3, 4, 5, 6, 7, 8];
-  const farBehind = await startBallot({ ...voted(eight), ...highPromise }, threeServers, learned(...eight));
+  const firstAttempt = await startBallot(highPromise);
+  const fiveServerAttempt = await startBallot(highPromise, fiveServers);
+  const withOwnVote = await startBallot({ ...highPromise, accepted: { 1: vote(ballot2, b) } });
+  const threeChosen = await startBallot(
+    { ...acceptedState([1, 2, 3]), ...highPromise },
+    threeServers,
+    learnSlots(1, 2, 3),
+  );
+  const firstEightSlots = [1, 2, 3, 4, 5, 6, 7, 8];
+  const eightChosen = await startBallot(
+    { ...acceptedState(firstEightSlots), ...highPromise },
+    threeServers,
+    learnSlots(...firstEightSlots),
+  );
   // S1 proposed "a" in slot 1, but another leader has since had "b" chosen there.
   const deposed = await startBallot(highPromise, threeServers, [
-    ...electionCalls(fresh),
-    proposes(a),
-    prepare(high),
-    learns(1, b),
+    ...electionCalls(firstAttempt),
+    propose(a),
+    prepare(highBallot),
+    learn(1, b),
   ]);
   const [low, mid, top] = [roundOf(1, 'S4'), roundOf(2, 'S5'), roundOf(10, 'S5')];
   await table<ReplicaState>({
@@ -473,92 +499,92 @@ test("proposes the highest reported ballot's value in each open slot", async () 
     rows: [
       tagged(
         'one-reported-slot',
-        mergeRow({
+        takeoverRow({
           name: 'S2 has accepted a value in slot 1',
-          begun: fresh,
-          votes: { S2: [slotVote(1, one, a)] },
+          attempt: firstAttempt,
+          votes: { S2: [slotVote(1, ballot1, a)] },
           values: [a],
           because: 'A reported value may already be chosen, so the new leader proposes it again under its own ballot.',
         }),
       ),
       tagged(
         'two-reported-slots',
-        mergeRow({
+        takeoverRow({
           name: 'S2 has accepted values in slots 1 and 2',
-          begun: fresh,
-          votes: { S2: [slotVote(2, one, b), slotVote(1, one, a)] },
+          attempt: firstAttempt,
+          votes: { S2: [slotVote(2, ballot1, b), slotVote(1, ballot1, a)] },
           values: [a, b],
           because: 'Each slot has its own value.',
         }),
       ),
-      mergeRow({
+      takeoverRow({
         name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
-        begun: ofFive,
+        attempt: fiveServerAttempt,
         votes: { S2: [slotVote(1, low, a)], S3: [slotVote(1, mid, b)] },
         values: [b],
         because:
           'Use the value with the highest ballot. If "a" had been chosen, the leader of ballot 2 would have proposed "a" too.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
-        begun: ofFive,
+        attempt: fiveServerAttempt,
         votes: { S2: [slotVote(1, mid, b)], S3: [slotVote(1, low, a)] },
         values: [b],
         because: 'The order of the promises doesn’t matter.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'S2 reports the higher ballot in slot 1, and S3 in slot 2',
-        begun: ofFive,
+        attempt: fiveServerAttempt,
         votes: { S2: [slotVote(1, mid, a), slotVote(2, low, c)], S3: [slotVote(1, low, c), slotVote(2, mid, b)] },
         values: [a, b],
         because: 'Ballots are compared slot by slot.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'the promises report rounds 2 and 10 for the same slot',
-        begun: ofFive,
+        attempt: fiveServerAttempt,
         votes: { S2: [slotVote(1, mid, a)], S3: [slotVote(1, top, b)] },
         values: [b],
         because: 'Compare ballots numerically: 10 is higher than 2.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'the new leader has accepted a value itself, and S2 reports none',
-        begun: holding,
+        attempt: withOwnVote,
         votes: {},
         values: [b],
         because: 'The leader is part of its own majority, so the values that it accepted count too.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'the new leader’s own accepted value has a higher ballot than S2’s',
-        begun: holding,
-        votes: { S2: [slotVote(1, one, a)] },
+        attempt: withOwnVote,
+        votes: { S2: [slotVote(1, ballot1, a)] },
         values: [b],
         because: 'The leader’s own promise counts like any other.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'S2’s accepted value has a higher ballot than the new leader’s own',
-        begun: holding,
+        attempt: withOwnVote,
         votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
         values: [a],
         because: 'The leader’s own accepted value has no priority. The value with the highest ballot wins.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'slots 1 to 3 are known to be chosen, and S2 reports slots 4 and 5',
-        begun: behind,
-        votes: { S2: [slotVote(4, one, a), slotVote(5, one, b)] },
+        attempt: threeChosen,
+        votes: { S2: [slotVote(4, ballot1, a), slotVote(5, ballot1, b)] },
         values: [a, b],
         because: 'Slots 4 and 5 are open, and their values may be chosen.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'slots 1 to 8 are known to be chosen, and S2 reports slots 9 and 10',
-        begun: farBehind,
-        votes: { S2: [slotVote(9, one, a), slotVote(10, one, b)] },
+        attempt: eightChosen,
+        votes: { S2: [slotVote(9, ballot1, a), slotVote(10, ballot1, b)] },
         values: [a, b],
         because: 'Compare slots as numbers. Object keys are strings, and "10" sorts before "9".',
       }),
       {
         ...setupOf(deposed),
         name: 'the server becomes leader again, and a different value was chosen in the slot that it left open',
-        calls: [...electionCalls(deposed, { S2: [slotVote(1, high, b)] }), heartbeat],
+        calls: [...electionCalls(deposed, { S2: [slotVote(1, highBallot, b)] }), heartbeat],
         check: (outcomes) => {
           const stale = acceptsOf(outcomes).find(
             ({ message }) =>
@@ -578,47 +604,47 @@ test("proposes the highest reported ballot's value in each open slot", async () 
 });
 
 test('fills gaps in the log with no-ops', async () => {
-  const fresh = await startBallot(highPromise);
-  const ofFive = await startBallot(highPromise, fiveServers);
-  const holding = await startBallot({ ...highPromise, accepted: { 3: vote(two, b) } });
+  const firstAttempt = await startBallot(highPromise);
+  const fiveServerAttempt = await startBallot(highPromise, fiveServers);
+  const withOwnVote = await startBallot({ ...highPromise, accepted: { 3: vote(ballot2, b) } });
   await table<ReplicaState>({
     rule: multiPaxosRules.holes,
     rows: [
-      mergeRow({
+      takeoverRow({
         name: 'S2 reports only slot 2',
-        begun: fresh,
-        votes: { S2: [slotVote(2, one, a)] },
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(2, ballot1, a)] },
         values: [noop, a],
         because:
           'Slot 2 can be executed only after slot 1. No promise reports a value for slot 1, so the leader ' +
           'fills it with a no-op.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'S2 reports slots 2 and 4',
-        begun: fresh,
-        votes: { S2: [slotVote(4, one, b), slotVote(2, one, a)] },
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(4, ballot1, b), slotVote(2, ballot1, a)] },
         values: [noop, a, noop, b],
         because: 'The leader must fill slots 1 and 3 with no-ops, or later slots can never be executed.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'S2 reports slot 1, and S3 reports slot 4',
-        begun: ofFive,
-        votes: { S2: [slotVote(1, one, a)], S3: [slotVote(4, one, b)] },
+        attempt: fiveServerAttempt,
+        votes: { S2: [slotVote(1, ballot1, a)], S3: [slotVote(4, ballot1, b)] },
         values: [a, noop, noop, b],
         because: 'The leader must fill slots 2 and 3 with no-ops, or later slots can never be executed.',
       }),
-      mergeRow({
+      takeoverRow({
         name: 'only the new leader has accepted a value, in slot 3',
-        begun: holding,
+        attempt: withOwnVote,
         votes: {},
         values: [noop, noop, b],
         because: 'The leader must fill slots 1 and 2 with no-ops, or later slots can never be executed.',
       }),
       {
-        ...mergeRow({
+        ...takeoverRow({
           name: 'S2 reports only slot 3, and the no-ops are accepted',
-          begun: fresh,
-          votes: { S2: [slotVote(3, one, a)] },
+          attempt: firstAttempt,
+          votes: { S2: [slotVote(3, ballot1, a)] },
           values: [noop, noop, a],
           because: 'Once the gaps are filled, slot 3 can be executed.',
         }),
@@ -630,9 +656,9 @@ test('fills gaps in the log with no-ops', async () => {
 
 // Skipping phase 1 for new commands.
 
-interface SkipExample {
+interface SkipPhase1Example {
   readonly name: string;
-  readonly begun: BallotAttempt;
+  readonly attempt: BallotAttempt;
   readonly votes?: Readonly<Record<NodeId, readonly SlotVote[]>>;
   /** The values of the open slots that precede the first new command. */
   readonly open?: readonly Command[];
@@ -646,19 +672,26 @@ interface SkipExample {
  */
 async function promisesForNextBatch(attempt: BallotAttempt, calls: readonly Call[]): Promise<readonly Call[]> {
   const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
-  const asked = preparesOf(outcomes).flatMap(({ to, message }) =>
-    to === 'S2' && !attempt.asked.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
+  const prepares = preparesOf(outcomes).flatMap(({ to, message }) =>
+    to === 'S2' && !attempt.prepares.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
   );
-  return promises({ asked, n: attempt.n }, 'S2');
+  return promises({ prepares, n: attempt.n }, 'S2');
 }
 
-async function skipRow({ name, begun, votes = {}, open = [], commands, because }: SkipExample): Promise<ReplicaRow> {
-  const { n, first } = begun;
-  const leads = [...electionCalls(begun, votes), ...open.map((v, i) => accepted('S2', n, first + i, v))];
-  const before = [...leads, ...(await promisesForNextBatch(begun, leads))];
-  const calls = commands.flatMap((v, i) => [proposes(v), accepted('S2', n, first + open.length + i, v)]);
+async function skipPhase1Row({
+  name,
+  attempt,
+  votes = {},
+  open = [],
+  commands,
+  because,
+}: SkipPhase1Example): Promise<ReplicaRow> {
+  const { n, firstOpenSlot } = attempt;
+  const election = [...electionCalls(attempt, votes), ...open.map((v, i) => accepted('S2', n, firstOpenSlot + i, v))];
+  const before = [...election, ...(await promisesForNextBatch(attempt, election))];
+  const calls = commands.flatMap((v, i) => [propose(v), accepted('S2', n, firstOpenSlot + open.length + i, v)]);
   return {
-    ...setupOf(begun),
+    ...setupOf(attempt),
     name,
     calls: [...before, ...calls],
     check: (outcomes) => {
@@ -667,7 +700,7 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
       const sent = acceptsOf(after);
       for (const [i, v] of commands.entries()) {
         const matching = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
-        const slot = first + open.length + i;
+        const slot = firstOpenSlot + open.length + i;
         if (matching.length === 0) return `it sent no accept request for ${canonicalText(v)}`;
         const wrong = matching.find(
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
@@ -682,44 +715,48 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
 }
 
 test('skips phase 1 for new commands while it is the leader', async () => {
-  const fresh = await startBallot(highPromise);
-  const behind = await startBallot({ ...voted([1, 2, 3]), ...highPromise }, threeServers, learned(1, 2, 3));
+  const firstAttempt = await startBallot(highPromise);
+  const threeChosen = await startBallot(
+    { ...acceptedState([1, 2, 3]), ...highPromise },
+    threeServers,
+    learnSlots(1, 2, 3),
+  );
   await table<ReplicaState>({
     rule: multiPaxosRules.phase1Once,
     rows: await Promise.all([
-      skipRow({
+      skipPhase1Row({
         name: 'a new leader gets its first command',
-        begun: fresh,
+        attempt: firstAttempt,
         commands: [a],
         because: 'The promises already cover slot 1, so the leader can propose the command there immediately.',
       }),
-      skipRow({
+      skipPhase1Row({
         name: 'three commands, one after the other',
-        begun: fresh,
+        attempt: firstAttempt,
         commands: [a, b, c],
         because:
           'The promises cover all slots. Each command takes the next slot and needs only one round of accept ' +
           'requests.',
       }),
-      skipRow({
+      skipPhase1Row({
         name: 'S2’s promise reported slots 1 and 2',
-        begun: fresh,
-        votes: { S2: [slotVote(1, one, a), slotVote(2, one, b)] },
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(1, ballot1, a), slotVote(2, ballot1, b)] },
         open: [a, b],
         commands: [c],
         because: 'Slots 1 and 2 are taken: a new command goes after them.',
       }),
-      skipRow({
+      skipPhase1Row({
         name: 'S2’s promise reported slot 2, and slot 1 is a gap',
-        begun: fresh,
-        votes: { S2: [slotVote(2, one, b)] },
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(2, ballot1, b)] },
         open: [noop, b],
         commands: [c],
         because: 'Slots 1 and 2 are taken: a new command goes after them.',
       }),
-      skipRow({
+      skipPhase1Row({
         name: 'slots 1 to 3 are known to be chosen',
-        begun: behind,
+        attempt: threeChosen,
         commands: [b, c],
         because: 'The first free slot is 4.',
       }),
@@ -729,7 +766,7 @@ test('skips phase 1 for new commands while it is the leader', async () => {
 
 // Leadership.
 
-const doesNotLead: Check = (outcomes) => {
+const isNotLeader: Check = (outcomes) => {
   const last = outcomes.at(-1)?.state;
   if (last?.role === 'leader')
     return {
@@ -745,11 +782,11 @@ const doesNotLead: Check = (outcomes) => {
   );
 };
 
-const isDeposed: Check = (outcomes) =>
+const hasSteppedDown: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
     ? { kind: 'still-leader', message: 'it is still the leader; expected it to step down' }
     : undefined;
-const leads: Check = (outcomes) =>
+const isLeader: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader' ? undefined : `its role is ${outcomes.at(-1)?.state.role}; expected leader`;
 
 /**
@@ -762,7 +799,7 @@ async function decisionsOf(
 ): Promise<readonly Decide[]> {
   const calls = [
     ...electionCalls(attempt),
-    ...[...chosen, ...open].map(proposes),
+    ...[...chosen, ...open].map(propose),
     ...chosen.map((v, i) => accepted('S2', attempt.n, i + 1, v)),
     heartbeat,
   ];
@@ -772,49 +809,49 @@ async function decisionsOf(
 }
 
 test('leads with a majority of promises until it sees a higher ballot', async () => {
-  const fresh = await startBallot();
-  const ofFour = await startBallot({}, [...threeServers, 'S4']);
-  const ofFive = await startBallot({}, fiveServers);
-  const ofMany = await startInLargeClusters();
-  const [again, againOfFive] = [
+  const firstAttempt = await startBallot();
+  const fourServerAttempt = await startBallot({}, [...threeServers, 'S4']);
+  const fiveServerAttempt = await startBallot({}, fiveServers);
+  const largeClusterAttempts = await startInLargeClusters();
+  const [secondAttempt, secondAttemptOfFive] = [
     await startBallot({ promised: roundOf(4, 'S1') }),
     await startBallot({ promised: roundOf(4, 'S1') }, fiveServers),
   ];
-  const earlier = { asked: again.asked, n: roundOf(4, 'S1') };
-  const decisions = (await decisionsOf(fresh, [a])).slice(0, 1);
+  const earlier = { prepares: secondAttempt.prepares, n: roundOf(4, 'S1') };
+  const decisions = (await decisionsOf(firstAttempt, [a])).slice(0, 1);
   const deposedRow = (name: string, call: Call): ReplicaRow => ({
-    ...setupOf(fresh),
+    ...setupOf(firstAttempt),
     name,
-    calls: [...electionCalls(fresh), call],
-    check: isDeposed,
+    calls: [...electionCalls(firstAttempt), call],
+    check: hasSteppedDown,
     because:
       'A leader that sees a higher ballot must step down. To propose again, it needs a new ballot and new promises.',
   });
   const staysLeaderRow = (name: string, call: Call): ReplicaRow => ({
-    ...setupOf(fresh),
+    ...setupOf(firstAttempt),
     name,
-    calls: [...electionCalls(fresh), call],
-    check: leads,
+    calls: [...electionCalls(firstAttempt), call],
+    check: isLeader,
     because: 'A leader steps down only for a ballot higher than its own.',
   });
   await table<ReplicaState>({
     rule: multiPaxosRules.leadership,
     rows: [
       {
-        ...setupOf(fresh),
+        ...setupOf(firstAttempt),
         name: 'one of the two peers promises',
-        calls: electionCalls(fresh),
-        check: leads,
+        calls: electionCalls(firstAttempt),
+        check: isLeader,
         because: 'A majority of the three servers has promised, including this server.',
       },
       {
-        ...setupOf(ofFive),
+        ...setupOf(fiveServerAttempt),
         name: 'two of the four peers promise',
-        calls: electionCalls(ofFive),
-        check: leads,
+        calls: electionCalls(fiveServerAttempt),
+        check: isLeader,
         because: 'A majority of the five servers has promised, including this server.',
       },
-      ...ofMany.flatMap((attempt): ReplicaRow[] => {
+      ...largeClusterAttempts.flatMap((attempt): ReplicaRow[] => {
         const others = attempt.servers.slice(1);
         const needed = others.length / 2;
         return [
@@ -822,88 +859,91 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
             ...setupOf(attempt),
             name: `${needed} of the ${others.length} peers promise`,
             calls: electionCalls(attempt),
-            check: leads,
+            check: isLeader,
             because: `A majority of the ${attempt.servers.length} servers has promised, including this server.`,
           },
           {
             ...setupOf(attempt),
             name: `${needed - 1} of the ${others.length} peers promise`,
-            calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
-            check: doesNotLead,
+            calls: [startPrepare, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
+            check: isNotLeader,
             because: `The server needs promises from a majority of the ${attempt.servers.length} servers. It has too few, even with its own promise.`,
           },
         ];
       }),
       {
-        ...setupOf(fresh),
+        ...setupOf(firstAttempt),
         name: 'no peer has promised yet',
-        calls: [begin],
-        check: doesNotLead,
+        calls: [startPrepare],
+        check: isNotLeader,
         because: 'The server’s own promise is not a majority.',
       },
       {
-        ...setupOf(ofFive),
+        ...setupOf(fiveServerAttempt),
         name: 'one of the four peers promises, and its promise is duplicated',
-        calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')],
-        check: doesNotLead,
+        calls: [startPrepare, ...promises(fiveServerAttempt, 'S2'), ...promises(fiveServerAttempt, 'S2')],
+        check: isNotLeader,
         because: 'A duplicate promise counts once.',
       },
       {
-        ...setupOf(ofFour),
+        ...setupOf(fourServerAttempt),
         name: 'one of the three peers promises',
-        calls: [begin, ...promises(ofFour, 'S2')],
-        check: doesNotLead,
+        calls: [startPrepare, ...promises(fourServerAttempt, 'S2')],
+        check: isNotLeader,
         because: 'Two out of four is not a majority.',
       },
       {
-        ...setupOf(again),
+        ...setupOf(secondAttempt),
         name: 'a promise arrives for one of the server’s earlier ballots',
         tags: ['stale-promise'],
-        calls: [begin, ...promises(earlier, 'S2')],
-        check: doesNotLead,
+        calls: [startPrepare, ...promises(earlier, 'S2')],
+        check: isNotLeader,
         because: 'S2’s promise is for a different ballot, so it doesn’t count.',
       },
       {
-        ...setupOf(againOfFive),
+        ...setupOf(secondAttemptOfFive),
         name: 'one of the four peers promises an earlier ballot, and another promises the current one',
-        calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')],
-        check: doesNotLead,
+        calls: [startPrepare, ...promises(earlier, 'S2'), ...promises(secondAttemptOfFive, 'S3')],
+        check: isNotLeader,
         because: 'Only S3 and this server have promised the current ballot.',
       },
       {
-        ...setupOf(fresh),
+        ...setupOf(firstAttempt),
         name: 'the candidate sees a higher ballot before the promises arrive',
         tags: ['candidate-saw-higher'],
-        calls: [begin, seesBallot(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        check: doesNotLead,
+        calls: [startPrepare, seeBallot(highBallot), ...promises(firstAttempt, 'S2'), ...promises(firstAttempt, 'S3')],
+        check: isNotLeader,
         because:
           'The server must abandon its ballot when it sees a higher ballot. The other servers may have promised the higher ballot by now.',
       },
       {
-        ...setupOf(fresh),
+        ...setupOf(firstAttempt),
         name: 'the candidate promises a higher ballot before the promises arrive',
         tags: ['candidate-promised-higher'],
-        calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        check: doesNotLead,
+        calls: [startPrepare, prepare(highBallot), ...promises(firstAttempt, 'S2'), ...promises(firstAttempt, 'S3')],
+        check: isNotLeader,
         because: 'The server has promised a higher ballot, so it can no longer lead with its own ballot.',
       },
       tagged(
         'higher-ballot-seen',
-        deposedRow('a leader sees a higher ballot through onBallot, for example from a nack', seesBallot(high)),
+        deposedRow('a leader sees a higher ballot through onBallot, for example from a nack', seeBallot(highBallot)),
       ),
-      tagged('higher-prepare', deposedRow('a leader promises a higher ballot', prepare(high))),
-      tagged('higher-accept', deposedRow('a leader gets an accept request with a higher ballot', accept(high, 1, a))),
+      tagged('higher-prepare', deposedRow('a leader promises a higher ballot', prepare(highBallot))),
+      tagged(
+        'higher-accept',
+        deposedRow('a leader gets an accept request with a higher ballot', accept(highBallot, 1, a)),
+      ),
       ...decisions.map((decide) =>
         tagged(
           'higher-decide',
           deposedRow('a leader gets a decide message with a higher ballot', {
             call: 'onDecide',
-            with: { ...decide, n: high },
+            with: { ...decide, n: highBallot },
             mayWait: true,
           }),
         ),
       ),
-      staysLeaderRow('onBallot reports the leader’s own ballot', seesBallot(fresh.n)),
+      staysLeaderRow('onBallot reports the leader’s own ballot', seeBallot(firstAttempt.n)),
       staysLeaderRow('a leader gets a prepare with a lower ballot', prepare(roundOf(0, 'S2'))),
     ],
   });
@@ -911,7 +951,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
 
 // The acceptor.
 
-const accepts = (
+const acceptanceRow = (
   name: string,
   state: Partial<ReplicaState>,
   before: readonly Call[],
@@ -941,60 +981,60 @@ test('keeps one accepted value per slot and one promise for all slots', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.acceptance,
     rows: [
-      accepts(
+      acceptanceRow(
         'the acceptor has promised this ballot',
-        { promised: two },
+        { promised: ballot2 },
         [],
-        [two, 1, a],
+        [ballot2, 1, a],
         'An acceptor accepts the ballot that it has promised.',
       ),
-      accepts(
+      acceptanceRow(
         'the acceptor has made no promise',
         {},
         [],
-        [two, 3, a],
+        [ballot2, 3, a],
         'An acceptor that has made no promise can accept any ballot.',
       ),
-      accepts(
+      acceptanceRow(
         'the acceptor has accepted a value in another slot',
-        { promised: two, accepted: { 1: vote(two, a) } },
+        { promised: ballot2, accepted: { 1: vote(ballot2, a) } },
         [],
-        [two, 2, b],
+        [ballot2, 2, b],
         'An acceptor stores a separate accepted value for each slot.',
       ),
-      accepts(
+      acceptanceRow(
         'the acceptor has accepted a lower ballot in this slot',
-        { promised: two, accepted: { 1: vote(one, a) } },
+        { promised: ballot2, accepted: { 1: vote(ballot1, a) } },
         [],
-        [two, 1, b],
+        [ballot2, 1, b],
         'A higher ballot replaces a lower one.',
       ),
-      accepts(
+      acceptanceRow(
         'an accept request with a higher ballot arrives for a later slot',
-        { promised: one, accepted: { 1: vote(one, a) } },
+        { promised: ballot1, accepted: { 1: vote(ballot1, a) } },
         [],
-        [two, 2, b],
+        [ballot2, 2, b],
         'An acceptor may always accept a higher ballot. The acceptor then also promises that ballot for all slots.',
       ),
-      refuses({
+      rejectionRow({
         name: 'the acceptor has promised a higher ballot',
-        state: { promised: two },
-        calls: [accept(one, 1, a)],
-        promised: two,
+        state: { promised: ballot2 },
+        calls: [accept(ballot1, 1, a)],
+        promised: ballot2,
         accepted: {},
         because: 'An acceptor must reject a ballot lower than the one it has promised.',
       }),
-      refuses({
+      rejectionRow({
         name: 'a higher ballot was accepted in another slot',
-        calls: [accept(two, 5, b), accept(one, 1, a)],
-        promised: two,
-        accepted: { 5: vote(two, b) },
+        calls: [accept(ballot2, 5, b), accept(ballot1, 1, a)],
+        promised: ballot2,
+        accepted: { 5: vote(ballot2, b) },
         because: 'An acceptor that accepts a ballot also promises that ballot. The promise covers all slots.',
       }),
-      refuses({
+      rejectionRow({
         name: 'the acceptor has promised a higher ballot, whose prepare covered only later slots',
-        calls: [prepare(two, 5), accept(one, 1, a)],
-        promised: two,
+        calls: [prepare(ballot2, 5), accept(ballot1, 1, a)],
+        promised: ballot2,
         accepted: {},
         because: 'An acceptor keeps a single promised ballot, which applies to all slots.',
       }),
@@ -1009,37 +1049,37 @@ test('executes chosen commands in slot order', () =>
     rows: [
       executedRow({
         name: 'slot 1 is chosen',
-        calls: [learns(1, write('a'))],
+        calls: [learn(1, write('a'))],
         results: [ok()],
         because: 'A chosen slot is executed as soon as all earlier slots have been executed.',
       }),
       executedRow({
         name: 'slot 2 is chosen, but slot 1 is still open',
-        calls: [learns(2, write('b', 'c2'))],
+        calls: [learn(2, write('b', 'c2'))],
         results: [],
         because: 'Slot 1 has to be executed first.',
       }),
       executedRow({
         name: 'slot 2 is chosen, and then slot 1',
-        calls: [learns(2, write('b', 'c2')), learns(1, write('a'))],
+        calls: [learn(2, write('b', 'c2')), learn(1, write('a'))],
         results: [ok(), ok()],
         because: 'Slots may be chosen in any order, but they are executed in slot order.',
       }),
       executedRow({
         name: 'slots are chosen in the order 4, 2, 3, 1',
-        calls: [learns(4, read('c3')), learns(2, write('b', 'c2')), learns(3, read('c4')), learns(1, write('a'))],
+        calls: [learn(4, read('c3')), learn(2, write('b', 'c2')), learn(3, read('c4')), learn(1, write('a'))],
         results: [ok(), ok(), ok('b'), ok('b')],
         because: 'As soon as the server learns slot 1, it can execute all four slots.',
       }),
       executedRow({
         name: 'the server learns the same slot three times',
-        calls: [learns(1, write('a')), learns(1, write('a')), learns(2, read('c2')), learns(1, write('a'))],
+        calls: [learn(1, write('a')), learn(1, write('a')), learn(2, read('c2')), learn(1, write('a'))],
         results: [ok(), ok('a')],
         because: 'A slot is executed once, even if its decision arrives twice.',
       }),
       executedRow({
         name: 'some slots hold no-ops',
-        calls: [learns(1, noop), learns(2, write('a')), learns(3, noop), learns(4, noop), learns(5, read('c2'))],
+        calls: [learn(1, noop), learn(2, write('a')), learn(3, noop), learn(4, noop), learn(5, read('c2'))],
         results: [undefined, ok(), undefined, undefined, ok('a')],
         because: 'A no-op changes nothing, but occupies a slot like any other command.',
       }),
@@ -1055,10 +1095,10 @@ test('executes a request once, even if it is chosen in several slots', async () 
         executedRow({
           name: 'the same request is chosen in two slots',
           calls: [
-            learns(1, write('a', 'c1', 1)),
-            learns(2, swap('a', 'b', 'c1', 2)),
-            learns(3, swap('a', 'b', 'c1', 2)),
-            learns(4, read('c2')),
+            learn(1, write('a', 'c1', 1)),
+            learn(2, swap('a', 'b', 'c1', 2)),
+            learn(3, swap('a', 'b', 'c1', 2)),
+            learn(4, read('c2')),
           ],
           results: [ok(), ok(), ok(), ok('b')],
           because: 'A duplicate request is not executed again. It returns the original result.',
@@ -1069,10 +1109,10 @@ test('executes a request once, even if it is chosen in several slots', async () 
         executedRow({
           name: 'the same request is chosen in two slots, with another client’s request between them',
           calls: [
-            learns(1, write('a', 'c1', 1)),
-            learns(2, write('b', 'c2', 1)),
-            learns(3, write('a', 'c1', 1)),
-            learns(4, read('c3')),
+            learn(1, write('a', 'c1', 1)),
+            learn(2, write('b', 'c2', 1)),
+            learn(3, write('a', 'c1', 1)),
+            learn(4, read('c3')),
           ],
           results: [ok(), ok(), ok(), ok('b')],
           because: 'Executing the retry would overwrite the other client’s later change.',
@@ -1081,11 +1121,11 @@ test('executes a request once, even if it is chosen in several slots', async () 
       executedRow({
         name: 'a request that fails is chosen in two slots',
         calls: [
-          learns(1, write('a', 'c1', 1)),
-          learns(2, swap('b', 'c', 'c2', 1)),
-          learns(3, write('b', 'c1', 2)),
-          learns(4, swap('b', 'c', 'c2', 1)),
-          learns(5, read('c3')),
+          learn(1, write('a', 'c1', 1)),
+          learn(2, swap('b', 'c', 'c2', 1)),
+          learn(3, write('b', 'c1', 2)),
+          learn(4, swap('b', 'c', 'c2', 1)),
+          learn(5, read('c3')),
         ],
         results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
         because: 'A retry of a failed request returns the original failure.',
@@ -1095,10 +1135,10 @@ test('executes a request once, even if it is chosen in several slots', async () 
         executedRow({
           name: 'a duplicate of a client’s older request is chosen after its newer request',
           calls: [
-            learns(1, write('a', 'c1', 1)),
-            learns(2, write('b', 'c1', 2)),
-            learns(3, write('a', 'c1', 1)),
-            learns(4, read('c2')),
+            learn(1, write('a', 'c1', 1)),
+            learn(2, write('b', 'c1', 2)),
+            learn(3, write('a', 'c1', 1)),
+            learn(4, read('c2')),
           ],
           results: [ok(), ok(), undefined, ok('b')],
           because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
@@ -1114,7 +1154,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
             write('a', 'c1', 1),
             swap('a', 'b', 'c1', 2),
             read('c2'),
-          ].map((command, i) => learns(i + 1, command)),
+          ].map((command, i) => learn(i + 1, command)),
           results: [ok(), ok(), undefined, ok(), ok('b')],
           because:
             'The late duplicate of request 1 must not change the session. The session still stores request 2 ' +
@@ -1123,53 +1163,53 @@ test('executes a request once, even if it is chosen in several slots', async () 
       ),
       executedRow({
         name: 'a client sends seq 9 and then seq 10',
-        calls: [learns(1, write('a', 'c1', 9)), learns(2, write('b', 'c1', 10)), learns(3, read('c2'))],
+        calls: [learn(1, write('a', 'c1', 9)), learn(2, write('b', 'c1', 10)), learn(3, read('c2'))],
         results: [ok(), ok(), ok('b')],
         because: 'seq 10 is higher than seq 9, so this is a new request.',
       }),
       executedRow({
         name: 'two clients use the same seq',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c2', 1)), learns(3, read('c3', 1))],
+        calls: [learn(1, write('a', 'c1', 1)), learn(2, write('b', 'c2', 1)), learn(3, read('c3', 1))],
         results: [ok(), ok(), ok('b')],
         because: 'Sequence numbers are per client.',
       }),
       executedRow({
         name: 'request 11 of c1, and request 1 of c11',
-        calls: [learns(1, write('a', 'c1', 11)), learns(2, write('b', 'c11', 1)), learns(3, read('c3'))],
+        calls: [learn(1, write('a', 'c1', 11)), learn(2, write('b', 'c11', 1)), learn(3, read('c3'))],
         results: [ok(), ok(), ok('b')],
         because: 'These are different requests, even though clientId and seq look the same when concatenated.',
       }),
       executedRow({
         name: 'a client sends the same command twice, with different seq values',
         calls: [
-          learns(1, write('a', 'c1', 1)),
-          learns(2, write('b', 'c2', 1)),
-          learns(3, write('a', 'c1', 2)),
-          learns(4, read('c3')),
+          learn(1, write('a', 'c1', 1)),
+          learn(2, write('b', 'c2', 1)),
+          learn(3, write('a', 'c1', 2)),
+          learn(4, read('c3')),
         ],
         results: [ok(), ok(), ok(), ok('a')],
         because: 'These are two different requests, so both must be executed.',
       }),
     ],
   });
-  await sample(execution(ordinaryClients, 1), 8);
+  await sample(executionTarget(ordinaryClients, 1), 8);
 });
 
 // Acceptances and decisions are tied to their ballot.
 
-const decided = (decide: Decide): Call => ({ call: 'onDecide', with: decide, mayWait: true });
+const deliverDecide = (decide: Decide): Call => ({ call: 'onDecide', with: decide, mayWait: true });
 const tenCommands = Array.from({ length: 10 }, (_, i) => write(`v${i + 1}`, 'c1', i + 1));
 
 /** Requires the slot to be either unlearned or learned as `v`. */
-const learnsAtMost =
+const learnsNoOtherValue =
   (slot: Slot, v: Command): Check =>
   (outcomes) => {
-    const known = outcomes.at(-1)?.state.chosen[slot];
-    return known === undefined || canonicalText(known) === canonicalText(v)
+    const learnedValue = outcomes.at(-1)?.state.chosen[slot];
+    return learnedValue === undefined || canonicalText(learnedValue) === canonicalText(v)
       ? undefined
       : {
           kind: 'wrong-value-learned',
-          message: `it recorded ${canonicalText(known)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
+          message: `it recorded ${canonicalText(learnedValue)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
         };
   };
 
@@ -1177,12 +1217,12 @@ const learnsExactly =
   (slot: Slot, v: Command): Check =>
   (outcomes) =>
     slot in (outcomes.at(-1)?.state.chosen ?? {})
-      ? learnsAtMost(slot, v)(outcomes)
+      ? learnsNoOtherValue(slot, v)(outcomes)
       : `it has not learned that slot ${slot} is chosen`;
 
 /**
- * Rejects a decide of ballot `n` that makes followers learn anything but `v` in slot 1. A watermark would, because they
- * accepted `ownProposal` in `n`.
+ * Fails if a decide message of ballot `n` makes followers learn a value other than `v` in slot 1. A `chosenUpTo` that
+ * covers slot 1 would do that, because the followers accepted `ownProposal` in ballot `n`.
  */
 const announcesOnly =
   (n: Ballot, ownProposal: Command, v: Command): Check =>
@@ -1198,42 +1238,56 @@ const announcesOnly =
   };
 
 test('learns a value only when a majority accepts it under one ballot', async () => {
-  const fresh = await startBallot();
-  const ofFour = await startBallot({}, [...threeServers, 'S4']);
-  const ofFive = await startBallot({}, fiveServers);
-  const ofMany = await startInLargeClusters();
-  const decidesUpTo9 = (await decisionsOf(fresh, tenCommands.slice(0, 9), tenCommands.slice(9))).map(decided);
-  const decideCalls = (await decisionsOf(fresh, [a])).map(decided);
-  const follower = (name: string, storedVote: Vote, because: string, check = learnsAtMost(1, a)): ReplicaRow => ({
+  const firstAttempt = await startBallot();
+  const fourServerAttempt = await startBallot({}, [...threeServers, 'S4']);
+  const fiveServerAttempt = await startBallot({}, fiveServers);
+  const largeClusterAttempts = await startInLargeClusters();
+  const decidesUpTo9 = (await decisionsOf(firstAttempt, tenCommands.slice(0, 9), tenCommands.slice(9))).map(
+    deliverDecide,
+  );
+  const decideCalls = (await decisionsOf(firstAttempt, [a])).map(deliverDecide);
+  const followerRow = (
+    name: string,
+    storedVote: Vote,
+    because: string,
+    check = learnsNoOtherValue(1, a),
+  ): ReplicaRow => ({
     name,
     self: 'S3',
     servers: threeServers,
-    state: { promised: orderOf(storedVote.n, fresh.n) > 0 ? storedVote.n : fresh.n, accepted: { 1: storedVote } },
+    state: {
+      promised: orderOf(storedVote.n, firstAttempt.n) > 0 ? storedVote.n : firstAttempt.n,
+      accepted: { 1: storedVote },
+    },
     calls: decideCalls,
     check,
     because,
   });
   // S1 leads for the second time. The first time, S2 accepted "a" in slot 1.
-  const again = await startBallot({}, fiveServers, [
-    ...electionCalls(ofFive),
-    proposes(a),
-    accepted('S2', ofFive.n, 1, a),
-    seesBallot(high),
+  const secondAttempt = await startBallot({}, fiveServers, [
+    ...electionCalls(fiveServerAttempt),
+    propose(a),
+    accepted('S2', fiveServerAttempt.n, 1, a),
+    seeBallot(highBallot),
   ]);
-  const leadsAgain = electionCalls(again, { S2: [slotVote(1, ofFive.n, a)] });
+  const secondElection = electionCalls(secondAttempt, { S2: [slotVote(1, fiveServerAttempt.n, a)] });
   // A leader may hold slot 2 back until slot 1 is chosen, and an acceptance can only be delivered for a proposed slot.
-  const twoCommands = [...electionCalls(ofFive), proposes(a), proposes(b)];
-  const opensBoth = acceptsOf(
-    await results<ReplicaState>({ ...setupOf(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once }),
+  const twoCommands = [...electionCalls(fiveServerAttempt), propose(a), propose(b)];
+  const proposesBothSlots = acceptsOf(
+    await results<ReplicaState>({
+      ...setupOf(fiveServerAttempt),
+      calls: twoCommands,
+      rule: multiPaxosRules.phase1Once,
+    }),
   ).some(({ message }) => message.slot === 2);
   const quorumRow = (
     name: string,
     votes: readonly Call[],
     isChosen: boolean,
     because: string,
-    before: readonly Call[] = [...electionCalls(ofFive), proposes(a)],
+    before: readonly Call[] = [...electionCalls(fiveServerAttempt), propose(a)],
   ): ReplicaRow => ({
-    ...setupOf(ofFive),
+    ...setupOf(fiveServerAttempt),
     name,
     calls: [...before, ...votes, heartbeat],
     check: (outcomes) => {
@@ -1258,7 +1312,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         : [
             tagged(
               'other-value-accepted',
-              follower(
+              followerRow(
                 'a follower gets a decide message, but has accepted a different value under a lower ballot',
                 vote(roundOf(0, 'S2'), b),
                 'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
@@ -1266,15 +1320,15 @@ test('learns a value only when a majority accepts it under one ballot', async ()
             ),
             tagged(
               'other-value-accepted',
-              follower(
+              followerRow(
                 'a follower gets a decide message, but has accepted a different value under a higher ballot',
-                vote(high, b),
+                vote(highBallot, b),
                 'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
               ),
             ),
-            follower(
+            followerRow(
               'a follower gets a decide message for the value that it has accepted',
-              vote(fresh.n, a),
+              vote(firstAttempt.n, a),
               'The follower accepted this value under the leader’s ballot, so the leader’s decision applies to it.',
               learnsExactly(1, a),
             ),
@@ -1283,8 +1337,8 @@ test('learns a value only when a majority accepts it under one ballot', async ()
               self: 'S3',
               servers: threeServers,
               state: {
-                promised: fresh.n,
-                accepted: Object.fromEntries(tenCommands.map((v, i) => [i + 1, vote(fresh.n, v)])),
+                promised: firstAttempt.n,
+                accepted: Object.fromEntries(tenCommands.map((v, i) => [i + 1, vote(firstAttempt.n, v)])),
               },
               calls: decidesUpTo9,
               check: ((outcomes) =>
@@ -1298,7 +1352,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         'counts-five-servers',
         quorumRow(
           'two of the four peers accept',
-          [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
+          [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S5', fiveServerAttempt.n, 1, a)],
           true,
           'Including the leader, a majority of the five servers has accepted.',
         ),
@@ -1306,18 +1360,18 @@ test('learns a value only when a majority accepts it under one ballot', async ()
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
         ...quorumRow(
           `${voters.length} of the three peers accept${voters.length === 1 ? 's' : ''}`,
-          voters.map((from) => accepted(from, ofFour.n, 1, a)),
+          voters.map((from) => accepted(from, fourServerAttempt.n, 1, a)),
           voters.length > 1,
           `Including the leader, ${voters.length === 1 ? 'half' : 'a majority'} of the four servers have accepted.`,
-          [...electionCalls(ofFour), proposes(a)],
+          [...electionCalls(fourServerAttempt), propose(a)],
         ),
-        ...setupOf(ofFour),
+        ...setupOf(fourServerAttempt),
       })),
-      ...ofMany.flatMap((attempt) => {
+      ...largeClusterAttempts.flatMap((attempt) => {
         const { n, servers } = attempt;
         const others = servers.slice(1);
         const needed = others.length / 2;
-        const before = [...electionCalls(attempt), proposes(a)];
+        const before = [...electionCalls(attempt), propose(a)];
         const votes = others.map((from) => accepted(from, n, 1, a));
         return [
           {
@@ -1346,7 +1400,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         'counts-five-servers',
         quorumRow(
           'one of the four peers accepts, and its reply is duplicated',
-          [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
+          [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S2', fiveServerAttempt.n, 1, a)],
           false,
           'Duplicate replies from one server count once.',
         ),
@@ -1355,24 +1409,24 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         'counts-five-servers',
         quorumRow(
           'one of the four peers accepts, and then another’s reply for an older ballot arrives',
-          [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
+          [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
           false,
           'Count acceptances separately for each ballot.',
         ),
       ),
       quorumRow(
         'a reply for an older ballot arrives, and then one of the four peers accepts the current ballot',
-        [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)],
+        [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', fiveServerAttempt.n, 1, a)],
         false,
         'Count acceptances separately for each ballot, in whatever order they arrive.',
       ),
-      ...(opensBoth
+      ...(proposesBothSlots
         ? [
             tagged(
               'counts-five-servers',
               quorumRow(
                 'one of the four peers accepts slot 1, and another accepts slot 2',
-                [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
+                [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S3', fiveServerAttempt.n, 2, b)],
                 false,
                 'Count acceptances separately for each slot.',
                 twoCommands,
@@ -1384,28 +1438,28 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         'counts-five-servers',
         quorumRow(
           'one of the four peers accepts the current ballot, and another accepted this leader’s earlier ballot',
-          [accepted('S3', again.n, 1, a)],
+          [accepted('S3', secondAttempt.n, 1, a)],
           false,
           'Acceptances of this server’s earlier ballot don’t count for its current ballot.',
-          leadsAgain,
+          secondElection,
         ),
       ),
       tagged(
         'counts-five-servers',
         quorumRow(
           'the server is leader for the second time, and two of the four peers accept',
-          [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
+          [accepted('S3', secondAttempt.n, 1, a), accepted('S4', secondAttempt.n, 1, a)],
           true,
           'Including the leader, a majority of the five servers has accepted.',
-          leadsAgain,
+          secondElection,
         ),
       ),
       {
-        ...setupOf(fresh),
+        ...setupOf(firstAttempt),
         name: 'a leader learns that a different value was chosen in a slot where it has a pending proposal',
         tags: ['chosen-elsewhere'],
-        calls: [...electionCalls(fresh), proposes(a), learns(1, b), heartbeat],
-        check: announcesOnly(fresh.n, a, b),
+        calls: [...electionCalls(firstAttempt), propose(a), learn(1, b), heartbeat],
+        check: announcesOnly(firstAttempt.n, a, b),
         because:
           'That value was chosen under another ballot. If this leader announced the slot under its own ballot, ' +
           'its followers would treat the pending proposal as chosen.',

@@ -9,10 +9,7 @@ const otherBallotTest = 'takes nothing for chosen that was accepted under anothe
 const learnsStaleValue = ({ rows }: Evidence): boolean =>
   rows({ test: otherBallotTest, tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
 
-/**
- * Whether a leader counts votes correctly, but its watermark ("chosen up to this slot") covers slots chosen under
- * another ballot.
- */
+/** Whether a leader counts votes correctly, but its `chosenUpTo` covers slots that were chosen under another ballot. */
 const announcesOtherBallotsSlots = ({ rows }: Evidence): boolean =>
   rows({ test: otherBallotTest, tag: 'chosen-elsewhere' }).length > 0 &&
   rows({ test: otherBallotTest, tag: 'counts-five-servers' }).length === 0;
