@@ -3,6 +3,7 @@ import {
   drawCluster,
   drawCounter,
   drawList,
+  inSteps,
   logOf,
   property,
   put,
@@ -179,9 +180,12 @@ function leadershipsRow(random: Random): Row {
     servers,
     self,
     state: {},
-    calls: steps.map(([call], i) => ({ ...call, atMs: i * gapMs })),
-    check: (outcomes) =>
-      steps.map(([, check], i) => check(outcomes.slice(i, i + 1))).find((problem) => problem !== undefined),
+    ...inSteps<RaftState>(
+      steps.map(([call, check], i) => ({
+        calls: [{ ...call, atMs: i * gapMs }],
+        check: (outcome) => check([outcome]),
+      })),
+    ),
     because:
       'A leader appends and persists one no-op in each of its terms, and serves reads once an entry of that term is committed.',
   };
