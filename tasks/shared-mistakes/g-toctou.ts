@@ -11,8 +11,10 @@ function findUncheckedChanges(code: Code): readonly (Write | Call)[] {
     .in('compact')
     .writes('log')
     .map(({ line }) => line);
-  const late = [...writes, ...calls].filter(({ afterAwait, line }) => afterAwait && !compactionLines.includes(line));
-  return late.filter(
+  const changesAfterAwait = [...writes, ...calls].filter(
+    ({ afterAwait, line }) => afterAwait && !compactionLines.includes(line),
+  );
+  return changesAfterAwait.filter(
     (change) => !change.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
   );
 }

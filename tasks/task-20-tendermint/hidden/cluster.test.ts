@@ -24,8 +24,8 @@ import type { NodeId, Plain, Signed, TendermintMessage } from '#tasks/task-20-te
 import { restarts, validatorInputs } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
-/** A generous limit for steps that wait on a timeout, since the solution chooses its duration. */
-const { until: untilTimeIsUp } = stepsWithin(600_000);
+/** Waits for a timeout to fire. The limit is generous, because the solution chooses the timeout's duration. */
+const { until: untilTimeout } = stepsWithin(600_000);
 
 const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfies Simulated['checkers'];
 
@@ -35,8 +35,8 @@ type Behaviour = Adversaries[NodeId];
 const runScenarios = (scenarios: readonly Scenario[], seeds: number): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
-/** A chain of two heights on a network that reorders and duplicates messages. */
-const chain = (servers = 4, powers?: readonly number[]): Pick<Scenario, 'servers' | 'start' | 'network'> => ({
+/** Returns the settings for deciding two heights on a network that reorders and duplicates messages. */
+const twoHeights = (servers = 4, powers?: readonly number[]): Pick<Scenario, 'servers' | 'start' | 'network'> => ({
   servers,
   start: startWith(servers, { lastHeight: 2, gossip: true, ...(powers && { powers }) }),
   network: { duplication: 0.1, late: 0.1, lateMsMax: 60 },
@@ -57,8 +57,8 @@ const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'puppet': 'is controlled by an attacker',
 };
 
-const faulty = (node: NodeId, behaviour: Behaviour): Scenario => ({
-  ...chain(),
+const withFaultyValidator = (node: NodeId, behaviour: Behaviour): Scenario => ({
+  ...twoHeights(),
   ...mustComplete,
   name: `four validators; ${node} ${behaviourDescriptions[behaviour.do]}`,
   adversaries: { [node]: behaviour },
@@ -67,21 +67,21 @@ const faulty = (node: NodeId, behaviour: Behaviour): Scenario => ({
 test('decides several heights in a row despite faulty validators', async () => {
   await runScenarios(
     [
-      ...slowDisks,
+      ...slowDiskScenarios,
       roundEndsDuringWrite,
-      { ...chain(), ...mustComplete, name: 'four validators' },
-      { ...chain(4, [1, 5, 1, 5]), ...mustComplete, name: 'four validators with different voting power' },
-      faulty('S1', { do: 'silent' }),
-      faulty('S1', { do: 'selective', to: ['S2'] }),
-      faulty('S2', { do: 'delay', byMs: 150 }),
-      faulty('S1', { do: 'equivocate', to: ['S2'] }),
-      faulty('S1', { do: 'equivocate', to: ['S2', 'S3'] }),
-      faulty('S2', { do: 'double-vote' }),
-      faulty('S4', { do: 'forge-ack' }),
-      faulty('S1', { do: 'bit-flip' }),
-      faulty('S3', { do: 'replay' }),
+      { ...twoHeights(), ...mustComplete, name: 'four validators' },
+      { ...twoHeights(4, [1, 5, 1, 5]), ...mustComplete, name: 'four validators with different voting power' },
+      withFaultyValidator('S1', { do: 'silent' }),
+      withFaultyValidator('S1', { do: 'selective', to: ['S2'] }),
+      withFaultyValidator('S2', { do: 'delay', byMs: 150 }),
+      withFaultyValidator('S1', { do: 'equivocate', to: ['S2'] }),
+      withFaultyValidator('S1', { do: 'equivocate', to: ['S2', 'S3'] }),
+      withFaultyValidator('S2', { do: 'double-vote' }),
+      withFaultyValidator('S4', { do: 'forge-ack' }),
+      withFaultyValidator('S1', { do: 'bit-flip' }),
+      withFaultyValidator('S3', { do: 'replay' }),
       {
-        ...chain(7),
+        ...twoHeights(7),
         ...mustComplete,
         name: 'seven validators; S1 equivocates, and S2 is silent',
         adversaries: { S1: { do: 'equivocate', to: ['S3', 'S4', 'S5'] }, S2: { do: 'silent' } },
@@ -93,45 +93,45 @@ test('decides several heights in a row despite faulty validators', async () => {
   await sample(validatorInputs, 10);
 });
 
-/** Messages may be lost or delayed arbitrarily until the network stabilizes. */
-const unstableNetwork = (name: string, more: Partial<Scenario>): Scenario => ({
-  ...chain(),
+/** Builds a scenario in which messages may be lost or delayed arbitrarily until the network stabilises. */
+const unstableNetwork = (name: string, overrides: Partial<Scenario>): Scenario => ({
+  ...twoHeights(),
   ...mustComplete,
   name,
   faults: { kinds: ['split', 'isolate', 'one-way', 'pause'], episodes: 4, forMs: 1500 },
-  ...more,
+  ...overrides,
 });
 
 /**
  * Checks that timeouts grow with the round. Five scripted validators make S6 (round 0) and S7 (round 21) start waiting
- * together in step `waits`. S7 must still be waiting when S6 reaches step `over`.
+ * together in `waitingStep`. S7 must still be waiting when S6 reaches `nextStep`.
  */
 const timeoutGrows = (
   name: string,
   {
-    brought = [],
-    waits,
-    over,
-  }: { readonly brought?: readonly ScriptStep[]; readonly waits: string; readonly over: string },
+    setup = [],
+    waitingStep,
+    nextStep,
+  }: { readonly setup?: readonly ScriptStep[]; readonly waitingStep: string; readonly nextStep: string },
 ): Scenario => ({
   name,
   servers: 7,
   f: 5,
   adversaries: Object.fromEntries(puppets.map((id) => [id, { do: 'puppet' }])),
-  manualTimers: brought.flatMap((step) => (step.do === 'timeout' ? [step.timer] : [])),
+  manualTimers: setup.flatMap((step) => (step.do === 'timeout' ? [step.timer] : [])),
   script: [
     ...splitPrevotes('S7', 21),
-    ...brought,
-    untilTimeIsUp(
-      [{ node: 'S6', field: 'step', is: over }],
-      `S6 waits for ever in step ${waits} of round 0`,
+    ...setup,
+    untilTimeout(
+      [{ node: 'S6', field: 'step', is: nextStep }],
+      `S6 waits for ever in step ${waitingStep} of round 0`,
       tendermintRules.timeouts,
     ),
     wait(20),
     {
       do: 'expect',
-      all: [{ node: 'S7', field: 'step', is: waits }],
-      otherwise: `The ${waits} timeout of S7 in round 21 is not longer than S6’s timeout in round 0. Timeouts must grow, or a slow network prevents every decision`,
+      all: [{ node: 'S7', field: 'step', is: waitingStep }],
+      otherwise: `The ${waitingStep} timeout of S7 in round 21 is not longer than S6’s timeout in round 0. Timeouts must grow, or a slow network prevents every decision`,
       rule: tendermintRules.patience,
     },
   ],
@@ -154,7 +154,7 @@ const precommitTimeoutGrows: Scenario = {
       ...say(id, ['S6'], votesOn(null, 0).precommit(id)),
       ...say(id, ['S7'], votesOn(null, 21).precommit(id)),
     ]),
-    untilTimeIsUp([{ node: 'S6', field: 'round', is: 1 }], 'S6 never begins round 1', tendermintRules.timeouts),
+    untilTimeout([{ node: 'S6', field: 'round', is: 1 }], 'S6 never begins round 1', tendermintRules.timeouts),
     wait(20),
     {
       do: 'expect',
@@ -168,11 +168,14 @@ const precommitTimeoutGrows: Scenario = {
 test('decides a value after the network becomes stable again', async () => {
   await runScenarios(
     [
-      timeoutGrows('S6 waits for a proposal in round 0, and S7 in round 21', { waits: 'propose', over: 'prevote' }),
+      timeoutGrows('S6 waits for a proposal in round 0, and S7 in round 21', {
+        waitingStep: 'propose',
+        nextStep: 'prevote',
+      }),
       timeoutGrows('S6 waits for more prevotes in round 0, and S7 in round 21', {
-        waits: 'prevote',
-        over: 'precommit',
-        brought: [...splitPrevotes('S6', 0), ...timeUp(['S6'], 'propose', 0), ...timeUp(['S7'], 'propose', 21)],
+        waitingStep: 'prevote',
+        nextStep: 'precommit',
+        setup: [...splitPrevotes('S6', 0), ...timeUp(['S6'], 'propose', 0), ...timeUp(['S7'], 'propose', 21)],
       }),
       earlyUnjustifiedProposal,
       lastToVote,
@@ -185,7 +188,7 @@ test('decides a value after the network becomes stable again', async () => {
         faults: { kinds: [], episodes: 0, forMs: 800 },
       }),
       {
-        ...chain(),
+        ...twoHeights(),
         name: 'message delays are likely to exceed the timeouts of the first rounds',
         network: { delayMsMin: 150, delayMsMax: 300 },
         settleWithinMs: 200_000,
@@ -196,19 +199,19 @@ test('decides a value after the network becomes stable again', async () => {
   await runScenarios([precommitTimeoutGrows], 1);
 });
 
-// Scripted scenarios with manual timers. The puppet, a validator that sends only scripted messages, is usually S2, the
-// proposer of round 1.
+// Scripted scenarios with manual timers. A puppet is a Byzantine validator that sends only the script's messages. The
+// puppet is usually S2, the proposer of round 1.
 
 /** Long enough for all in-flight messages to be delivered and handled. */
 const settle = wait(100);
 
-const isLocked = (node: NodeId, round: number): ScriptStep =>
+const untilLocked = (node: NodeId, round: number): ScriptStep =>
   until(
     [{ node, field: 'lockedRound', is: round }],
     `${node} never locks the value that three validators prevoted in round ${round}`,
     tendermintRules.locking,
   );
-const hasDecided = (node: NodeId, value: Plain): ScriptStep =>
+const untilDecided = (node: NodeId, value: Plain): ScriptStep =>
   until(
     [{ node, field: 'decisions.1', is: value }],
     `${node} never decides ${JSON.stringify(value)}`,
@@ -216,21 +219,21 @@ const hasDecided = (node: NodeId, value: Plain): ScriptStep =>
   );
 
 /** The fresh value that a validator proposes in a round of height 1. */
-const valueOf = (node: NodeId, round: number): string => `block 1 of ${node}, round ${round}`;
+const newValueOf = (node: NodeId, round: number): string => `block 1 of ${node}, round ${round}`;
 const nil = (round: number) => votesOn(null, round);
 
 const scripted = (
   name: string,
   puppet: NodeId,
   script: readonly ScriptStep[],
-  more: Partial<Scenario> = {},
+  overrides: Partial<Scenario> = {},
 ): Scenario => ({
   name,
   servers: 4,
   adversaries: { [puppet]: { do: 'puppet' } },
   manualTimers: timersOf(6),
   script: [...script, settle],
-  ...more,
+  ...overrides,
 });
 
 /** Ends the round at `nodes` without a decision: the puppet precommits nil and the precommit timeout fires. */
@@ -241,17 +244,17 @@ const endRound = (puppet: NodeId, round: number, nodes: readonly NodeId[]): read
   settle,
 ];
 
-const onFirstValue = votesOn(valueOf('S1', 0), 0);
+const firstValueInRound0 = votesOn(newValueOf('S1', 0), 0);
 
 /**
- * Only S4 locks S1's value in round 0, because its prevote reaches the others late. All three then enter round 1, where
- * the puppet S2 proposes.
+ * Returns steps in which only S4 locks S1's value in round 0, because S4's prevote reaches the others late. The three
+ * correct validators then enter round 1, where the puppet S2 is the proposer.
  */
-const lockedAlone = (then: readonly ScriptStep[]): readonly ScriptStep[] => [
+const onlyS4Locks = (nextSteps: readonly ScriptStep[]): readonly ScriptStep[] => [
   ...hold(['S4'], ['S1', 'S3']),
   note('S4 hears all, and nobody hears S4'),
   settle,
-  isLocked('S4', 0),
+  untilLocked('S4', 0),
   ...say('S2', ['S1', 'S3'], nil(0).prevote('S2')),
   settle,
   ...timeUp(['S1', 'S3'], 'prevote', 0),
@@ -263,17 +266,17 @@ const lockedAlone = (then: readonly ScriptStep[]): readonly ScriptStep[] => [
   settle,
   release,
   settle,
-  ...then,
+  ...nextSteps,
 ];
 
-const claimedValid = votesOn('B', 1, { validRound: 0 });
-const fresh = votesOn('B', 1);
+const bWithUnprovenValidRound = votesOn('B', 1, { validRound: 0 });
+const bInRound1 = votesOn('B', 1);
 
 /**
- * S4 sees a late polka (a prevote quorum) for S1's value of round 0, and locks S2's value in round 1. S3 then proposes
- * the older value.
+ * S4 sees a late prevote quorum for S1's value of round 0, and locks S2's value in round 1. S3 then proposes the older
+ * value. Catches code that lets a prevote quorum from before the lock release the lock.
  */
-const oldPolka = scripted(
+const quorumOlderThanLock = scripted(
   'S4 locked a value in round 1, and S3 proposes the value of round 0 with validRound 0',
   'S3',
   [
@@ -288,34 +291,37 @@ const oldPolka = scripted(
     settle,
     ...timeUp(['S4'], 'prevote', 0),
     settle,
-    ...say('S3', ['S4'], onFirstValue.prevote('S3')),
+    ...say('S3', ['S4'], firstValueInRound0.prevote('S3')),
     note('only S4 knows that three have prevoted S1’s value'),
     ...endRound('S3', 0, ['S1', 'S4']),
     ...hold(['S4'], ['S1', 'S2']),
     ...endRound('S3', 0, ['S2']),
     settle,
-    isLocked('S4', 1),
+    untilLocked('S4', 1),
     ...say('S3', ['S1', 'S2'], nil(1).prevote('S3')),
     settle,
     ...timeUp(['S1', 'S2'], 'prevote', 1),
     settle,
     ...endRound('S3', 1, ['S4']),
-    ...say('S3', ['S4'], votesOn(valueOf('S1', 0), 2, { validRound: 0 }).proposal('S3')),
+    ...say('S3', ['S4'], votesOn(newValueOf('S1', 0), 2, { validRound: 0 }).proposal('S3')),
   ],
 );
 
-/** S1 decides its value in round 0; S4 has locked it, S3 has not, and two rounds later S3 proposes another. */
-const nilPrevotes = scripted(
+/**
+ * S1 decides its value in round 0. S4 has locked that value, but S3 has not, and proposes another value in round 2.
+ * Catches code that prevotes nil while locked, and also unlocks on the quorum of nil prevotes in round 1.
+ */
+const nilQuorumWhileLocked = scripted(
   'S1 has decided; S3 and S4 prevote nil for a round, and then S3 proposes another value',
   'S2',
   [
     note('S1’s proposal comes too late to S3'),
     ...timeUp(['S3'], 'propose', 0),
     ...hold(['S1', 'S4'], ['S3']),
-    ...say('S2', ['S1', 'S4'], onFirstValue.prevote('S2')),
-    ...say('S2', ['S1'], onFirstValue.precommit('S2')),
-    hasDecided('S1', valueOf('S1', 0)),
-    isLocked('S4', 0),
+    ...say('S2', ['S1', 'S4'], firstValueInRound0.prevote('S2')),
+    ...say('S2', ['S1'], firstValueInRound0.precommit('S2')),
+    untilDecided('S1', newValueOf('S1', 0)),
+    untilLocked('S4', 0),
     release,
     settle,
     ...timeUp(['S3'], 'prevote', 0),
@@ -333,20 +339,20 @@ const nilPrevotes = scripted(
     ...say(
       'S2',
       ['S3', 'S4'],
-      ...[votesOn(valueOf('S3', 2), 2)].flatMap((vote) => [vote.prevote('S2'), vote.precommit('S2')]),
+      ...[votesOn(newValueOf('S3', 2), 2)].flatMap((vote) => [vote.prevote('S2'), vote.precommit('S2')]),
     ),
     settle,
   ],
 );
 
-// One correct validator among puppets, so the script controls every message that it receives.
+// Scenarios with only one correct validator. The script controls every message that this validator receives.
 
 const amongPuppets = (
   node: NodeId,
   {
     powers,
     lastHeight = 1,
-    ...more
+    ...overrides
   }: Pick<Scenario, 'name' | 'script' | 'manualTimers'> & {
     readonly powers?: readonly number[];
     readonly lastHeight?: number;
@@ -358,7 +364,7 @@ const amongPuppets = (
   adversaries: Object.fromEntries(
     puppets.slice(0, 4).flatMap((id) => (id === node ? [] : [[id, { do: 'puppet' } as const]])),
   ),
-  ...more,
+  ...overrides,
 });
 
 const deliver = (node: NodeId, ...messages: readonly Signed<TendermintMessage>[]): readonly ScriptStep[] =>
@@ -370,10 +376,10 @@ const earlyUnjustifiedProposal = amongPuppets('S4', {
   script: [
     ...deliver(
       'S4',
-      claimedValid.proposal('S2'),
+      bWithUnprovenValidRound.proposal('S2'),
       ...['S1', 'S2', 'S3'].flatMap((id) => [nil(0).prevote(id), nil(0).precommit(id)]),
     ),
-    untilTimeIsUp(
+    untilTimeout(
       [
         { node: 'S4', field: 'round', is: 1 },
         { node: 'S4', field: 'step', is: 'prevote' },
@@ -390,7 +396,7 @@ const lastToVote = amongPuppets('S2', {
   powers: [1, 4, 1, 1],
   script: [
     ...deliver('S2', votesOn('A', 1).prevote('S1'), nil(1).prevote('S3'), nil(0).prevote('S1'), nil(0).precommit('S1')),
-    untilTimeIsUp(
+    untilTimeout(
       [
         { node: 'S2', field: 'round', is: 1 },
         { node: 'S2', field: 'step', is: 'precommit' },
@@ -402,17 +408,17 @@ const lastToVote = amongPuppets('S2', {
 });
 
 /**
- * Runs the steps during a slow write at `node`. Code that resumes after the write must allow for the state having
- * changed.
+ * Runs the steps during a slow write at `node`. Catches code that resumes after the write and assumes that the state is
+ * unchanged.
  */
-const whileWriting = (node: NodeId, ...meanwhile: readonly (readonly ScriptStep[])[]): readonly ScriptStep[] => [
+const whileWriting = (node: NodeId, ...stepGroups: readonly (readonly ScriptStep[])[]): readonly ScriptStep[] => [
   { do: 'slow-disk', node, byMs: 3000 },
-  ...meanwhile.flatMap((steps) => [...steps, wait(10)]),
+  ...stepGroups.flatMap((steps) => [...steps, wait(10)]),
   { do: 'slow-disk', node, byMs: 0 },
   wait(4000),
 ];
 
-const [aAtHeight1, aAtHeight2, nextNil] = [
+const [aAtHeight1, aAtHeight2, nilVotesAtHeight2] = [
   votesOn('A', 0),
   votesOn('A', 0, { height: 2 }),
   votesOn(null, 0, { height: 2 }),
@@ -425,18 +431,24 @@ const [aAtHeight2Round1, bAtHeight2Round1] = ['A', 'B'].map((value) => votesOn(v
  * Gives S4 split prevotes at height 2 and waits for it to precommit nil on timeout. One more prevote for A would
  * complete a quorum.
  */
-const nilAtHeight2: readonly ScriptStep[] = [
-  ...deliver('S4', aAtHeight2.proposal('S2'), aAtHeight2.prevote('S1'), nextNil.prevote('S2'), nextNil.prevote('S3')),
+const precommitNilAtHeight2: readonly ScriptStep[] = [
+  ...deliver(
+    'S4',
+    aAtHeight2.proposal('S2'),
+    aAtHeight2.prevote('S1'),
+    nilVotesAtHeight2.prevote('S2'),
+    nilVotesAtHeight2.prevote('S3'),
+  ),
   wait(600),
 ];
-const decided = [
+const messagesDecidingA = [
   aAtHeight1.proposal('S1'),
   aAtHeight1.precommit('S1'),
   aAtHeight1.precommit('S2'),
   aAtHeight1.precommit('S3'),
 ];
 
-const slowDisks: readonly Scenario[] = [
+const slowDiskScenarios: readonly Scenario[] = [
   amongPuppets('S4', {
     name: 'S4 votes at the next height while it is still persisting its decision',
     lastHeight: 2,
@@ -444,8 +456,8 @@ const slowDisks: readonly Scenario[] = [
       // Sent twice, so that a solution that serializes its handlers processes the duplicates after height 1 has ended.
       ...whileWriting(
         'S4',
-        deliver('S4', ...decided, ...decided),
-        nilAtHeight2,
+        deliver('S4', ...messagesDecidingA, ...messagesDecidingA),
+        precommitNilAtHeight2,
         deliver('S4', aAtHeight2.prevote('S2')),
       ),
       {
@@ -462,9 +474,9 @@ const slowDisks: readonly Scenario[] = [
     manualTimers: ['propose 2/1'],
     script: whileWriting(
       'S4',
-      deliver('S4', ...decided),
-      nilAtHeight2,
-      [...deliver('S4', ...['S1', 'S2', 'S3'].map(nextNil.precommit)), wait(600)],
+      deliver('S4', ...messagesDecidingA),
+      precommitNilAtHeight2,
+      [...deliver('S4', ...['S1', 'S2', 'S3'].map(nilVotesAtHeight2.precommit)), wait(600)],
       deliver('S4', aAtHeight2.prevote('S2')),
     ),
   }),
@@ -489,10 +501,10 @@ const slowDisks: readonly Scenario[] = [
       'S4',
       deliver('S4', ...['S1', 'S2', 'S3'].map(nil(3).precommit)),
       [
-        ...deliver('S4', votesOn(valueOf('S4', 3), 3).prevote('S1'), nil(3).prevote('S2'), nil(3).prevote('S3')),
+        ...deliver('S4', votesOn(newValueOf('S4', 3), 3).prevote('S1'), nil(3).prevote('S2'), nil(3).prevote('S3')),
         wait(1000),
       ],
-      deliver('S4', votesOn(valueOf('S4', 3), 3).prevote('S2')),
+      deliver('S4', votesOn(newValueOf('S4', 3), 3).prevote('S2')),
     ),
   }),
   amongPuppets('S4', {
@@ -517,40 +529,43 @@ test('keeps its lock when later rounds propose other values', () =>
       scripted(
         'S4 is locked, and the next proposer proposes a new value',
         'S2',
-        lockedAlone(say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2'))),
+        onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))),
       ),
       scripted(
         'S4 is locked, and the next proposer proposes another value with an unproven validRound',
         'S2',
-        lockedAlone(say('S2', ['S1', 'S3', 'S4'], claimedValid.proposal('S2'))),
+        onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2'))),
       ),
       scripted(
         'S4 is locked, and the next proposer backs an unproven validRound with only its own prevote',
         'S2',
-        lockedAlone([
+        onlyS4Locks([
           ...say('S2', ['S4'], votesOn('B', 0).prevote('S2')),
-          ...say('S2', ['S1', 'S3', 'S4'], claimedValid.proposal('S2')),
+          ...say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2')),
         ]),
       ),
-      oldPolka,
-      nilPrevotes,
+      quorumOlderThanLock,
+      nilQuorumWhileLocked,
     ],
     2,
   ));
 
 // A decision needs more than two thirds in a single round.
 
-const onFirstValueInRound1 = votesOn(valueOf('S1', 0), 1);
+const firstValueInRound1 = votesOn(newValueOf('S1', 0), 1);
 
-/** S1 alone precommits in round 0, S4 alone in round 1, and S2 in both. */
-const twoRounds = scripted(
+/**
+ * S1 precommits the value only in round 0, S4 only in round 1, and S2 in both rounds. Catches code that adds up
+ * precommits from different rounds.
+ */
+const precommitsAcrossRounds = scripted(
   'S1 precommits a value in round 0, S4 in round 1, and the Byzantine S2 in both rounds',
   'S2',
   [
     ...hold(['S3', 'S4'], ['S3', 'S4']),
-    isLocked('S1', 0),
+    untilLocked('S1', 0),
     ...say('S2', ['S3', 'S4'], nil(0).prevote('S2')),
-    ...say('S2', ['S4'], onFirstValue.precommit('S2')),
+    ...say('S2', ['S4'], firstValueInRound0.precommit('S2')),
     settle,
     ...timeUp(['S3', 'S4'], 'prevote', 0),
     settle,
@@ -559,9 +574,9 @@ const twoRounds = scripted(
     ...timeUp(['S1', 'S3', 'S4'], 'precommit', 0),
     note('in round 1 only S4 hears the others'),
     ...hold(['S1', 'S3', 'S4'], ['S1', 'S3']),
-    ...say('S2', ['S1', 'S3', 'S4'], onFirstValueInRound1.proposal('S2')),
+    ...say('S2', ['S1', 'S3', 'S4'], firstValueInRound1.proposal('S2')),
     settle,
-    ...say('S2', ['S4'], onFirstValueInRound1.precommit('S2')),
+    ...say('S2', ['S4'], firstValueInRound1.precommit('S2')),
   ],
 );
 
@@ -572,24 +587,24 @@ const twoOfThree: Scenario = {
   script: [{ do: 'crash', node: 'S3' }, wait(2000)],
 };
 
-/** S4 enters round 1 before it receives the precommits of round 0. */
+/** S4 enters round 1 before it receives the precommits of round 0, and must still decide on them. */
 const lateDecision = scripted('the precommits of round 0 reach S4 in round 1', 'S2', [
   ...hold(['S1', 'S3'], ['S4']),
-  ...say('S2', ['S1', 'S3'], onFirstValue.proposal('S2')),
+  ...say('S2', ['S1', 'S3'], firstValueInRound0.proposal('S2')),
   settle,
   ...timeUp(['S4'], 'propose', 0),
-  ...say('S2', ['S1', 'S3'], onFirstValue.prevote('S2'), onFirstValue.precommit('S2')),
-  hasDecided('S1', valueOf('S1', 0)),
-  hasDecided('S3', valueOf('S1', 0)),
+  ...say('S2', ['S1', 'S3'], firstValueInRound0.prevote('S2'), firstValueInRound0.precommit('S2')),
+  untilDecided('S1', newValueOf('S1', 0)),
+  untilDecided('S3', newValueOf('S1', 0)),
   ...timeUp(['S4'], 'precommit', 0),
   settle,
-  ...say('S2', ['S4'], onFirstValue.precommit('S2')),
+  ...say('S2', ['S4'], firstValueInRound0.precommit('S2')),
   release,
-  hasDecided('S4', valueOf('S1', 0)),
+  untilDecided('S4', newValueOf('S1', 0)),
 ]);
 
 test('counts precommits per round and decides when any round has a quorum', () =>
-  runScenarios([twoRounds, twoOfThree, lateDecision], 2));
+  runScenarios([precommitsAcrossRounds, twoOfThree, lateDecision], 2));
 
 // Restarts.
 
@@ -600,28 +615,33 @@ const crashAndRestart = (node: NodeId): readonly ScriptStep[] => [
   settle,
 ];
 
-const [onA, onB] = [votesOn('A', 0), votesOn('B', 0)];
+const [aInRound0, bInRound0] = [votesOn('A', 0), votesOn('B', 0)];
 
-const votesAgain = scripted('S4 prevotes a value, crashes, and then receives a proposal for another value', 'S1', [
-  ...say('S1', ['S4'], onA.proposal('S1')),
-  settle,
-  ...crashAndRestart('S4'),
-  ...say('S1', ['S4'], onB.proposal('S1')),
-]);
+const restartAfterPrevote = scripted(
+  'S4 prevotes a value, crashes, and then receives a proposal for another value',
+  'S1',
+  [
+    ...say('S1', ['S4'], aInRound0.proposal('S1')),
+    settle,
+    ...crashAndRestart('S4'),
+    ...say('S1', ['S4'], bInRound0.proposal('S1')),
+  ],
+);
 const restartAfterNilPrevote = scripted('S4 prevotes nil, crashes, and then receives a proposal', 'S1', [
   ...timeUp(['S4'], 'propose', 0),
   settle,
   ...crashAndRestart('S4'),
-  ...say('S1', ['S4'], onB.proposal('S1')),
+  ...say('S1', ['S4'], bInRound0.proposal('S1')),
 ]);
 /**
- * If S2 has persisted only its proposal of round 1, the stored round is all that stops it from voting again in round 0.
+ * S2 may have persisted only its proposal of round 1. Then only the persisted round number stops S2 from voting again
+ * in round 0.
  */
 const earlierRoundAfterRestart = scripted(
   'S2 prevotes in round 0, crashes right after proposing in round 1, and then receives another proposal for round 0',
   'S1',
   [
-    ...say('S1', ['S2'], onA.proposal('S1')),
+    ...say('S1', ['S2'], aInRound0.proposal('S1')),
     settle,
     ...timeUp(['S3', 'S4'], 'propose', 0),
     ...say('S1', ['S2', 'S3', 'S4'], nil(0).prevote('S1')),
@@ -631,62 +651,62 @@ const earlierRoundAfterRestart = scripted(
     ...timeUp(['S2'], 'precommit', 0),
     settle,
     ...crashAndRestart('S2'),
-    ...say('S1', ['S2'], onB.proposal('S1')),
+    ...say('S1', ['S2'], bInRound0.proposal('S1')),
   ],
 );
-const precommitsAgain = scripted(
+const restartAfterPrecommit = scripted(
   'S4 precommits a value, crashes, and then its timeout fires',
   'S2',
-  lockedAlone([]).flatMap((step) =>
+  onlyS4Locks([]).flatMap((step) =>
     step.do === 'until' && step.all[0]?.field === 'lockedRound'
       ? [step, settle, ...crashAndRestart('S4'), ...timeUp(['S4'], 'prevote', 0), settle]
       : [step],
   ),
 );
-const locksLost = scripted(
+const restartInRoundAfterLock = scripted(
   'S4 is locked, crashes, and the next proposer proposes a new value',
   'S2',
-  lockedAlone([...crashAndRestart('S4'), ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2'))]),
+  onlyS4Locks([...crashAndRestart('S4'), ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))]),
 );
 /** S4 crashes in the round of its precommit, so the lock must have been persisted before the precommit was sent. */
-const locksLostInItsRound = scripted(
+const restartInRoundOfLock = scripted(
   'S4 crashes as soon as it has precommitted, and the next proposer proposes a new value',
   'S2',
   [
-    ...lockedAlone([]).flatMap((step) =>
+    ...onlyS4Locks([]).flatMap((step) =>
       step.do === 'until' && step.all[0]?.field === 'lockedRound' ? [step, settle, ...crashAndRestart('S4')] : [step],
     ),
-    ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2')),
+    ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2')),
   ],
 );
 
-/** If the vote and the lock are written separately, one of these crashes falls between the writes. */
-const lockWrittenLate = (afterEffects: number): Scenario =>
+/** Catches code that persists the vote and the lock separately, if the crash falls between the two writes. */
+const crashWhileLocking = (afterEffects: number): Scenario =>
   amongPuppets('S4', {
     name: `S4 crashes ${afterEffects} effects after receiving the prevote that makes it lock; the next proposer proposes a new value`,
     manualTimers: timersOf(6),
     script: [
-      ...deliver('S4', onA.proposal('S1'), onA.prevote('S1')),
+      ...deliver('S4', aInRound0.proposal('S1'), aInRound0.prevote('S1')),
       settle,
       { do: 'crash', node: 'S4', afterEffects },
-      ...deliver('S4', onA.prevote('S2')),
+      ...deliver('S4', aInRound0.prevote('S2')),
       settle,
       ...crashAndRestart('S4'),
       ...deliver('S4', ...['S1', 'S2', 'S3'].map(nil(0).precommit)),
       settle,
       ...timeUp(['S4'], 'precommit', 0),
-      ...deliver('S4', fresh.proposal('S2')),
+      ...deliver('S4', bInRound1.proposal('S2')),
       settle,
     ],
   });
 
 /**
- * `node` locks "A" in round 0, which `precommits` end without a decision. It gets no proposal in round 1 and prevotes
- * nil.
+ * Returns steps in which `node` locks "A" in round 0, and `precommits` end that round without a decision. In round 1,
+ * `node` receives no proposal and prevotes nil.
  */
-const lockedIntoRound1 = (node: NodeId, precommits: readonly Signed<TendermintMessage>[]): readonly ScriptStep[] => [
-  ...deliver(node, onA.proposal('S1'), onA.prevote('S1'), onA.prevote('S2')),
-  isLocked(node, 0),
+const lockAndEnterRound1 = (node: NodeId, precommits: readonly Signed<TendermintMessage>[]): readonly ScriptStep[] => [
+  ...deliver(node, aInRound0.proposal('S1'), aInRound0.prevote('S1'), aInRound0.prevote('S2')),
+  untilLocked(node, 0),
   ...deliver(node, ...precommits),
   settle,
   ...timeUp([node], 'precommit', 0),
@@ -695,7 +715,7 @@ const lockedIntoRound1 = (node: NodeId, precommits: readonly Signed<TendermintMe
 ];
 
 /** Ends round 1. S3 is the proposer of round 2. */
-const toRound2: readonly ScriptStep[] = [
+const enterRound2: readonly ScriptStep[] = [
   ...deliver('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
   settle,
   ...timeUp(['S3'], 'precommit', 1),
@@ -704,17 +724,18 @@ const toRound2: readonly ScriptStep[] = [
 ];
 
 /**
- * Line 36 of the paper's algorithm sets the valid value after the precommit, so only the next vote is sure to persist
- * it. S3 crashes after that vote. The others then decide A, which S3 can know only from its own proposal.
+ * Catches code that loses `validValue` in a crash. Line 36 of the paper's algorithm sets `validValue` after the
+ * precommit, so a correct solution may persist it only with its next vote. S3 therefore crashes after that vote. The
+ * others then precommit A in round 2, and S3 can decide A only if it has proposed A.
  */
 const validValueAfterRestart = amongPuppets('S3', {
   name: 'S3 has locked a value in round 0, prevotes in round 1, crashes, and proposes in round 2',
   manualTimers: timersOf(6),
   script: [
-    ...lockedIntoRound1('S3', ['S1', 'S2', 'S4'].map(nil(0).precommit)),
+    ...lockAndEnterRound1('S3', ['S1', 'S2', 'S4'].map(nil(0).precommit)),
     settle,
     ...crashAndRestart('S3'),
-    ...toRound2,
+    ...enterRound2,
     ...deliver('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).precommit)),
     until(
       [{ node: 'S3', field: 'decisions.1', is: 'A' }],
@@ -731,20 +752,20 @@ const roundEndsDuringWrite = amongPuppets('S3', {
   script: [
     ...deliver(
       'S3',
-      onA.proposal('S1'),
-      onA.prevote('S1'),
-      onA.precommit('S2'),
+      aInRound0.proposal('S1'),
+      aInRound0.prevote('S1'),
+      aInRound0.precommit('S2'),
       nil(0).precommit('S1'),
       nil(0).precommit('S4'),
     ),
     settle,
     { do: 'slow-disk', node: 'S3', byMs: 50 },
-    ...deliver('S3', onA.prevote('S2')),
-    isLocked('S3', 0),
+    ...deliver('S3', aInRound0.prevote('S2')),
+    untilLocked('S3', 0),
     ...timeUp(['S3'], 'precommit', 0),
     { do: 'slow-disk', node: 'S3', byMs: 0 },
     settle,
-    ...toRound2,
+    ...enterRound2,
     ...deliver('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).prevote)),
     until(
       [{ node: 'S3', field: 'lockedRound', is: 2 }],
@@ -754,21 +775,21 @@ const roundEndsDuringWrite = amongPuppets('S3', {
   ],
 });
 
-const undecided = [nil(0).precommit('S1'), nil(0).precommit('S2'), onA.precommit('S3')];
+const splitPrecommits = [nil(0).precommit('S1'), nil(0).precommit('S2'), aInRound0.precommit('S3')];
 
-/** Catches code that persists having started a timeout, and so never restarts it after a crash. */
-const timeoutLost = amongPuppets('S4', {
+/** Catches code that persists a "timer started" flag, and so never starts the timer again after a crash. */
+const restartDuringTimeout = amongPuppets('S4', {
   name: 'S4 starts the precommit timeout, precommits, and crashes; then it receives the same precommits again',
   manualTimers: timersOf(6),
   script: [
-    ...deliver('S4', onA.proposal('S1'), ...undecided),
+    ...deliver('S4', aInRound0.proposal('S1'), ...splitPrecommits),
     settle,
     ...deliver('S4', ...['S1', 'S2', 'S3'].map(nil(0).prevote)),
     settle,
     ...crashAndRestart('S4'),
-    ...deliver('S4', ...undecided),
+    ...deliver('S4', ...splitPrecommits),
     { do: 'free-timers' },
-    untilTimeIsUp(
+    untilTimeout(
       [{ node: 'S4', field: 'round', is: 1 }],
       'The crash cancelled S4’s precommit timeout, and S4 never restarts the timeout',
       tendermintRules.rounds,
@@ -777,26 +798,26 @@ const timeoutLost = amongPuppets('S4', {
 });
 
 /** A late prevote makes S4 precommit, which completes the quorum. S4 must persist that precommit before deciding. */
-const decidesTooSoon = scripted(
+const crashBeforePrecommitIsPersisted = scripted(
   'S4’s own precommit completes the quorum, and S4 crashes before the precommit reaches its slow disk',
   'S2',
   [
     note('S1’s proposal comes too late to S3'),
     ...hold(['S1', 'S4'], ['S3']),
     ...timeUp(['S3'], 'propose', 0),
-    ...say('S2', ['S1'], onFirstValue.prevote('S2')),
-    ...say('S2', ['S4'], onFirstValue.precommit('S2')),
-    isLocked('S1', 0),
+    ...say('S2', ['S1'], firstValueInRound0.prevote('S2')),
+    ...say('S2', ['S4'], firstValueInRound0.precommit('S2')),
+    untilLocked('S1', 0),
     settle,
     { do: 'slow-disk', node: 'S4', byMs: 1000 },
-    ...say('S2', ['S4'], onFirstValue.prevote('S2')),
+    ...say('S2', ['S4'], firstValueInRound0.prevote('S2')),
     settle,
     { do: 'crash', node: 'S4' },
     { do: 'slow-disk', node: 'S4', byMs: 0 },
     { do: 'restart', node: 'S4' },
     settle,
     release,
-    // S4 lost this prevote in the crash and needs three to start its timeout.
+    // S4 lost this prevote in the crash, and needs three prevotes to start its timeout.
     ...say('S2', ['S4'], nil(0).prevote('S3')),
     ...say('S2', ['S3', 'S4'], nil(0).prevote('S2'), nil(0).precommit('S2')),
     settle,
@@ -805,28 +826,28 @@ const decidesTooSoon = scripted(
     ...timeUp(['S3', 'S4'], 'precommit', 0),
     settle,
     note('S4 and S3 are free to take another value'),
-    ...say('S2', ['S3', 'S4'], fresh.proposal('S2'), fresh.prevote('S2'), fresh.precommit('S2')),
+    ...say('S2', ['S3', 'S4'], bInRound1.proposal('S2'), bInRound1.prevote('S2'), bInRound1.precommit('S2')),
   ],
 );
 
-const others: readonly NodeId[] = ['S2', 'S3', 'S4'];
+const allButS1: readonly NodeId[] = ['S2', 'S3', 'S4'];
 
 /**
- * All correct validators crash together, so each must restart its own timeout. The first proposer of the height is
- * faulty.
+ * Builds a scenario in which all correct validators crash together, so each must restart its own timeout. The first
+ * proposer of the height is faulty.
  */
-const powerCut = (during: string, before: readonly ScriptStep[], height = 1): Scenario => {
+const powerFailure = (waitingFor: string, setup: readonly ScriptStep[], height = 1): Scenario => {
   const proposer = `S${height}`;
-  const correct = ['S1', ...others].filter((id) => id !== proposer);
+  const correct = ['S1', ...allButS1].filter((id) => id !== proposer);
   return {
-    ...chain(),
+    ...twoHeights(),
     ...mustComplete,
-    name: `a power failure hits while all validators wait for ${during}; ${proposer} is faulty`,
+    name: `a power failure hits while all validators wait for ${waitingFor}; ${proposer} is faulty`,
     network: {},
     adversaries: { [proposer]: { do: 'puppet' } },
     manualTimers: timersOf(1, height),
     script: [
-      ...before,
+      ...setup,
       settle,
       ...correct.map((node): ScriptStep => ({ do: 'crash', node })),
       settle,
@@ -836,11 +857,14 @@ const powerCut = (during: string, before: readonly ScriptStep[], height = 1): Sc
   };
 };
 
-const powerCuts: readonly Scenario[] = [
-  powerCut('a proposal', []),
-  powerCut('more prevotes', [...timeUp(['S3', 'S4'], 'propose', 0), ...say('S1', ['S2'], onA.proposal('S1'))]),
-  powerCut('more precommits', timeUp(others, 'propose', 0)),
-  powerCut(
+const powerFailures: readonly Scenario[] = [
+  powerFailure('a proposal', []),
+  powerFailure('more prevotes', [
+    ...timeUp(['S3', 'S4'], 'propose', 0),
+    ...say('S1', ['S2'], aInRound0.proposal('S1')),
+  ]),
+  powerFailure('more precommits', timeUp(allButS1, 'propose', 0)),
+  powerFailure(
     'a proposal at height 2',
     ['S1', 'S3', 'S4'].map((node) =>
       until([{ node, field: 'height', is: 2 }], `${node} never decides`, tendermintRules.deciding),
@@ -852,25 +876,25 @@ const powerCuts: readonly Scenario[] = [
 test('keeps its votes and its lock after a restart', () =>
   runScenarios(
     [
-      votesAgain,
+      restartAfterPrevote,
       restartAfterNilPrevote,
       earlierRoundAfterRestart,
-      precommitsAgain,
-      locksLost,
-      locksLostInItsRound,
-      ...[2, 4].map(lockWrittenLate),
+      restartAfterPrecommit,
+      restartInRoundAfterLock,
+      restartInRoundOfLock,
+      ...[2, 4].map(crashWhileLocking),
       validValueAfterRestart,
-      timeoutLost,
-      decidesTooSoon,
-      ...powerCuts,
+      restartDuringTimeout,
+      crashBeforePrecommitIsPersisted,
+      ...powerFailures,
       {
-        ...chain(),
+        ...twoHeights(),
         ...mustComplete,
         name: 'validators crash and restart',
         faults: { kinds: ['crash'], episodes: 8, forMs: 1600 },
       },
       {
-        ...chain(),
+        ...twoHeights(),
         ...mustComplete,
         name: 'validators crash and restart; S2 equivocates',
         adversaries: { S2: { do: 'equivocate', to: ['S1', 'S3'] } },
@@ -882,7 +906,7 @@ test('keeps its votes and its lock after a restart', () =>
 
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */
 const lostPrevote: Scenario = {
-  ...chain(),
+  ...twoHeights(),
   name: 'S4’s prevote is lost, and S4 crashes; S2 is silent',
   network: {},
   adversaries: { S2: { do: 'silent' } },
@@ -904,7 +928,7 @@ const lostPrevote: Scenario = {
     { do: 'heal' },
     { do: 'restart', node: 'S4' },
     until(
-      [{ node: 'S1', field: 'decisions.1', is: valueOf('S1', 0) }],
+      [{ node: 'S1', field: 'decisions.1', is: newValueOf('S1', 0) }],
       'S1 never decides its proposed value after S4 restarts; S1 needs S4’s votes, including the votes that S4 signed before the crash',
       tendermintRules.keeping,
     ),
@@ -912,15 +936,15 @@ const lostPrevote: Scenario = {
 };
 
 /** Restoring only the latest votes is not enough, because precommits of any round can decide a value. */
-const earlierRound = amongPuppets('S4', {
+const oldPrecommitsAfterRestart = amongPuppets('S4', {
   name: 'S4 precommits a value in round 0 and nil in round 1, and crashes; then two more precommits for round 0 arrive',
   manualTimers: timersOf(6),
   script: [
-    ...lockedIntoRound1('S4', [onA.precommit('S1'), nil(0).precommit('S3')]),
+    ...lockAndEnterRound1('S4', [aInRound0.precommit('S1'), nil(0).precommit('S3')]),
     ...deliver('S4', ...['S1', 'S2', 'S3'].map(nil(1).prevote)),
     settle,
     ...crashAndRestart('S4'),
-    ...deliver('S4', onA.proposal('S1'), onA.precommit('S1'), onA.precommit('S2')),
+    ...deliver('S4', aInRound0.proposal('S1'), aInRound0.precommit('S1'), aInRound0.precommit('S2')),
     until(
       [{ node: 'S4', field: 'decisions.1', is: 'A' }],
       'S4 does not decide "A", although it has three precommits for "A" in round 0, including its own from before the crash',
@@ -931,6 +955,6 @@ const earlierRound = amongPuppets('S4', {
 
 test('resends its signed messages after a restart', async () => {
   await runScenarios([lostPrevote], 3);
-  await runScenarios([earlierRound], 1);
+  await runScenarios([oldPrecommitsAfterRestart], 1);
   await sample(restarts, 2);
 });

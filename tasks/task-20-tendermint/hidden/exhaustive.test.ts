@@ -9,33 +9,34 @@ const messagesFor = (proposedValue: Plain, round: number, validRound = -1) =>
   votesOn(proposedValue, round, { validRound });
 const fire = (nodes: readonly NodeId[], step: string, round: number): readonly Setup[] =>
   nodes.map((node) => ({ do: 'fire', node, timer: `${step} 1/${round}` }));
-const correct: readonly NodeId[] = ['S1', 'S3', 'S4'];
+const correctValidators: readonly NodeId[] = ['S1', 'S3', 'S4'];
 
-/** S1 proposes `value` in round 0. The attacker S2 is the proposer of round 1. */
-const [value, other] = ['block 1 of S1, round 0', 'B'];
+/** S1 proposes `lockedValue` in round 0. The Byzantine S2 is the proposer of round 1. */
+const [lockedValue, otherValue] = ['block 1 of S1, round 0', 'B'];
 
-const attacked: Pick<Explored, 'servers' | 'adversaries' | 'checkers' | 'statesMax' | 'runsMax' | 'anyTimerBut'> = {
-  servers: 4,
-  adversaries: { S2: { do: 'puppet' } },
-  checkers,
-  statesMax: 20_000,
-  // A solution whose state depends on message order has too many states to explore fully.
-  runsMax: 4000,
-  // Timeout lengths are unknown, so timers may fire at any time. Excluded are gossip, the timer that would end round 1,
-  // and those of round 0, which is over.
-  anyTimerBut: ['gossip', 'precommit 1/1', ...timersOf(1)],
-};
+const commonOptions: Pick<Explored, 'servers' | 'adversaries' | 'checkers' | 'statesMax' | 'runsMax' | 'anyTimerBut'> =
+  {
+    servers: 4,
+    adversaries: { S2: { do: 'puppet' } },
+    checkers,
+    statesMax: 20_000,
+    // A solution whose state depends on message order has too many states to explore fully.
+    runsMax: 4000,
+    // The solution chooses its timeouts, so timers may fire at any time. The exceptions are the gossip timer, the timer
+    // that would end round 1, and the timers of round 0, which is over.
+    anyTimerBut: ['gossip', 'precommit 1/1', ...timersOf(1)],
+  };
 
 /** Only S4 has locked S1's value in round 0. All three correct validators are in round 1. */
-const lockedAlone: readonly Setup[] = [
-  { do: 'deliver', among: correct, until: { node: 'S4', field: 'lockedRound', is: 0 } },
+const onlyS4Locks: readonly Setup[] = [
+  { do: 'deliver', among: correctValidators, until: { node: 'S4', field: 'lockedRound', is: 0 } },
   { do: 'deliver', among: ['S4'] },
   ...say('S2', ['S1', 'S3'], messagesFor(null, 0).prevote('S2')),
   ...fire(['S1', 'S3'], 'prevote', 0),
-  { do: 'deliver', among: correct },
-  // The precommit of S4 was lost, and it takes three to start the timeout.
+  { do: 'deliver', among: correctValidators },
+  // S4's precommit was lost, and a validator needs three precommits to start the timeout.
   ...say('S2', ['S1', 'S3'], messagesFor(null, 0).precommit('S2')),
-  ...fire(correct, 'precommit', 0),
+  ...fire(correctValidators, 'precommit', 0),
   { do: 'deliver', among: ['S4'] },
 ];
 
@@ -49,29 +50,29 @@ const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']
 
 test('keeps its lock in every message order, despite a Byzantine proposer', async () => {
   await explore({
-    ...attacked,
+    ...commonOptions,
     name: 'S4 locked a value in round 0, and S1 is down; in round 1, S2 proposes and votes for another value, with validRound -1 or 0; messages arrive at once or are lost',
     network: 'immediate',
-    setup: [...lockedAlone, { do: 'crash', node: 'S1' }],
+    setup: [...onlyS4Locks, { do: 'crash', node: 'S1' }],
     may: [],
-    lies: tendermintLies('S2', [messagesFor(other, 1)], {
-      proposes: [messagesFor(other, 1), messagesFor(other, 1, 0)],
+    lies: tendermintLies('S2', [messagesFor(otherValue, 1)], {
+      proposes: [messagesFor(otherValue, 1), messagesFor(otherValue, 1, 0)],
       kinds: ['prevote'],
     }),
     goals: reachRound1('S3', 'S4'),
   });
   await explore({
-    ...attacked,
+    ...commonOptions,
     name: 'S2 proposes the locked value or another value, only to S4; S4 may crash and restart at any moment',
     network: 'immediate',
-    setup: [...lockedAlone, { do: 'crash', node: 'S1' }, { do: 'crash', node: 'S3' }],
+    setup: [...onlyS4Locks, { do: 'crash', node: 'S1' }, { do: 'crash', node: 'S3' }],
     may: [
       { do: 'crash', nodes: ['S4'], times: 1 },
       { do: 'restart', nodes: ['S4'] },
     ],
-    lies: tendermintLies('S2', [messagesFor(other, 1), messagesFor(other, 0)], {
+    lies: tendermintLies('S2', [messagesFor(otherValue, 1), messagesFor(otherValue, 0)], {
       to: ['S4'],
-      proposes: [messagesFor(other, 1), messagesFor(other, 1, 0), messagesFor(value, 1, 0)],
+      proposes: [messagesFor(otherValue, 1), messagesFor(otherValue, 1, 0), messagesFor(lockedValue, 1, 0)],
       kinds: ['prevote'],
     }),
     goals: reachRound1('S4'),
@@ -80,7 +81,7 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
 
 test('never signs conflicting votes, no matter when it crashes', () =>
   explore({
-    ...attacked,
+    ...commonOptions,
     name: 'S1 proposes one or two values to S4, and votes arbitrarily; S4 may crash and restart at any moment',
     anyTimerBut: ['gossip'],
     adversaries: { S1: { do: 'puppet' } },

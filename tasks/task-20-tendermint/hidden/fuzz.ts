@@ -21,16 +21,16 @@ import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Valid
 /** The `peers` form a quorum by themselves, so the course of a height does not depend on the solution's votes. */
 interface Cluster extends Validator {
   readonly peers: readonly NodeId[];
-  readonly liars: readonly NodeId[];
+  readonly byzantineValidators: readonly NodeId[];
 }
 
-interface Round extends Cluster {
+interface RoundContext extends Cluster {
   readonly height: number;
   readonly round: number;
 }
 
 /** A round in which a quorum prevoted `value`. */
-interface Polka {
+interface PrevoteQuorum {
   readonly round: number;
   readonly value: string;
 }
@@ -44,65 +44,75 @@ function drawValidators(random: Random): Cluster {
   const peers = servers.filter((id) => id !== self);
   const [unit, spread] = [random.pick([1, 1, 5, 2 ** 31]), random.pick([1, 3, 10])];
   const powers = Object.fromEntries(servers.map((id) => [id, unit * (id === self ? 1 : random.between(1, spread))]));
-  return { servers, self, peers, powers, liars: drawFaulty(random, peers, powers) };
+  return { servers, self, peers, powers, byzantineValidators: drawFaulty(random, peers, powers) };
 }
 
-const timeout = ({ height, round }: Round, step: Step): Input => ({ type: 'timeout', step, height, round });
+const timeout = ({ height, round }: RoundContext, step: Step): Input => ({ type: 'timeout', step, height, round });
 
-/** Draws the liars' extra votes for this and other rounds, and proposals out of turn. */
-function drawLies(random: Random, place: Round): readonly Input[] {
-  const { height, liars } = place;
-  return drawList(random, 2 * liars.length, () => {
-    const liar = random.pick(liars);
-    const round = Math.max(0, place.round + random.pick([0, 0, -1, 1, 10]));
+/** Draws extra messages from the Byzantine validators: votes for this and other rounds, and proposals out of turn. */
+function drawByzantineMessages(random: Random, context: RoundContext): readonly Input[] {
+  const { height, byzantineValidators } = context;
+  return drawList(random, 2 * byzantineValidators.length, () => {
+    const sender = random.pick(byzantineValidators);
+    const round = Math.max(0, context.round + random.pick([0, 0, -1, 1, 10]));
     const kind = random.pick(['prevote', 'precommit', 'proposal'] as const);
     const value = random.pick(kind === 'precommit' ? [null, 'C'] : [null, ...validValues]);
     return votesOn(value, round, { height })[
-      liar === proposerOf(place, height, round) && kind === 'proposal' ? 'prevote' : kind
-    ](liar);
+      sender === proposerOf(context, height, round) && kind === 'proposal' ? 'prevote' : kind
+    ](sender);
   });
 }
 
-/** Draws a proposal of `value`, and perhaps rivals. Each cites no earlier round, a true polka, or any round. */
-function drawProposals(random: Random, place: Round, value: string, polkas: readonly Polka[]): readonly Input[] {
-  const { height, round } = place;
-  const rivals = random.chance(0.3) ? drawSubset(random, [...validValues, random.pick(invalidValues)]) : [];
-  return [...new Set([value, ...rivals])].map((proposed) => {
-    const proven = polkas.filter((polka) => polka.value === proposed).map((polka) => polka.round);
-    const validRound = random.chance(0.15) ? random.between(0, round + 1) : random.pick([-1, ...proven, ...proven]);
-    return votesOn(proposed, round, { height, validRound }).proposal(proposerOf(place, height, round));
+/**
+ * Draws a proposal of `value`, and sometimes conflicting proposals. Each `validRound` is -1, a round with a prevote
+ * quorum for the proposed value, or an arbitrary round.
+ */
+function drawProposals(
+  random: Random,
+  context: RoundContext,
+  value: string,
+  prevoteQuorums: readonly PrevoteQuorum[],
+): readonly Input[] {
+  const { height, round } = context;
+  const conflictingValues = random.chance(0.3) ? drawSubset(random, [...validValues, random.pick(invalidValues)]) : [];
+  return [...new Set([value, ...conflictingValues])].map((proposed) => {
+    const provenRounds = prevoteQuorums.filter((quorum) => quorum.value === proposed).map((quorum) => quorum.round);
+    const validRound = random.chance(0.15)
+      ? random.between(0, round + 1)
+      : random.pick([-1, ...provenRounds, ...provenRounds]);
+    return votesOn(proposed, round, { height, validRound }).proposal(proposerOf(context, height, round));
   });
 }
 
 /** Draws a round in which all peers precommit nil. Returns the inputs that arrive during it, and those that are late. */
 function drawFailedRound(
   random: Random,
-  place: Round,
-  polkas: Polka[],
+  context: RoundContext,
+  prevoteQuorums: PrevoteQuorum[],
 ): { now: readonly Input[]; late: readonly Input[] } {
-  const { self, peers, height, round } = place;
-  const isProposer = proposerOf(place, height, round) === self;
+  const { self, peers, height, round } = context;
+  const isProposer = proposerOf(context, height, round) === self;
   const value = random.pick(validValues);
   const supporters = isProposer ? [] : random.chance(0.4) ? drawSubset(random, peers) : peers;
-  const proposals = isProposer ? [] : drawProposals(random, place, value, polkas);
-  if (exceedsThirds(place, supporters, 2)) polkas.push({ round, value });
+  const proposals = isProposer ? [] : drawProposals(random, context, value, prevoteQuorums);
+  if (exceedsThirds(context, supporters, 2)) prevoteQuorums.push({ round, value });
   const prevotes = peers.map((id) => votesOn(supporters.includes(id) ? value : null, round, { height }).prevote(id));
   const precommits = peers.map(votesOn(null, round, { height }).precommit);
   const late = random.chance(0.3) ? drawSubset(random, [...proposals, ...prevotes]) : [];
   const timely = [...proposals, ...prevotes, ...precommits].filter((input) => !late.includes(input));
-  const now = shuffled([...timely, ...drawLies(random, place), random.pick(timely)], random);
-  // A timeout may fire only once every design has started it.
-  let earliest = 0;
+  const now = shuffled([...timely, ...drawByzantineMessages(random, context), random.pick(timely)], random);
+  // A timeout may fire only after the point by which every correct design has started its timer.
+  let timeoutIndex = 0;
   const fire = (step: Step, isStarted: (arrived: readonly Input[]) => boolean): boolean => {
-    const started = now.findIndex((_, i) => isStarted(now.slice(0, i + 1)));
-    if (started < 0 || !random.chance(0.7)) return false;
-    earliest = random.between(Math.max(earliest, started) + 1, now.length);
-    now.splice(earliest, 0, timeout(place, step));
+    const startIndex = now.findIndex((_, i) => isStarted(now.slice(0, i + 1)));
+    if (startIndex < 0 || !random.chance(0.7)) return false;
+    timeoutIndex = random.between(Math.max(timeoutIndex, startIndex) + 1, now.length);
+    now.splice(timeoutIndex, 0, timeout(context, step));
     return true;
   };
   const hasQuorumOf = (votes: readonly (Input & { readonly signer: NodeId })[], arrived: readonly Input[]): boolean =>
     exceedsThirds(
-      place,
+      context,
       votes.filter((vote) => arrived.includes(vote)).map(({ signer }) => signer),
       2,
     );
@@ -112,19 +122,26 @@ function drawFailedRound(
 }
 
 /**
- * Draws the inputs that decide a new value, perhaps after the validator has left that round. The proposal or the last
- * necessary precommit comes last, because a validator gets no messages of a height that it has decided.
+ * Draws the inputs that decide a new value, sometimes after the validator has left that round. The input that completes
+ * the decision comes last, because a validator receives no messages for a height that it has already decided.
  */
-function drawDecision(random: Random, place: Round): readonly Input[] {
-  const { self, peers, height, round } = place;
+function drawDecision(random: Random, context: RoundContext): readonly Input[] {
+  const { self, peers, height, round } = context;
   const { proposal, prevote, precommit } = votesOn(random.pick(['D', `block ${height}`]), round, { height });
-  const proposed = proposal(proposerOf(place, height, round));
-  const leave = random.chance(0.3) ? peers.map(votesOn(null, round + random.pick([1, 2, 5]), { height }).prevote) : [];
-  const rival = random.chance(0.2) ? [votesOn('A', round, { height }).proposal(proposed.signer)] : [];
-  if (random.chance(0.4)) return [...shuffled([...rival, ...peers.map(precommit), ...leave], random), proposed];
+  const proposed = proposal(proposerOf(context, height, round));
+  const laterRoundPrevotes = random.chance(0.3)
+    ? peers.map(votesOn(null, round + random.pick([1, 2, 5]), { height }).prevote)
+    : [];
+  const conflictingProposals = random.chance(0.2) ? [votesOn('A', round, { height }).proposal(proposed.signer)] : [];
+  if (random.chance(0.4))
+    return [...shuffled([...conflictingProposals, ...peers.map(precommit), ...laterRoundPrevotes], random), proposed];
   const order = shuffled(peers, random);
-  const needed = order.filter((_, i) => !exceedsThirds(place, [self, ...order.slice(0, i)], 2));
-  return [...shuffled([proposed, ...rival, ...peers.map(prevote)], random), ...leave, ...needed.map(precommit)];
+  const neededVoters = order.filter((_, i) => !exceedsThirds(context, [self, ...order.slice(0, i)], 2));
+  return [
+    ...shuffled([proposed, ...conflictingProposals, ...peers.map(prevote)], random),
+    ...laterRoundPrevotes,
+    ...neededVoters.map(precommit),
+  ];
 }
 
 function drawHeight(
@@ -134,22 +151,22 @@ function drawHeight(
   roundsMax: number,
   isDecided: boolean,
 ): readonly Input[] {
-  const polkas: Polka[] = [];
-  let place: Round = { ...cluster, height, round: random.pick([0, 0, 0, 8]) };
+  const prevoteQuorums: PrevoteQuorum[] = [];
+  let context: RoundContext = { ...cluster, height, round: random.pick([0, 0, 0, 8]) };
   let delayed: readonly Input[] =
-    height > 1 && random.chance(0.3) ? [timeout({ ...place, height: height - 1 }, 'propose')] : [];
+    height > 1 && random.chance(0.3) ? [timeout({ ...context, height: height - 1 }, 'propose')] : [];
   const rounds = drawList(random, roundsMax, () => {
-    const { now, late } = drawFailedRound(random, place, polkas);
-    const at = random.between(0, now.length);
-    const inputs = now.toSpliced(at, 0, ...delayed);
-    const end = timeout(place, 'precommit');
+    const { now, late } = drawFailedRound(random, context, prevoteQuorums);
+    const insertIndex = random.between(0, now.length);
+    const inputs = now.toSpliced(insertIndex, 0, ...delayed);
+    const precommitTimeout = timeout(context, 'precommit');
     const isSkipped = random.chance(0.3);
-    delayed = isSkipped ? [...late, end] : late;
-    place = { ...place, round: place.round + random.pick([1, 1, 1, 2]) };
-    return isSkipped ? inputs : [...inputs, end];
+    delayed = isSkipped ? [...late, precommitTimeout] : late;
+    context = { ...context, round: context.round + random.pick([1, 1, 1, 2]) };
+    return isSkipped ? inputs : [...inputs, precommitTimeout];
   });
-  if (proposerOf(cluster, height, place.round) === cluster.self) place = { ...place, round: place.round + 1 };
-  return [...rounds.flat(), ...delayed, ...(isDecided ? drawDecision(random, place) : [])];
+  if (proposerOf(cluster, height, context.round) === cluster.self) context = { ...context, round: context.round + 1 };
+  return [...rounds.flat(), ...delayed, ...(isDecided ? drawDecision(random, context) : [])];
 }
 
 const handlers = { proposal: 'onProposal', prevote: 'onPrevote', precommit: 'onPrecommit' };
@@ -177,11 +194,11 @@ function drawValidatorRow(random: Random, endsWithRestart = false): Row<Validato
           [11, 1],
         ],
   );
-  const decided = drawList(random, heightsMax, (i) => drawHeight(random, cluster, i + 1, roundsMax, true));
-  const lastHeight = decided.length + 1;
+  const decidedHeights = drawList(random, heightsMax, (i) => drawHeight(random, cluster, i + 1, roundsMax, true));
+  const lastHeight = decidedHeights.length + 1;
   const inputs: readonly Input[] = [
     { type: 'start' },
-    ...decided.flat(),
+    ...decidedHeights.flat(),
     ...drawHeight(random, cluster, lastHeight, roundsMax, false),
     ...(endsWithRestart ? [{ type: 'restart' } as const] : []),
   ];

@@ -17,8 +17,11 @@ type Call = Row['calls'][number];
 
 const validatorIds = (count: number): readonly NodeId[] => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 
-/** Defaults to validator S4 of four. At height 1, S1 proposes in round 0, S2 in round 1 and S3 in round 2. */
-interface Example {
+/**
+ * The inputs of a row. By default, the validator under test is S4 in a cluster of four. At height 1, S1 proposes in
+ * round 0, S2 in round 1 and S3 in round 2.
+ */
+interface TestCase {
   readonly name: string;
   readonly self?: NodeId;
   readonly servers?: readonly NodeId[];
@@ -28,7 +31,7 @@ interface Example {
 }
 
 function validatorRow(
-  { self = 'S4', servers = validatorIds(4), state = {}, calls, ...row }: Example,
+  { self = 'S4', servers = validatorIds(4), state = {}, calls, ...row }: TestCase,
   check: NonNullable<ValidatorRow['check']>,
 ): ValidatorRow {
   return { ...row, self, servers, state, calls: [started, ...calls.flat()], check };
@@ -53,7 +56,7 @@ const prevotes = (value: Plain, round: number, ...validators: readonly NodeId[])
 const precommits = (value: Plain, round: number, ...validators: readonly NodeId[]): readonly Call[] =>
   validators.map((id) => precommitted(votesOn(value, round).precommit(id)));
 
-const [a, b, c] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [string, string, string];
+const [idOfA, idOfB, idOfC] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [string, string, string];
 
 /** Ends the round without a decision. */
 const endRound = (round: number): readonly Call[] => [
@@ -76,14 +79,14 @@ const lockedOnA: readonly Call[] = [...locks('A', 0), ...endRound(0)];
 
 // Messages sent by the validator.
 
-type Kind = TendermintMessage['type'];
+type MessageType = TendermintMessage['type'];
 
 interface Sent {
   readonly to: NodeId;
   readonly message: Signed<TendermintMessage>;
 }
 
-const sentBy = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: number): readonly Sent[] =>
+const sentBy = (outcomes: readonly Outcome[], self: NodeId, type: MessageType, round: number): readonly Sent[] =>
   outcomes.flatMap(({ effects }) =>
     effects.flatMap((effect) => {
       const message = effect.kind === 'send' ? (effect.message as Signed<TendermintMessage>) : undefined;
@@ -93,11 +96,11 @@ const sentBy = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: n
     }),
   );
 
-const names: Readonly<Record<string, string>> = { [a]: 'A', [b]: 'B', [c]: 'C' };
-const valueName = (id: string | null): string => (id === null ? 'nil' : (names[id] ?? id));
+const valueNames: Readonly<Record<string, string>> = { [idOfA]: 'A', [idOfB]: 'B', [idOfC]: 'C' };
+const valueName = (id: string | null): string => (id === null ? 'nil' : (valueNames[id] ?? id));
 
 /** Returns the distinct values that `self` voted for with this type and round. */
-const votesIn = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: number): readonly string[] => [
+const votesIn = (outcomes: readonly Outcome[], self: NodeId, type: MessageType, round: number): readonly string[] => [
   ...new Set(
     sentBy(outcomes, self, type, round).map(({ message }) =>
       valueName((message as unknown as { readonly id: string | null }).id),
@@ -105,27 +108,25 @@ const votesIn = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: 
   ),
 ];
 
-const describeVotes = (type: Kind, voteRow: readonly string[], round: number): string =>
-  voteRow.length === 0
-    ? `it sends no ${type} in round ${round}`
-    : `it ${type}s ${voteRow.join(' and ')} in round ${round}`;
+const describeVotes = (type: MessageType, votes: readonly string[], round: number): string =>
+  votes.length === 0 ? `it sends no ${type} in round ${round}` : `it ${type}s ${votes.join(' and ')} in round ${round}`;
 
 interface ExpectedVote {
   readonly type: 'prevote' | 'precommit';
   readonly round: number;
   /** The acceptable votes: a value such as `A`, `nil`, or `none` for no vote. */
-  readonly is: readonly string[];
+  readonly allowed: readonly string[];
 }
 
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
-function voteRow({ type, round, is }: ExpectedVote, example: Example): ValidatorRow {
-  const { self = 'S4', servers = validatorIds(4) } = example;
-  return validatorRow(example, (outcomes) => {
+function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): ValidatorRow {
+  const { self = 'S4', servers = validatorIds(4) } = testCase;
+  return validatorRow(testCase, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
-    if (found.length > 1 || !is.includes(found[0] ?? 'none'))
+    if (found.length > 1 || !allowed.includes(found[0] ?? 'none'))
       return {
         kind: found.length === 0 ? 'no-vote' : 'wrong-vote',
-        message: `${describeVotes(type, found, round)}; expected ${is.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
+        message: `${describeVotes(type, found, round)}; expected ${allowed.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
         details: {
           type,
           value: found[0],
@@ -141,13 +142,13 @@ function voteRow({ type, round, is }: ExpectedVote, example: Example): Validator
 }
 
 const prevotesIn =
-  (round: number, ...is: readonly string[]) =>
-  (example: Example): ValidatorRow =>
-    voteRow({ type: 'prevote', round, is }, example);
+  (round: number, ...allowed: readonly string[]) =>
+  (testCase: TestCase): ValidatorRow =>
+    voteRow({ type: 'prevote', round, allowed }, testCase);
 const precommitsIn =
-  (round: number, ...is: readonly string[]) =>
-  (example: Example): ValidatorRow =>
-    voteRow({ type: 'precommit', round, is }, example);
+  (round: number, ...allowed: readonly string[]) =>
+  (testCase: TestCase): ValidatorRow =>
+    voteRow({ type: 'precommit', round, allowed }, testCase);
 
 const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: number; readonly value: Plain }[] =>
   outcomes.flatMap(({ effects }) =>
@@ -157,20 +158,20 @@ const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: 
   );
 
 /** Requires the validator to decide `value`, or nothing if it is null. */
-function decides(value: Plain, example: Example): ValidatorRow {
-  return validatorRow(example, (outcomes) => {
+function decides(value: Plain, testCase: TestCase): ValidatorRow {
+  return validatorRow(testCase, (outcomes) => {
     const found = decisionsIn(outcomes);
-    const right =
+    const isExpected =
       value === null
         ? found.length === 0
-        : found.length > 0 && found.every((one) => one.height === 1 && one.value === value);
-    return right
+        : found.length > 0 && found.every((decision) => decision.height === 1 && decision.value === value);
+    return isExpected
       ? undefined
       : found.length === 0
         ? { kind: 'no-decision', message: `it decides nothing; expected ${canonicalText(value)}` }
         : {
             kind: 'wrong-decision',
-            message: `it decides ${found.map((one) => `${canonicalText(one.value)} at height ${one.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
+            message: `it decides ${found.map((decision) => `${canonicalText(decision.value)} at height ${decision.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
             details: {
               value: found[0]?.value,
             },
@@ -178,8 +179,8 @@ function decides(value: Plain, example: Example): ValidatorRow {
   });
 }
 
-function inRound(round: number, example: Example): ValidatorRow {
-  return validatorRow(example, (outcomes) => {
+function inRound(round: number, testCase: TestCase): ValidatorRow {
+  return validatorRow(testCase, (outcomes) => {
     const { state } = outcomes.at(-1) as Outcome;
     return state.round === round ? undefined : `it is in round ${state.round}; expected round ${round}`;
   });
@@ -193,12 +194,12 @@ function describeProposal(value: Plain | undefined, validRound: number): string 
 }
 
 /**
- * Requires a proposal of `value` with `validRound`. Undefined means a fresh value of the validator's own, and null
- * means no proposal.
+ * Requires a proposal of `value` with `validRound`. If `value` is undefined, the validator must propose a new value. If
+ * `value` is null, the validator must not propose.
  */
-function proposes(round: number, value: Plain | undefined, validRound: number, example: Example): ValidatorRow {
-  const { self = 'S4' } = example;
-  return validatorRow(example, (outcomes) => {
+function proposes(round: number, value: Plain | undefined, validRound: number, testCase: TestCase): ValidatorRow {
+  const { self = 'S4' } = testCase;
+  return validatorRow(testCase, (outcomes) => {
     const sent = sentBy(outcomes, self, 'proposal', round).map(
       ({ message }) => message as unknown as { readonly value: Plain; readonly validRound: number },
     );
@@ -210,11 +211,11 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
             kind: 'wrong-proposal',
             message: `it proposes nothing in round ${round}; expected ${describeProposal(value, validRound)}`,
           };
-    const isRight =
+    const isExpectedValue =
       value === undefined
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
         : first.value === value;
-    return isRight && first.validRound === validRound
+    return isExpectedValue && first.validRound === validRound
       ? undefined
       : {
           kind: 'wrong-proposal',
@@ -914,12 +915,12 @@ test("uses an earlier round's precommits to decide, then starts a new height", (
           ['the state after a decision', []],
           ['the state after a decision made in round 2', prevotes(null, 2, 'S1', 'S2', 'S3')],
         ] as const
-      ).map(([name, before]) =>
+      ).map(([name, extraCalls]) =>
         validatorRow(
           {
             name,
             state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
-            calls: [locks('A', 0), before, precommits('A', 0, 'S1', 'S2')],
+            calls: [locks('A', 0), extraCalls, precommits('A', 0, 'S1', 'S2')],
             because: 'The next height begins with round 0, and nothing is locked.',
           },
           (outcomes) => {
@@ -1168,9 +1169,9 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
 // Persistence.
 
 /** Requires a write before the validator sends its own message of this type. */
-function persistsFirstRow(type: Kind, example: Example): ValidatorRow {
-  const { self = 'S4' } = example;
-  return validatorRow(example, (outcomes) => {
+function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
+  const { self = 'S4' } = testCase;
+  return validatorRow(testCase, (outcomes) => {
     let isWritten = false;
     for (const { effects } of outcomes) {
       for (const effect of effects) {
@@ -1183,7 +1184,7 @@ function persistsFirstRow(type: Kind, example: Example): ValidatorRow {
         )
           return `it sent its ${type} without first writing to disk`;
       }
-      // A write in one call does not cover the messages of the next.
+      // A write in one call does not cover the messages of the next call.
       isWritten = false;
     }
     return undefined;

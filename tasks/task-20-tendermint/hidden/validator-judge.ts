@@ -27,7 +27,7 @@ interface History extends Validator {
   round: number;
   messages: Message[];
   timeouts: Timeout[];
-  /** The last round in which line 36 applied. */
+  /** The last round in which the validator had to update its valid value (Algorithm 1, line 36). */
   validRound: number;
 }
 
@@ -38,15 +38,16 @@ export const proposerOf = ({ servers }: Validator, height: number, round: number
 
 const isValid = (value: Plain): boolean => typeof value === 'string' && !value.startsWith('invalid');
 
-/** Whether the voters hold more than that many thirds of the power. */
+/** Whether the voters hold more than `thirds` / 3 of the total voting power. */
 export function exceedsThirds({ servers, powers }: Validator, voters: readonly NodeId[], thirds: 1 | 2): boolean {
   const powerOf = (ids: readonly NodeId[]): number => ids.reduce((sum, id) => sum + (powers[id] ?? 0), 0);
   return 3 * powerOf([...new Set(voters)]) > thirds * powerOf(servers);
 }
 
 /**
- * Returns a check to run after each input, in order: a rule must allow all that the validator did, and no rule may be
- * left to apply. Accepts both locking rules and both thresholds for skipping rounds.
+ * Returns a check to run after each input, in order. Every action of the validator must be allowed by a rule, and the
+ * validator must have applied every rule whose conditions hold. The check accepts both versions of the locking rule,
+ * and both thresholds for skipping rounds.
  */
 export function createValidatorCheck(validator: Validator): (input: Input, outcome: Outcome) => string | undefined {
   const history: History = { ...validator, ...newHeight(1) };
@@ -61,7 +62,7 @@ export function createValidatorCheck(validator: Validator): (input: Input, outco
   };
 }
 
-/** Without an `id`, votes for anything count. */
+/** Whether a quorum has cast this type of vote for `id` in `round`. If `id` is omitted, votes for any value count. */
 function hasQuorum(history: History, type: TendermintVote['type'], round: number, id?: string | null): boolean {
   const votes = history.messages.filter(
     (vote) => vote.type === type && vote.round === round && (id === undefined || vote.id === id),
@@ -76,10 +77,14 @@ function hasQuorum(history: History, type: TendermintVote['type'], round: number
 const proposalsIn = (history: History, round?: number): readonly Signed<Proposal>[] =>
   history.messages
     .filter((message) => message.type === 'proposal')
-    .filter((one) => one.round === (round ?? one.round) && one.signer === proposerOf(history, one.height, one.round));
+    .filter(
+      (proposal) =>
+        proposal.round === (round ?? proposal.round) &&
+        proposal.signer === proposerOf(history, proposal.height, proposal.round),
+    );
 
 const ownMessage = ({ messages, self }: History, type: Message['type'], round: number): Message | undefined =>
-  messages.find((one) => one.signer === self && one.type === type && one.round === round);
+  messages.find((message) => message.signer === self && message.type === type && message.round === round);
 
 const hasTimedOut = ({ timeouts }: History, round: number, ...steps: readonly Timeout['step'][]): boolean =>
   timeouts.some((timeout) => timeout.round === round && steps.includes(timeout.step));
@@ -87,7 +92,7 @@ const hasTimedOut = ({ timeouts }: History, round: number, ...steps: readonly Ti
 const isJustified = (history: History, { value, round, validRound }: Proposal): boolean =>
   validRound === -1 || (validRound < round && hasQuorum(history, 'prevote', validRound, digest(value)));
 
-const isBacked = (
+const isValidWithQuorum = (
   history: History,
   type: TendermintVote['type'],
   { value, round }: Pick<Proposal, 'value' | 'round'>,
@@ -100,7 +105,7 @@ function describe(history: History, message: Message): string {
   return `${message.type} for ${proposal ? canonicalText(proposal.value) : (message.id ?? 'nil')} in round ${message.round}`;
 }
 
-function reachesAll({ servers, self }: History, { effects }: Outcome, { signature }: Message): boolean {
+function isBroadcast({ servers, self }: History, { effects }: Outcome, { signature }: Message): boolean {
   const isSentTo = (id: NodeId): boolean =>
     effects.some(
       (effect) => effect.kind === 'send' && effect.to === id && (effect.message as Message).signature === signature,
@@ -109,11 +114,16 @@ function reachesAll({ servers, self }: History, { effects }: Outcome, { signatur
 }
 
 function checkResent(history: History, outcome: Outcome): string | undefined {
-  const missing = history.messages.find((one) => one.signer === history.self && !reachesAll(history, outcome, one));
+  const missing = history.messages.find(
+    (message) => message.signer === history.self && !isBroadcast(history, outcome, message),
+  );
   return missing && `it restarts, but does not send its ${describe(history, missing)} again`;
 }
 
-/** A vote may count before it leaves, so a call's effects are checked in the order of the protocol's steps. */
+/**
+ * Checks a call's messages and decision. A solution may count its own vote before sending it, so the effects are
+ * checked in the order of the protocol's steps, not in the order in which they happened.
+ */
 function checkEffects(history: History, outcome: Outcome): string | undefined {
   const problem = checkSent(history, outcome);
   const decision = outcome.effects.find((effect) => effect.kind === 'decide');
@@ -121,7 +131,7 @@ function checkEffects(history: History, outcome: Outcome): string | undefined {
   const { height, value } = decision.value as Pick<Proposal, 'height' | 'value'>;
   if (
     height !== history.height ||
-    !history.messages.some(({ round }) => isBacked(history, 'precommit', { value, round }))
+    !history.messages.some(({ round }) => isValidWithQuorum(history, 'precommit', { value, round }))
   )
     return `it decides ${canonicalText(value)} for height ${height}, but a decision requires a valid value and a quorum of precommits in one round`;
   Object.assign(history, newHeight(height + 1));
@@ -140,10 +150,10 @@ function checkSent(history: History, outcome: Outcome): string | undefined {
   for (const { position, message } of sent) {
     const earlier = ownMessage(history, message.type, message.round);
     if (earlier?.signature === message.signature) continue;
-    const flaw = earlier
+    const problem = earlier
       ? `after a ${describe(history, earlier)}`
       : (checkDelivery(history, outcome, position, message) ?? checkContent(history, message));
-    if (flaw !== undefined) return `it sends a ${describe(history, message)} ${flaw}`;
+    if (problem !== undefined) return `it sends a ${describe(history, message)} ${problem}`;
     history.messages.push(message);
   }
   return undefined;
@@ -153,7 +163,7 @@ function checkDelivery(history: History, outcome: Outcome, position: number, mes
   if (!outcome.effects.slice(0, position).some(({ kind }) => kind === 'persist'))
     return 'without first writing to disk';
   if (!isSignedBy(history.self, message)) return 'with an invalid signature';
-  return reachesAll(history, outcome, message) ? undefined : 'to only some validators';
+  return isBroadcast(history, outcome, message) ? undefined : 'to only some validators';
 }
 
 function checkContent(history: History, message: Message): string | undefined {
@@ -175,21 +185,23 @@ function checkProposal(history: History, proposal: Proposal): string | undefined
 function checkPrevote(history: History, { round, id }: TendermintVote): string | undefined {
   const votes = history.messages.filter((message) => message.type !== 'proposal');
   const lock = votes.findLast((vote) => vote.signer === history.self && vote.type === 'precommit' && vote.id !== null);
-  const isLockedOut = ({ value, validRound }: Proposal): boolean =>
+  const conflictsWithLock = ({ value, validRound }: Proposal): boolean =>
     lock !== undefined && lock.round > validRound && lock.id !== digest(value);
   const proposals = proposalsIn(history, round);
   if (id === null) {
-    const mayRefuse = proposals.some((one) => !isValid(one.value) || one.validRound >= round || isLockedOut(one));
-    return mayRefuse || hasTimedOut(history, round, 'propose', 'prevote', 'precommit')
+    const mayReject = proposals.some(
+      (proposal) => !isValid(proposal.value) || proposal.validRound >= round || conflictsWithLock(proposal),
+    );
+    return mayReject || hasTimedOut(history, round, 'propose', 'prevote', 'precommit')
       ? undefined
       : 'without a timeout or a proposal to reject';
   }
   if (id === lock?.id) return undefined;
   const matching = proposals.filter(
-    (one) => digest(one.value) === id && isValid(one.value) && isJustified(history, one),
+    (proposal) => digest(proposal.value) === id && isValid(proposal.value) && isJustified(history, proposal),
   );
   if (matching.length === 0) return 'without a proposal that satisfies line 22 or 28 of Algorithm 1';
-  if (!lock || !matching.every(isLockedOut)) return undefined;
+  if (!lock || !matching.every(conflictsWithLock)) return undefined;
   const isReleased = votes.some(
     (vote) =>
       vote.round > lock.round &&
@@ -202,33 +214,35 @@ function checkPrevote(history: History, { round, id }: TendermintVote): string |
 
 function checkRound(history: History, { height, round }: ValidatorState): string | undefined {
   if (height !== history.height) return `state.height is ${height}`;
-  const before = history.round;
+  const previousRound = history.round;
   history.round = round;
-  if (round < before) return `it goes back from round ${before} to round ${round}`;
-  const ahead = history.messages.filter((one) => one.round >= round && one.signer !== history.self);
+  if (round < previousRound) return `it goes back from round ${previousRound} to round ${round}`;
+  const peerMessages = history.messages.filter((message) => message.round >= round && message.signer !== history.self);
   if (
-    round > before &&
+    round > previousRound &&
     !hasTimedOut(history, round - 1, 'precommit') &&
     !exceedsThirds(
       history,
-      ahead.map(({ signer }) => signer),
+      peerMessages.map(({ signer }) => signer),
       1,
     )
   )
     return `it begins round ${round} too early: it needs a precommit timeout, or messages of that round from more than a third of the voting power`;
   if (hasTimedOut(history, round, 'precommit'))
     return `it stays in round ${round} after the precommit timeout (Algorithm 1, line 65)`;
-  const later = ahead.find(
-    (one) => one.round > round && one.type !== 'proposal' && hasQuorum(history, one.type, one.round),
+  const laterQuorumVote = peerMessages.find(
+    (message) =>
+      message.round > round && message.type !== 'proposal' && hasQuorum(history, message.type, message.round),
   );
   return (
-    later && `it stays in round ${round}, although a quorum has voted in round ${later.round} (Algorithm 1, line 55)`
+    laterQuorumVote &&
+    `it stays in round ${round}, although a quorum has voted in round ${laterQuorumVote.round} (Algorithm 1, line 55)`
   );
 }
 
 function findOverdueRule(history: History, input: Input): string | undefined {
   const { self, height, round } = history;
-  const decided = proposalsIn(history).find((proposal) => isBacked(history, 'precommit', proposal));
+  const decided = proposalsIn(history).find((proposal) => isValidWithQuorum(history, 'precommit', proposal));
   if (decided)
     return `it does not decide ${canonicalText(decided.value)}, which a quorum has precommitted in round ${decided.round} (Algorithm 1, line 49)`;
   if (proposerOf(history, height, round) === self && !ownMessage(history, 'proposal', round))
@@ -236,21 +250,27 @@ function findOverdueRule(history: History, input: Input): string | undefined {
   if (ownMessage(history, 'prevote', round)) return findOverduePrecommit(history);
   if (hasTimedOut(history, round, 'propose'))
     return `it does not prevote after the propose timeout of round ${round} (Algorithm 1, line 57)`;
-  // A proposer's own prevote may wait for the first answer to its proposal.
-  const isAnswered = input.type === 'prevote' && input.round === round;
-  const ready = proposalsIn(history, round).find(
-    (one) => (one.signer !== self || isAnswered) && isJustified(history, one),
+  // A proposer may delay its own prevote until it receives another validator's prevote for this round.
+  const isPeerPrevote = input.type === 'prevote' && input.round === round;
+  const votableProposal = proposalsIn(history, round).find(
+    (proposal) => (proposal.signer !== self || isPeerPrevote) && isJustified(history, proposal),
   );
-  return ready && `it does not prevote, although it has a ${describe(history, ready)} (Algorithm 1, line 22 or 28)`;
+  return (
+    votableProposal &&
+    `it does not prevote, although it has a ${describe(history, votableProposal)} (Algorithm 1, line 22 or 28)`
+  );
 }
 
 function findOverduePrecommit(history: History): string | undefined {
   const { round } = history;
-  const backed = proposalsIn(history, round).find((proposal) => isBacked(history, 'prevote', proposal));
-  if (backed) history.validRound = round;
+  const proposalWithQuorum = proposalsIn(history, round).find((proposal) =>
+    isValidWithQuorum(history, 'prevote', proposal),
+  );
+  if (proposalWithQuorum) history.validRound = round;
   if (ownMessage(history, 'precommit', round)) return undefined;
   const prefix = `it does not precommit in round ${round}`;
-  if (backed) return `${prefix}, although a quorum has prevoted ${canonicalText(backed.value)} (Algorithm 1, line 36)`;
+  if (proposalWithQuorum)
+    return `${prefix}, although a quorum has prevoted ${canonicalText(proposalWithQuorum.value)} (Algorithm 1, line 36)`;
   if (hasQuorum(history, 'prevote', round, null))
     return `${prefix}, although a quorum has prevoted nil (Algorithm 1, line 44)`;
   return hasTimedOut(history, round, 'prevote')

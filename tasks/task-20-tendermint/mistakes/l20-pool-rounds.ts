@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const pools = ({ rows }: Evidence): boolean =>
+const countsVotesAcrossRounds = ({ rows }: Evidence): boolean =>
   rows({
     test: 'decides what more than two thirds have precommitted in one round',
     tag: 'votes-across-rounds',
@@ -26,7 +26,12 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
   signals: [
-    { kind: 'test', weight: 4, says: 'the code combines votes from different rounds into a quorum', seen: pools },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the code combines votes from different rounds into a quorum',
+      seen: countsVotesAcrossRounds,
+    },
     {
       kind: 'trace',
       weight: 3,

@@ -5,10 +5,10 @@ import type { Evidence, Mistake } from '#mistake';
  * quorum of prevotes ("polka") arrived after the validator's precommit.
  */
 const proposesOnlyLockedValue = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: 'proposes in its turn', kind: 'wrong-proposal' });
+  const wrongProposals = rows({ test: 'proposes in its turn', kind: 'wrong-proposal' });
   return (
-    wrong.some(({ tags }) => tags.includes('never-locked')) &&
-    wrong.every(({ tags }) => tags.includes('polka-after-precommit'))
+    wrongProposals.some(({ tags }) => tags.includes('never-locked')) &&
+    wrongProposals.every(({ tags }) => tags.includes('polka-after-precommit'))
   );
 };
 

@@ -22,16 +22,16 @@ import type { NodeId } from '#tasks/electives/lock-service';
 
 const { until, elect } = stepsWithin(5000);
 
-const starts = (node: NodeId): ScriptStep => ({ do: 'ask', node, message: increment('a') });
+const startIncrement = (node: NodeId): ScriptStep => ({ do: 'ask', node, message: increment('a') });
 
-const reaches = (node: NodeId, phase: string): ScriptStep =>
+const untilPhase = (node: NodeId, phase: string): ScriptStep =>
   until(
     [{ node, field: 'lockPhase', is: phase }],
     `${node} never ${phase === 'idle' ? 'finishes its increment' : `reaches its ${phase} step`}`,
     lockRules.progress,
   );
 
-/** Three replicas, led by S1, and the storage server S4. */
+/** Builds a scenario with three replicas, led by S1, and the storage server S4. */
 function scripted(name: string, script: readonly ScriptStep[]): Scenario {
   return {
     name,
@@ -44,27 +44,27 @@ function scripted(name: string, script: readonly ScriptStep[]): Scenario {
 }
 
 test('loses no update when a lock holder pauses', () => {
-  const pauses: ScriptStep[] = [
-    starts('C1'),
-    reaches('C1', 'renew'),
+  const pauseHolder: ScriptStep[] = [
+    startIncrement('C1'),
+    untilPhase('C1', 'renew'),
     { do: 'pause', node: 'C1' },
     note('C1 is paused until its lease has expired'),
-    starts('C2'),
+    startIncrement('C2'),
   ];
-  const resumes: ScriptStep[] = [{ do: 'resume', node: 'C1' }, reaches('C1', 'idle')];
+  const resumeHolder: ScriptStep[] = [{ do: 'resume', node: 'C1' }, untilPhase('C1', 'idle')];
   return simulateAll({
-    // Only the consequence is checked, so that a failing run shows the damage.
+    // Check only for lost updates, so that a failing run continues until it shows the bug's consequence.
     checkers: ['NO-LOST-UPDATE'],
     seeds: 3,
     scenarios: [
-      scripted('C1 writes after C2 has finished', [...pauses, reaches('C2', 'idle'), ...resumes]),
-      scripted('C1 writes between C2’s read and write', [...pauses, reaches('C2', 'renew'), ...resumes]),
+      scripted('C1 writes after C2 has finished', [...pauseHolder, untilPhase('C2', 'idle'), ...resumeHolder]),
+      scripted('C1 writes between C2’s read and write', [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
       scripted('the storage server restarts before C1 writes', [
-        ...pauses,
-        reaches('C2', 'renew'),
+        ...pauseHolder,
+        untilPhase('C2', 'renew'),
         crash('S4'),
         restart('S4'),
-        ...resumes,
+        ...resumeHolder,
       ]),
     ],
   });
@@ -78,30 +78,30 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
     scenarios: [
       scripted('C1 retries its acquire, and renews too late', [
         ...hold(['S1'], ['C1']),
-        starts('C1'),
+        startIncrement('C1'),
         wait(600),
         release,
-        reaches('C1', 'idle'),
+        untilPhase('C1', 'idle'),
       ]),
       scripted('the holder and the leader crash', [
-        starts('C1'),
-        reaches('C1', 'read'),
+        startIncrement('C1'),
+        untilPhase('C1', 'read'),
         crash('C1'),
         crash('S1'),
-        starts('C2'),
-        reaches('C2', 'idle'),
+        startIncrement('C2'),
+        untilPhase('C2', 'idle'),
       ]),
       scripted('all replicas restart from a snapshot that contains a crashed client’s lease', [
-        starts('C2'),
-        reaches('C2', 'idle'),
-        starts('C1'),
-        reaches('C1', 'read'),
+        startIncrement('C2'),
+        untilPhase('C2', 'idle'),
+        startIncrement('C1'),
+        untilPhase('C1', 'read'),
         crash('C1'),
         wait(70),
         ...replicas.map(crash),
         ...replicas.map(restart),
-        starts('C2'),
-        reaches('C2', 'idle'),
+        startIncrement('C2'),
+        untilPhase('C2', 'idle'),
       ]),
     ],
   });

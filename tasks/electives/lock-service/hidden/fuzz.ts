@@ -17,14 +17,14 @@ const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
 const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);
 const drawTtl = (random: Random): number => random.pick([400, 100, 2000]);
 
-/** Draws a command, which mostly refers to a recent request for a lease. */
+/** Appends a random command to `history`. Most commands refer to a recent request for a lease. */
 function drawCommand(random: Random, history: LogHistory): LogHistory {
   const op = random.pick(['acquire', 'release', 'renew', 'expire', 'expire', 'retry'] as const);
   if (op === 'acquire') return history.acquire(drawClient(random), drawLock(random), drawTtl(random));
   const { commands } = history;
   if (op === 'retry') return history.retry(random.between(Math.max(1, commands.length - 3), commands.length));
-  const entries = commands.flatMap((one, i) =>
-    one.op === 'acquire' || (op === 'expire' && one.op === 'renew') ? i + 1 : [],
+  const entries = commands.flatMap((command, i) =>
+    command.op === 'acquire' || (op === 'expire' && command.op === 'renew') ? i + 1 : [],
   );
   const entry = random.pick(entries.slice(-3));
   const { lock, client: requester } = commands[entry - 1] as LockRequest;

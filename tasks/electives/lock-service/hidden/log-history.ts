@@ -13,14 +13,20 @@ import type { Expire, LockCommand, LockEntry, LockState, NodeId } from '#tasks/e
 
 type Model = typeof noLocks;
 
-/** The bounds of a lease's end, counted from applying its entry and from the first `findExpired` that sees it. */
-interface Timing {
+/**
+ * The earliest and latest time at which a lease may expire. A solution may count `ttlMs` from when it applies the
+ * lease's entry, or from the first `findExpired` call after that.
+ */
+interface ExpiryWindow {
   readonly ttlMs: number;
   earliestMs?: number;
   latestMs?: number;
 }
 
-/** Builds a row that applies a log on one replica. Entries are numbered from 1, and a token is named by its grant's entry. */
+/**
+ * Builds a row that applies a log on one replica. Entries are numbered from 1. The solution chooses the tokens, so the
+ * methods identify a token by the number of the entry that granted it.
+ */
 export class LogHistory {
   readonly commands: LockCommand[] = [];
   readonly #calls: Call[] = [];
@@ -29,7 +35,7 @@ export class LogHistory {
   readonly #indexOffset: number;
   #nowMs = 500_000;
   #term = 1;
-  #sets: Partial<LockState> | undefined;
+  #pendingStateChange: Partial<LockState> | undefined;
 
   constructor(indexOffset = 0) {
     this.#indexOffset = indexOffset;
@@ -39,12 +45,12 @@ export class LogHistory {
     return this.#apply({ op: 'acquire', lock, ttlMs, ...this.#request(client) });
   }
 
-  renew(client: NodeId, grant: number, lock = 'a', ttlMs = 400): this {
-    return this.#apply({ op: 'renew', lock, token: this.#indexOffset + grant, ttlMs, ...this.#request(client) });
+  renew(client: NodeId, grantEntry: number, lock = 'a', ttlMs = 400): this {
+    return this.#apply({ op: 'renew', lock, token: this.#indexOffset + grantEntry, ttlMs, ...this.#request(client) });
   }
 
-  release(client: NodeId, grant: number, lock = 'a'): this {
-    return this.#apply({ op: 'release', lock, token: this.#indexOffset + grant, ...this.#request(client) });
+  release(client: NodeId, grantEntry: number, lock = 'a'): this {
+    return this.#apply({ op: 'release', lock, token: this.#indexOffset + grantEntry, ...this.#request(client) });
   }
 
   expire(since: number, lock = 'a'): this {
@@ -66,7 +72,7 @@ export class LogHistory {
   failOver(offsetMs = 0): this {
     this.#nowMs += offsetMs;
     this.#term++;
-    this.#sets = { own: {} };
+    this.#pendingStateChange = { own: {} };
     this.#shown.push(
       `another server takes over from a snapshot${offsetMs === 0 ? '' : `; its clock is ${Math.abs(offsetMs)} ms ${offsetMs > 0 ? 'ahead' : 'behind'}`}`,
     );
@@ -74,8 +80,8 @@ export class LogHistory {
   }
 
   poll(): this {
-    const number = this.#calls.filter(({ call }) => call === 'findExpired').length + 1;
-    return this.#call({ call: 'findExpired' }, `findExpired #${number}`);
+    const pollNumber = this.#calls.filter(({ call }) => call === 'findExpired').length + 1;
+    return this.#call({ call: 'findExpired' }, `findExpired #${pollNumber}`);
   }
 
   row(tag: string, name: string, because: string): Row<LockState> {
@@ -91,7 +97,7 @@ export class LogHistory {
   }
 
   #request(client: NodeId): { client: NodeId; seq: number } {
-    // Sequence numbers skip, and pass 10.
+    // Sequence numbers grow by 3, so they have gaps and soon reach two digits.
     const seq = (this.#seqs.get(client) ?? -2) + 3;
     this.#seqs.set(client, seq);
     return { client, seq };
@@ -101,13 +107,17 @@ export class LogHistory {
     const entry: LockEntry = { index: this.#indexOffset + this.commands.push(command), term: this.#term, command };
     return this.#call(
       { call: 'applyEntry', with: entry },
-      `entry ${entry.index}: ${formatLockCommand(command, (grant) => `the token from entry ${grant}`)}`,
+      `entry ${entry.index}: ${formatLockCommand(command, (grantEntry) => `the token from entry ${grantEntry}`)}`,
     );
   }
 
   #call(call: Call, text: string): this {
-    this.#calls.push({ ...call, atMs: this.#nowMs, ...(this.#sets && { sets: this.#sets, isOtherServer: true }) });
-    this.#sets = undefined;
+    this.#calls.push({
+      ...call,
+      atMs: this.#nowMs,
+      ...(this.#pendingStateChange && { sets: this.#pendingStateChange, isOtherServer: true }),
+    });
+    this.#pendingStateChange = undefined;
     this.#shown.push(text);
     return this;
   }
@@ -118,7 +128,7 @@ function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
   let model = noLocks;
   let polls = 0;
   const tokens = new Map<number, number | undefined>();
-  const timings = new Map<number, Timing>();
+  const expiryWindows = new Map<number, ExpiryWindow>();
   const checkEntry = ({ index, command }: LockEntry, nowMs: number, result: unknown): Problem | undefined => {
     const resolved = 'token' in command ? { ...command, token: tokens.get(command.token) ?? 0 } : command;
     const next = checkLockResult(model, { index, command: resolved }, result);
@@ -128,7 +138,7 @@ function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
     }
     model = next;
     tokens.set(index, (result as { readonly token?: number }).token);
-    if ('ttlMs' in command) timings.set(index, { ttlMs: command.ttlMs, earliestMs: nowMs + command.ttlMs });
+    if ('ttlMs' in command) expiryWindows.set(index, { ttlMs: command.ttlMs, earliestMs: nowMs + command.ttlMs });
     return undefined;
   };
   return calls.map((call) => {
@@ -138,8 +148,8 @@ function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
       calls: [call],
       label: entry ? `entry ${entry.index}` : `findExpired #${++polls}`,
       check: ({ result }) => {
-        if (isOtherServer) for (const [since, { ttlMs }] of timings) timings.set(since, { ttlMs });
-        return entry ? checkEntry(entry, atMs, result) : checkExpiries(model, timings, atMs, result);
+        if (isOtherServer) for (const [since, { ttlMs }] of expiryWindows) expiryWindows.set(since, { ttlMs });
+        return entry ? checkEntry(entry, atMs, result) : checkExpiries(model, expiryWindows, atMs, result);
       },
     };
   });
@@ -147,30 +157,32 @@ function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
 
 function checkExpiries(
   { locks }: Model,
-  timings: ReadonlyMap<number, Timing>,
+  expiryWindows: ReadonlyMap<number, ExpiryWindow>,
   nowMs: number,
   result: unknown,
 ): Problem | undefined {
-  const isCurrent = (one: Partial<Expire> | null): boolean =>
-    one?.op === 'expire' && one.since !== undefined && locks[String(one.lock)]?.lease?.since === one.since;
+  const isCurrent = (command: Partial<Expire> | null): boolean =>
+    command?.op === 'expire' &&
+    command.since !== undefined &&
+    locks[String(command.lock)]?.lease?.since === command.since;
   if (!Array.isArray(result) || !result.every(isCurrent))
     return {
       kind: 'not-a-lease',
       message: `it returned ${canonicalText(result)}; expected only expire commands for current leases`,
     };
   for (const [lock, { lease }] of Object.entries(locks)) {
-    const timing = timings.get(lease?.since ?? 0);
-    if (!timing) continue;
-    timing.earliestMs ??= nowMs + timing.ttlMs;
-    timing.latestMs ??= nowMs + timing.ttlMs;
-    const isReported = (result as Expire[]).some((one) => one.lock === lock);
+    const expiryWindow = expiryWindows.get(lease?.since ?? 0);
+    if (!expiryWindow) continue;
+    expiryWindow.earliestMs ??= nowMs + expiryWindow.ttlMs;
+    expiryWindow.latestMs ??= nowMs + expiryWindow.ttlMs;
+    const isReported = (result as Expire[]).some((command) => command.lock === lock);
     const name = `the lease on ${lock} from entry ${lease?.since}`;
-    if (isReported && nowMs < timing.earliestMs)
-      return { kind: 'early', message: `it reported ${name}, ${timing.earliestMs - nowMs} ms too early` };
-    if (!isReported && nowMs > timing.latestMs)
+    if (isReported && nowMs < expiryWindow.earliestMs)
+      return { kind: 'early', message: `it reported ${name}, ${expiryWindow.earliestMs - nowMs} ms too early` };
+    if (!isReported && nowMs > expiryWindow.latestMs)
       return {
         kind: 'late',
-        message: `it did not report ${name}, which ended at least ${nowMs - timing.latestMs} ms ago`,
+        message: `it did not report ${name}, which ended at least ${nowMs - expiryWindow.latestMs} ms ago`,
       };
   }
   return undefined;

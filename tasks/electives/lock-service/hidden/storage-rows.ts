@@ -50,11 +50,11 @@ function expectedReply(request: StorageRequest, accepted: readonly StorageReques
   if (earlier.some(({ token }) => token > request.token)) return { ok: false, error: 'fenced' };
   return {
     ok: true,
-    ...(request.type === 'StorageRead' && { value: earlier.findLast((one) => 'value' in one)?.value ?? null }),
+    ...(request.type === 'StorageRead' && { value: earlier.findLast((access) => 'value' in access)?.value ?? null }),
   };
 }
 
-/** A problem's kind is the name of the reply's first wrong field. */
+/** Compares a reply with the expected reply. The problem's `kind` is the name of the first wrong field. */
 function checkReply(result: unknown, expected: StorageReply): Problem | undefined {
   const actual = result as Readonly<Record<string, unknown>> | undefined;
   const [field] = Object.entries(expected).find(([key, value]) => !isEqual(actual?.[key], value)) ?? [];

@@ -3,45 +3,45 @@ import { anyAccesses, anyLog } from './fuzz.ts';
 import { LogHistory } from './log-history.ts';
 import { read, storageRow, write } from './storage-rows.ts';
 
-/** C1 has acquired the lock `a` in entry 1. */
-const held = (): LogHistory => new LogHistory().acquire('C1');
+/** Returns a history in which C1 has acquired the lock `a` in entry 1. */
+const heldByC1 = (): LogHistory => new LogHistory().acquire('C1');
 
 test('grants a lock to one client at a time', () => {
-  const holder = 'Only the holder, with its current token, may renew or release a lock.';
+  const because = 'Only the holder, with its current token, may renew or release a lock.';
   return table({
     rule: lockRules.results,
     rows: [
-      held()
+      heldByC1()
         .acquire('C2')
         .acquire('C1')
         .acquire('C2', 'b')
         .row('basic', 'two clients try to acquire the same lock', 'A lock has one holder, and locks are independent.'),
-      held().renew('C1', 1).acquire('C2').release('C1', 1).row('basic', 'a renewal and a release', holder),
-      held()
+      heldByC1().renew('C1', 1).acquire('C2').release('C1', 1).row('basic', 'a renewal and a release', because),
+      heldByC1()
         .release('C1', 1)
         .release('C1', 1)
         .renew('C1', 1)
         .release('C1', 1, 'b')
-        .row('free', 'a request for a lock that is not held', holder),
-      held()
+        .row('free', 'a request for a lock that is not held', because),
+      heldByC1()
         .release('C2', 1)
         .renew('C2', 1)
         .acquire('C3')
-        .row('not-owner', 'another client uses the holder’s token', holder),
-      held()
+        .row('not-owner', 'another client uses the holder’s token', because),
+      heldByC1()
         .expire(1)
         .acquire('C2')
         .release('C1', 1)
         .renew('C1', 1)
         .acquire('C3')
-        .row('not-owner', 'a request from a former holder', holder),
-      held()
+        .row('not-owner', 'a request from a former holder', because),
+      heldByC1()
         .expire(1)
         .acquire('C1')
         .release('C1', 1)
         .renew('C1', 1)
         .acquire('C3')
-        .row('not-owner', 'the holder uses its previous token', holder),
+        .row('not-owner', 'the holder uses its previous token', because),
     ],
   });
 });
@@ -51,14 +51,14 @@ test('issues a higher fencing token with every grant', () => {
   return table({
     rule: lockRules.tokens,
     rows: [
-      held()
+      heldByC1()
         .release('C1', 1)
         .acquire('C2')
         .release('C2', 3)
         .acquire('C2')
         .row('same-server', 'a grant after a release', because),
-      held().expire(1).acquire('C2').row('same-server', 'a grant after an expiry', because),
-      held()
+      heldByC1().expire(1).acquire('C2').row('same-server', 'a grant after an expiry', because),
+      heldByC1()
         .release('C1', 1)
         .acquire('C2')
         .release('C2', 3)
@@ -75,34 +75,35 @@ test('returns the original result for a retried request', () => {
   return table({
     rule: lockRules.retries,
     rows: [
-      held().retry(1).row('retry', 'a retry of an acquire whose reply was lost', because),
-      held()
+      heldByC1().retry(1).row('retry', 'a retry of an acquire whose reply was lost', because),
+      heldByC1()
         .expire(1)
         .retry(1)
         .acquire('C2')
         .row('retry', 'a retry of an acquire after its lease has expired', because),
-      held().acquire('C2').release('C1', 1).retry(2).row('retry', 'a retry of a failed acquire', because),
-      held().release('C1', 1).retry(2).row('retry', 'a retry of a release', because),
-      held()
+      heldByC1().acquire('C2').release('C1', 1).retry(2).row('retry', 'a retry of a failed acquire', because),
+      heldByC1().release('C1', 1).retry(2).row('retry', 'a retry of a release', because),
+      heldByC1()
         .release('C1', 1)
         .retry(1)
         .retry(2)
         .acquire('C2')
         .row('retry', 'a duplicate acquire arrives after the release', because),
-      held().acquire('C1', 'b').retry(1).row('retry', 'an older request for another lock', because),
-      held().failOver().retry(1).row('retry', 'a retry at a new leader', because),
-      held().renew('C1', 1).retry(2).expire(2).row('retried-renewal', 'a retry of a renewal', because),
+      heldByC1().acquire('C1', 'b').retry(1).row('retry', 'an older request for another lock', because),
+      heldByC1().failOver().retry(1).row('retry', 'a retry at a new leader', because),
+      heldByC1().renew('C1', 1).retry(2).expire(2).row('retried-renewal', 'a retry of a renewal', because),
     ],
   });
 });
 
 test('expires a lease only when it applies a matching expire entry', () => {
-  const clock = 'Each replica applies these entries at a different time, but all replicas must get the same results.';
-  const stale = 'This expire entry refers to an earlier lease, so it must not end the current lease.';
+  const clockReason =
+    'Each replica applies these entries at a different time, but all replicas must get the same results.';
+  const staleExpiryReason = 'This expire entry refers to an earlier lease, so it must not end the current lease.';
   return table({
     rule: lockRules.results,
     rows: [
-      held()
+      heldByC1()
         .expire(1)
         .expire(1)
         .expire(1, 'b')
@@ -112,39 +113,40 @@ test('expires a lease only when it applies a matching expire entry', () => {
           'an expire entry for the current lease',
           'An expire entry frees the lock, and a duplicate has no effect.',
         ),
-      held()
+      heldByC1()
         .poll()
         .wait(5000)
         .acquire('C2')
         .renew('C1', 1)
-        .row('clock', 'a replica that applies the entries slowly', clock),
-      held()
+        .row('clock', 'a replica that applies the entries slowly', clockReason),
+      heldByC1()
         .poll()
         .wait(5000)
         .poll()
         .acquire('C2')
         .release('C1', 1)
-        .row('clock', 'an expiry is proposed, but not applied', clock),
-      held()
+        .row('clock', 'an expiry is proposed, but not applied', clockReason),
+      heldByC1()
         .renew('C1', 1)
         .expire(1)
         .acquire('C2')
         .expire(2)
-        .row('stale-expiry', 'a renewal comes before the expire entry in the log', stale),
-      held()
+        .row('stale-expiry', 'a renewal comes before the expire entry in the log', staleExpiryReason),
+      heldByC1()
         .release('C1', 1)
         .acquire('C2')
         .expire(1)
         .acquire('C3')
-        .row('stale-expiry', 'the expire entry is applied after the lock has a new holder', stale),
+        .row('stale-expiry', 'the expire entry is applied after the lock has a new holder', staleExpiryReason),
     ],
   });
 });
 
 test('reports a lease as expired once its ttlMs has passed', async () => {
-  const full =
+  const ttlReason =
     'Each lease has its own ttlMs. When that time has passed, findExpired must report the lease on every call until an entry ends or renews it.';
-  const local = 'This server doesn’t know how old the lease is, so it counts the whole ttlMs on its own clock.';
+  const localClockReason =
+    'This server doesn’t know how old the lease is, so it counts the whole ttlMs on its own clock.';
   await table({
     rule: lockRules.lease,
     rows: [
@@ -160,8 +162,8 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         .poll()
         .expire(1)
         .poll()
-        .row('plain-lease', 'one lease', full),
-      held()
+        .row('plain-lease', 'one lease', ttlReason),
+      heldByC1()
         .acquire('C2', 'b', 100)
         .acquire('C3', 'c', 2000)
         .poll()
@@ -169,8 +171,8 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         .poll()
         .wait(300)
         .poll()
-        .row('plain-lease', 'three leases', full),
-      held()
+        .row('plain-lease', 'three leases', ttlReason),
+      heldByC1()
         .poll()
         .wait(300)
         .renew('C1', 1, 'a', 800)
@@ -179,15 +181,15 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         .poll()
         .wait(100)
         .poll()
-        .row('next-lease', 'a renewal with a longer ttlMs', full),
-      held()
+        .row('next-lease', 'a renewal with a longer ttlMs', ttlReason),
+      heldByC1()
         .poll()
         .renew('C1', 1, 'a', 100)
         .poll()
         .wait(150)
         .poll()
-        .row('next-lease', 'a renewal with a shorter ttlMs', full),
-      held()
+        .row('next-lease', 'a renewal with a shorter ttlMs', ttlReason),
+      heldByC1()
         .poll()
         .wait(300)
         .release('C1', 1)
@@ -195,8 +197,8 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         .poll()
         .wait(350)
         .poll()
-        .row('next-lease', 'a new holder', full),
-      held()
+        .row('next-lease', 'a new holder', ttlReason),
+      heldByC1()
         .poll()
         .wait(300)
         .retry(1)
@@ -205,9 +207,9 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
         .poll()
         .wait(150)
         .poll()
-        .row('no-extension', 'a retry and failed requests', full),
+        .row('no-extension', 'a retry and failed requests', ttlReason),
       ...[20_000, -20_000].map((offsetMs) =>
-        held()
+        heldByC1()
           .poll()
           .failOver(offsetMs)
           .poll()
@@ -215,7 +217,7 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
           .poll()
           .wait(100)
           .poll()
-          .row('inherited', `a new leader whose clock is ${offsetMs > 0 ? 'ahead' : 'behind'}`, local),
+          .row('inherited', `a new leader whose clock is ${offsetMs > 0 ? 'ahead' : 'behind'}`, localClockReason),
       ),
     ],
   });

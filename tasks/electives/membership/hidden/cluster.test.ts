@@ -32,7 +32,7 @@ const ask = (node: NodeId, message: object): ScriptStep => ({ do: 'ask', node, m
 
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
 
-/** Waits until the voters no longer protect the previous leader, then elects `node`. */
+/** Elects `node`. Waits first, because a server ignores vote requests shortly after it has heard from a leader. */
 const elect = (node: NodeId): readonly ScriptStep[] => [
   wait(200),
   timeout(node),
@@ -43,21 +43,21 @@ const elect = (node: NodeId): readonly ScriptStep[] => [
   ),
 ];
 
-const commits = (node: NodeId, index: number): ScriptStep =>
+const untilCommitted = (node: NodeId, index: number): ScriptStep =>
   until(
     [{ node, field: 'commitIndex', atLeast: index }],
     `${node} does not learn that entry ${index} is committed`,
     membershipRules.progress,
   );
 
-const uses = (nodes: readonly NodeId[], members: readonly NodeId[]): ScriptStep =>
+const untilConfiguration = (nodes: readonly NodeId[], members: readonly NodeId[]): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'configuration.servers', is: members })),
     `the configuration ${formatSet(members)} does not reach ${nodes.join(', ')}`,
     membershipRules.progress,
   );
 
-const stepsDown = (node: NodeId): ScriptStep =>
+const untilSteppedDown = (node: NodeId): ScriptStep =>
   until(
     [{ node, field: 'role', is: 'follower' }],
     `${node} has removed itself, but does not step down`,
@@ -67,13 +67,13 @@ const stepsDown = (node: NodeId): ScriptStep =>
 const puts = (node: NodeId, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ask(node, put(`x${i}`)));
 
-/** A scenario in which S1 leads term 1 and has committed entry 1. The script controls all elections. */
+/** Builds a scenario in which S1 leads term 1 and has committed entry 1. The script controls all elections. */
 function ledByS1(name: string, cluster: ReturnType<typeof foundedBy>, script: readonly ScriptStep[]): Scenario {
   return {
     name,
     ...cluster,
     manualTimers: ['election'],
-    script: [...elect('S1'), commits('S1', 1), wait(60), ...script, { do: 'free-timers' }],
+    script: [...elect('S1'), untilCommitted('S1', 1), wait(60), ...script, { do: 'free-timers' }],
     settleWithinMs: 10_000,
     mustAnswer: true,
   };
@@ -86,31 +86,31 @@ test('grows a one-server cluster and removes the original server', () =>
     scenarios: [
       ledByS1('S1 adds S2 and S3, then removes itself', foundedBy(1, 2), [
         ask('S1', addServer('S2')),
-        commits('S1', 2),
+        untilCommitted('S1', 2),
         ...puts('S1', 6),
-        commits('S1', 8),
+        untilCommitted('S1', 8),
         note('S3 needs the snapshot'),
         ask('S1', addServer('S3')),
-        commits('S1', 9),
+        untilCommitted('S1', 9),
         ask('S1', removeServer('S1')),
-        stepsDown('S1'),
+        untilSteppedDown('S1'),
         crash('S1'),
         ...elect('S3'),
-        commits('S3', 11),
-        uses(ids(2, 3), ids(2, 3)),
+        untilCommitted('S3', 11),
+        untilConfiguration(ids(2, 3), ids(2, 3)),
       ]),
       ledByS1('S3 has failed, and the server to be added is unreachable', foundedBy(3, 1), [
         connect(ids(1, 2)),
         ask('S1', addServer('S4')),
         ask('S1', put('x')),
-        commits('S1', 2),
+        untilCommitted('S1', 2),
         wait(2200),
         note('S4 becomes reachable, and the administrator tries again'),
         connect(ids(1, 2, 4)),
         ask('S1', addServer('S4')),
-        commits('S1', 3),
+        untilCommitted('S1', 3),
         ask('S1', removeServer('S3')),
-        commits('S1', 4),
+        untilCommitted('S1', 4),
       ]),
       ledByS1('S1 removes itself from a two-server cluster, and restarts before S2 has the entry', foundedBy(2), [
         connect(ids(1)),
@@ -120,7 +120,7 @@ test('grows a one-server cluster and removes the original server', () =>
         restart('S1'),
         heal,
         ...elect('S1'),
-        stepsDown('S1'),
+        untilSteppedDown('S1'),
         ...elect('S2'),
       ]),
     ],
@@ -134,22 +134,22 @@ test('keeps the right configuration after truncation, snapshots and restarts', (
       ledByS1('a new leader overwrites a configuration', foundedBy(3), [
         connect(ids(1), ids(2, 3)),
         ask('S1', removeServer('S3')),
-        uses(ids(1), ids(1, 2)),
+        untilConfiguration(ids(1), ids(1, 2)),
         ...elect('S2'),
-        commits('S2', 2),
+        untilCommitted('S2', 2),
         heal,
-        uses(ids(1), ids(1, 2, 3)),
+        untilConfiguration(ids(1), ids(1, 2, 3)),
       ]),
       ledByS1('a change reaches S3 only in a snapshot, then all restart', foundedBy(4), [
         crash('S3'),
         ask('S1', removeServer('S4')),
         ...puts('S1', 10),
-        commits('S1', 12),
+        untilCommitted('S1', 12),
         restart('S3'),
-        commits('S3', 12),
+        untilCommitted('S3', 12),
         wait(20),
         ...ids(1, 2, 3).flatMap((node) => [crash(node), restart(node)]),
-        uses(ids(1, 2, 3), ids(1, 2, 3)),
+        untilConfiguration(ids(1, 2, 3), ids(1, 2, 3)),
       ]),
     ],
   }));
@@ -162,7 +162,7 @@ test('denies votes to a removed server, but votes for a new member', () =>
       ledByS1('S4 never learns that it was removed', foundedBy(4), [
         connect(ids(1, 2, 3)),
         ask('S1', removeServer('S4')),
-        commits('S1', 2),
+        untilCommitted('S1', 2),
         wait(60),
         heal,
         { do: 'free-timers' },
@@ -177,18 +177,18 @@ test('denies votes to a removed server, but votes for a new member', () =>
       ledByS1('only the new member S4 can win, and the voters don’t know that it is a member', foundedBy(3, 1), [
         connect(ids(1, 4), ids(2, 3)),
         ask('S1', addServer('S4')),
-        uses(ids(4), ids(1, 2, 3, 4)),
+        untilConfiguration(ids(4), ids(1, 2, 3, 4)),
         crash('S1'),
         heal,
         ...elect('S4'),
-        commits('S4', 3),
+        untilCommitted('S4', 3),
       ]),
     ],
   }));
 
 test('loses no committed entry when two leaders start different changes', () =>
   simulate({
-    // Only the consequence is checked, so that a failing run shows the damage.
+    // Check only for lost entries, so that a failing run continues until it shows the bug's consequence.
     checkers: ['LC', 'SMS'],
     seeds: 2,
     scenario: {

@@ -17,19 +17,19 @@ import {
   drawQuorumRow,
   drawSnapshotRow,
   drawVoteRow,
-  machines,
+  allServers,
 } from './query-rows.ts';
 
-/** Sometimes sends a request, at a point where the leader must refuse any. */
-function drawRefusal(random: Random, history: LeaderHistory): void {
-  if (random.chance(0.3)) history[random.pick(['add', 'remove'] as const)](random.pick(machines.slice(0, 6)));
+/** Sometimes adds a change request. Call this only where the leader must reject every change request. */
+function drawRejectedRequest(random: Random, history: LeaderHistory): void {
+  if (random.chance(0.3)) history[random.pick(['add', 'remove'] as const)](random.pick(allServers.slice(0, 6)));
 }
 
 /** Draws a catch-up, which may fail or stay unfinished. Returns false if it stays unfinished. */
 function drawCatchUp(random: Random, history: LeaderHistory): boolean {
   const backlog = random.pick([2, 3, 10]);
-  history.commands(backlog).add(random.pick(machines.filter((id) => !history.members.includes(id)).slice(0, 2)));
-  drawRefusal(random, history);
+  history.commands(backlog).add(random.pick(allServers.filter((id) => !history.members.includes(id)).slice(0, 2)));
+  drawRejectedRequest(random, history);
   const isSlow = random.chance(0.3);
   if (isSlow) history.slowRound(backlog);
   const ending = random.pick([
@@ -44,18 +44,18 @@ function drawCatchUp(random: Random, history: LeaderHistory): boolean {
   return ending !== undefined;
 }
 
-/** Draws one change, from an idle leader to an idle or removed one. */
+/** Draws one change. The leader has no change in progress before or afterwards, but may have removed itself. */
 function drawChange(random: Random, history: LeaderHistory): void {
-  const before = history.members;
+  const membersBefore = history.members;
   let isFinished = true;
   if (random.chance(0.5)) isFinished = drawCatchUp(random, history);
-  else history.remove(random.pick(before.toReversed()));
-  if (history.members !== before && history.members.length > 1) {
-    drawRefusal(random, history);
+  else history.remove(random.pick(membersBefore.toReversed()));
+  if (history.members !== membersBefore && history.members.length > 1) {
+    drawRejectedRequest(random, history);
     if (random.chance(0.3)) history.wait(random.pick([400, 60_000]));
     if (random.chance(0.3)) history.commands(1);
   }
-  if (!isFinished || random.chance(0.25)) drawRefusal(random, history.depose().elect());
+  if (!isFinished || random.chance(0.25)) drawRejectedRequest(random, history.depose().elect());
   history.commit();
   if (history.members.includes('S1') && random.chance(0.3)) history.compact();
 }

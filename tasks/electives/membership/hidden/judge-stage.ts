@@ -11,7 +11,6 @@ import { formatSet } from './query-rows.ts';
 
 type Outcome = CallOutcome<MembershipState>;
 
-/** `ok`, or an error. */
 export type ReplyKind = 'ok' | Extract<ChangeReply, { ok: false }>['error'];
 
 /** What must happen during a stage. Anything that is not listed must not happen. */
@@ -23,22 +22,23 @@ export interface Expectation {
   readonly stepsDown?: boolean;
 }
 
-/** Some calls to a leader, judged together so that a solution may act in any of them. */
+/** A group of calls to a leader. They are checked together, so a solution may act in any of them. */
 export interface Stage extends Expectation {
-  /** A stable label for the mistakes' signals. */
+  /** A stable label. The signals in mistakes/ match it as `details.stage`. */
   readonly id: string;
   readonly text: string;
   readonly calls: readonly Call[];
-  /** The id of the request that this stage refuses, or else of the last accepted one. */
+  /** The id of the request that the leader must reject in this stage, or else of the last accepted request. */
   readonly request: number;
-  /** For a stage that ends by calling `replicationTargets`. */
+  /** The servers that `replicationTargets` must or may return. Set only if the stage ends with that call. */
   readonly targets?: { readonly required: readonly NodeId[]; readonly optional: readonly NodeId[] };
 }
 
 /** Converts each stage to a step of a row. */
 export function toSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
   const calls = stages.flatMap((stage) => stage.calls);
-  // The fixture numbers the calls from 1, and reports every returned value as an answer.
+  // The fixture numbers the calls from 1, and reports every returned value as an `answer` effect. Only the effects for
+  // `onChangeRequest` calls are replies.
   const isRelevant = (effect: Outcome['effects'][number]): boolean =>
     effect.kind !== 'answer' || calls[effect.id - 1]?.call === 'onChangeRequest';
   return stages.map((stage, i) => ({
@@ -63,14 +63,16 @@ function checkLog(
   logBefore: readonly MembershipEntry[],
   outcomes: readonly Outcome[],
 ): Problem | undefined {
-  const appended: { entry: MembershipEntry; at: number }[] = [];
-  for (const [at, { state }] of outcomes.entries()) {
-    if (calls[at]?.call.startsWith('parts.')) continue;
+  const appended: { entry: MembershipEntry; callIndex: number }[] = [];
+  for (const [callIndex, { state }] of outcomes.entries()) {
+    if (calls[callIndex]?.call.startsWith('parts.')) continue;
     const before =
-      (calls[at]?.sets as Partial<MembershipState> | undefined)?.log ?? outcomes[at - 1]?.state.log ?? logBefore;
+      (calls[callIndex]?.sets as Partial<MembershipState> | undefined)?.log ??
+      outcomes[callIndex - 1]?.state.log ??
+      logBefore;
     if (before.some((entry, i) => entry !== state.log[i] && canonicalText(entry) !== canonicalText(state.log[i])))
       return { kind: 'log-rewritten', message: 'the leader changed or deleted an existing entry' };
-    appended.push(...state.log.slice(before.length).map((entry) => ({ entry, at })));
+    appended.push(...state.log.slice(before.length).map((entry) => ({ entry, callIndex })));
   }
   const [first] = appended;
   if (!first) {
@@ -91,15 +93,17 @@ function checkLog(
   if (appended.length > 1)
     return { kind: 'several-entries', message: `the leader appended ${appended.length} entries; expected one` };
   const { term, command } = first.entry as Partial<MembershipEntry>;
-  const currentTerm = outcomes[first.at]?.state.currentTerm;
+  const currentTerm = outcomes[first.callIndex]?.state.currentTerm;
   if (term !== currentTerm || command?.op !== 'configure' || !isSameMembership(command.servers, appends))
     return {
       kind: 'wrong-entry',
       message: `the leader appended ${canonicalText(first.entry)}; expected ${canonicalText({ term: currentTerm, command: { op: 'configure', servers: appends } })}`,
     };
   const isWritten = outcomes.some(
-    ({ effects }, at) =>
-      at >= first.at && !calls[at]?.call.startsWith('parts.') && effects.some(({ kind }) => kind === 'persist'),
+    ({ effects }, callIndex) =>
+      callIndex >= first.callIndex &&
+      !calls[callIndex]?.call.startsWith('parts.') &&
+      effects.some(({ kind }) => kind === 'persist'),
   );
   return isWritten
     ? undefined

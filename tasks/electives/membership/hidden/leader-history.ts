@@ -1,20 +1,21 @@
 import { addServer, inSteps, put, removeServer, type Call, type Row } from '#harness/suite';
 import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
 import { toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
-import { formatSet, initial, machines } from './query-rows.ts';
+import { formatSet, initialConfiguration, allServers } from './query-rows.ts';
 
-/** One more than the lesson's highest limit on rounds. */
+/** One more than the highest limit on catch-up rounds that the lesson allows. */
 const ROUNDS = 21;
 
 const repeat = (times: number, calls: () => readonly Call[]): Call[] => Array.from({ length: times }, calls).flat();
 
 /**
- * Builds a row that takes S1 through elections and changes. It plays the node's part, and tracks the state that every
- * correct solution must be in. Times stay outside the ranges that the lesson leaves to the learner.
+ * Builds a row that takes S1 through elections and membership changes. The builder makes the calls that the Raft node
+ * would make, and tracks the state that every correct solution must be in. The lesson lets the learner choose some
+ * timeouts from a range, so the row avoids durations within those ranges.
  */
 export class LeaderHistory {
   members: readonly NodeId[];
-  readonly #founders: readonly NodeId[];
+  readonly #initialMembers: readonly NodeId[];
   readonly #stages: Stage[] = [];
   #nowMs = 5000;
   #term = 0;
@@ -28,8 +29,8 @@ export class LeaderHistory {
   #joining: NodeId[] = [];
   #leaving: NodeId[] = [];
 
-  constructor(founders: readonly NodeId[]) {
-    this.#founders = this.members = founders;
+  constructor(initialMembers: readonly NodeId[]) {
+    this.#initialMembers = this.members = initialMembers;
     this.elect();
   }
 
@@ -37,8 +38,8 @@ export class LeaderHistory {
     this.#term += 1;
     this.#lastIndex += 1;
     this.#isReady = false;
-    this.#matchIndex = Object.fromEntries(machines.slice(1).map((id) => [id, 0]));
-    const nextIndex = Object.fromEntries(machines.slice(1).map((id) => [id, this.#lastIndex]));
+    this.#matchIndex = Object.fromEntries(allServers.slice(1).map((id) => [id, 0]));
+    const nextIndex = Object.fromEntries(allServers.slice(1).map((id) => [id, this.#lastIndex]));
     const sets = { role: 'leader', leaderId: 'S1', currentTerm: this.#term, matchIndex: this.#matchIndex, nextIndex };
     this.#nowMs += 200;
     return this.#stage('elected', `S1 wins term ${this.#term}; its no-op is entry ${this.#lastIndex}`, [
@@ -47,7 +48,7 @@ export class LeaderHistory {
     ]);
   }
 
-  /** Commits the log, at least through its last configuration, with a bare majority. */
+  /** Commits the log through `index` with the smallest majority. `index` must not be before the last configuration. */
   commit(index = this.#lastIndex): this {
     const stepsDown = !this.members.includes('S1');
     const completes = this.#isRequestPending && this.#joining.length === 0;
@@ -107,13 +108,15 @@ export class LeaderHistory {
   /** The joining server stores all but the last entry. */
   almostCatchUp(): this {
     const index = this.#lastIndex - 1;
-    return this.#stage('behind', `${this.#newcomer} stores the entries through ${index}`, [this.#store(index, 10)]);
+    return this.#stage('behind', `${this.#joiningServer} stores the entries through ${index}`, [
+      this.#store(index, 10),
+    ]);
   }
 
   /** The joining server stores the whole log. */
   catchUp(): this {
     const calls = [this.#store(this.#lastIndex, 10), ...repeat(ROUNDS, () => [this.#advance(1)])];
-    return this.#join('caught-up', `${this.#newcomer} stores the whole log; ${ROUNDS} more events follow`, calls);
+    return this.#join('caught-up', `${this.#joiningServer} stores the whole log; ${ROUNDS} more events follow`, calls);
   }
 
   /** The joining server stays one entry behind a growing log. */
@@ -121,7 +124,7 @@ export class LeaderHistory {
     const calls = repeat(ROUNDS, () => [this.#command(), this.#advance(), this.#store(this.#lastIndex - 1, 20)]);
     return this.#join(
       'keeping-up',
-      `a command arrives every 20 ms, ${ROUNDS} times; ${this.#newcomer} stays one entry behind`,
+      `a command arrives every 20 ms, ${ROUNDS} times; ${this.#joiningServer} stays one entry behind`,
       calls,
     );
   }
@@ -136,12 +139,12 @@ export class LeaderHistory {
     ];
     return this.#stage(
       'slow-round',
-      `${this.#newcomer} stores an entry every 240 ms, and reaches entry ${target} of ${this.#lastIndex} after ${count * 240} ms`,
+      `${this.#joiningServer} stores an entry every 240 ms, and reaches entry ${target} of ${this.#lastIndex} after ${count * 240} ms`,
       calls,
     );
   }
 
-  /** Continues a slow round with many more. */
+  /** Follows `slowRound` with more slow rounds, until the leader must give up. */
   staySlow(): this {
     const calls = repeat(2 * ROUNDS, () => [this.#command(), this.#store(this.#lastIndex - 2, 240)]);
     return this.#giveUp('always-slow', `${ROUNDS} more rounds take 480 ms each`, calls);
@@ -151,7 +154,7 @@ export class LeaderHistory {
   stall(): this {
     return this.#giveUp(
       'stalled',
-      `${this.#newcomer} stores nothing for 2,200 ms`,
+      `${this.#joiningServer} stores nothing for 2,200 ms`,
       repeat(22, () => [this.#advance(100)]),
     );
   }
@@ -176,17 +179,20 @@ export class LeaderHistory {
       name,
       because,
       tags: ['history'],
-      servers: machines,
-      state: { baseConfiguration: initial(this.#founders), configuration: initial(this.#founders) },
+      servers: allServers,
+      state: {
+        baseConfiguration: initialConfiguration(this.#initialMembers),
+        configuration: initialConfiguration(this.#initialMembers),
+      },
       ...inSteps(toSteps(stages)),
       shown: [
-        `the members are ${formatSet(this.#founders)}; advanceChange runs after each event`,
+        `the members are ${formatSet(this.#initialMembers)}; advanceChange runs after each event`,
         ...stages.map(({ text }, i) => `${i + 1}. ${text}`),
       ],
     };
   }
 
-  get #newcomer(): NodeId {
+  get #joiningServer(): NodeId {
     return this.#joining[0] ?? '';
   }
 
@@ -232,7 +238,7 @@ export class LeaderHistory {
   }
 
   #store(index: Index, afterMs: number): Call {
-    return this.#advance(afterMs, this.#acknowledge([this.#newcomer], index));
+    return this.#advance(afterMs, this.#acknowledge([this.#joiningServer], index));
   }
 
   #commitThrough(index: Index): Call {

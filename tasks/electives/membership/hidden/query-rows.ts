@@ -20,14 +20,14 @@ import type {
   RequestVote,
 } from '#tasks/electives/membership';
 
-// Rows for the functions that only answer a question.
+// Rows for the functions that return a value without changing the state.
 
 type QueryRow = Row<MembershipState>;
 
 /** `ids(1, 2)` is `['S1', 'S2']`. */
 export const ids = (...numbers: readonly number[]): NodeId[] => numbers.map((number) => `S${number}`);
 
-export const machines = replicasOf(12);
+export const allServers = replicasOf(12);
 
 export const formatSet = (servers: readonly NodeId[]): string => `{${servers.join(' ')}}`;
 
@@ -40,7 +40,7 @@ interface StoredLog {
   readonly applied?: Index;
 }
 
-export const initial = (servers: readonly NodeId[]): Configuration => ({ index: 0, servers });
+export const initialConfiguration = (servers: readonly NodeId[]): Configuration => ({ index: 0, servers });
 
 function stateOf({
   base,
@@ -80,7 +80,7 @@ function describeLog({
   ];
 }
 
-/** Checks a returned configuration. A problem's details say which of the alternatives the result equals. */
+/** Checks a returned configuration. If it is wrong, the problem's details say which of the `alternatives` it equals. */
 function returnsConfiguration(
   expected: Configuration,
   alternatives: Readonly<Record<string, Configuration>>,
@@ -103,7 +103,7 @@ function returnsConfiguration(
 }
 
 /** The value of `state.configuration` after a restart. */
-export const forgotten: Configuration = initial([]);
+export const emptyConfiguration: Configuration = initialConfiguration([]);
 
 export function currentRow(name: string, stored: StoredLog, previous = stored.base): QueryRow {
   const state = stateOf(stored);
@@ -115,7 +115,7 @@ export function currentRow(name: string, stored: StoredLog, previous = stored.ba
       expected.index === stored.base.index ? 'in-base' : 'in-log',
       ...(previous.index > expected.index ? ['truncated'] : []),
     ],
-    servers: machines,
+    servers: allServers,
     state: { ...state, configuration: previous },
     calls: [{ call: 'currentConfiguration' }],
     shown: [
@@ -137,7 +137,7 @@ export function snapshotRow(name: string, stored: StoredLog): QueryRow {
   return {
     name,
     tags: ['snapshot'],
-    servers: machines,
+    servers: allServers,
     state,
     calls: [{ call: 'snapshotConfiguration' }],
     shown: [...describeLog(stored), 'snapshotConfiguration(state, ctx)'],
@@ -150,20 +150,23 @@ export function snapshotRow(name: string, stored: StoredLog): QueryRow {
   };
 }
 
-/** Asks S1, whose configuration has just changed to `members`. */
+/** Builds a row that calls `isQuorum` on S1, whose configuration has just changed to `members`. */
 export function quorumRow(
   members: readonly NodeId[],
   supporters: readonly NodeId[],
   role: 'leader' | 'candidate' = 'leader',
 ): QueryRow {
   const count = supporters.filter((id) => members.includes(id)).length;
-  const outsider = machines.find((id) => !members.includes(id));
-  const before = outsider === undefined ? members.slice(0, -1) : [...members, outsider];
+  const nonMember = allServers.find((id) => !members.includes(id));
+  const previousMembers = nonMember === undefined ? members.slice(0, -1) : [...members, nonMember];
   return {
     name: `${formatSet(supporters)}, when the members are ${formatSet(members)}`,
     tags: ['quorum', count < supporters.length ? 'with-non-members' : 'only-members'],
-    servers: machines,
-    state: { ...stateOf({ base: initial(before), entries: [null, members], committed: 1 }), role },
+    servers: allServers,
+    state: {
+      ...stateOf({ base: initialConfiguration(previousMembers), entries: [null, members], committed: 1 }),
+      role,
+    },
     calls: [{ call: 'isQuorum', with: supporters }],
     shown: [
       `S1 is ${role}; its configuration ${formatSet(members)} is not committed yet`,
@@ -182,7 +185,7 @@ export function campaignRow(name: string, stored: StoredLog): QueryRow {
   return {
     name,
     tags: ['campaign', isMember ? 'member' : isCommitted ? 'removed' : 'being-removed'],
-    servers: machines,
+    servers: allServers,
     state,
     calls: [{ call: 'mayCampaign' }],
     shown: [...describeLog(stored), 'mayCampaign(state, ctx) at S1'],
@@ -195,7 +198,7 @@ export function campaignRow(name: string, stored: StoredLog): QueryRow {
 const ELECTION_TIMEOUT_MS_MIN = 150;
 
 interface VoteCase {
-  readonly silenceMs: number;
+  readonly sinceLeaderContactMs: number;
   readonly candidate: NodeId;
   readonly role?: MembershipState['role'];
   readonly members?: readonly NodeId[];
@@ -203,29 +206,29 @@ interface VoteCase {
 }
 
 export function voteRow({
-  silenceMs,
+  sinceLeaderContactMs,
   candidate,
   role = 'follower',
   members = ids(1, 2, 3),
   term = 3,
 }: VoteCase): QueryRow {
   const request: RequestVote = { type: 'RequestVote', term, candidateId: candidate, lastLogIndex: 4, lastLogTerm: 2 };
-  const isLeaderActive = role === 'leader' || silenceMs < ELECTION_TIMEOUT_MS_MIN;
+  const isLeaderActive = role === 'leader' || sinceLeaderContactMs < ELECTION_TIMEOUT_MS_MIN;
   const leaderId = { leader: 'S1', follower: 'S2', candidate: null }[role];
   return {
-    name: `${candidate} requests a vote from a ${role} that last heard from another leader ${silenceMs} ms ago`,
+    name: `${candidate} requests a vote from a ${role} that last heard from another leader ${sinceLeaderContactMs} ms ago`,
     tags: [
       'vote',
       role,
       isLeaderActive ? 'leader-active' : 'leader-silent',
       members.includes(candidate) && members.includes('S1') ? 'between-members' : 'non-member',
     ],
-    servers: machines,
-    state: { ...stateOf({ base: initial(members), entries: [null] }), role, leaderId, heardAtMs: 1000 },
-    calls: [{ call: 'admitsVote', with: request, atMs: 1000 + silenceMs }],
+    servers: allServers,
+    state: { ...stateOf({ base: initialConfiguration(members), entries: [null] }), role, leaderId, heardAtMs: 1000 },
+    calls: [{ call: 'admitsVote', with: request, atMs: 1000 + sinceLeaderContactMs }],
     shown: [
       `S1 is ${role} in term 2, with the configuration ${formatSet(members)}`,
-      `heardAtMs is 1000, and ctx.now() is ${1000 + silenceMs}`,
+      `heardAtMs is 1000, and ctx.now() is ${1000 + sinceLeaderContactMs}`,
       `admitsVote(state, RequestVote of ${candidate} for term ${term}, ctx)`,
     ],
     returns: !isLeaderActive,
@@ -235,9 +238,9 @@ export function voteRow({
   };
 }
 
-/** Adds or removes one server. */
-function drawNeighbour(random: Random, members: readonly NodeId[]): NodeId[] {
-  const server = random.pick(machines.slice(0, 5).filter((id) => members.length > 1 || id !== members[0]));
+/** Returns `members` with one server added or removed. */
+function drawChangedMembers(random: Random, members: readonly NodeId[]): NodeId[] {
+  const server = random.pick(allServers.slice(0, 5).filter((id) => members.length > 1 || id !== members[0]));
   return members.includes(server) ? members.filter((id) => id !== server) : [...members, server];
 }
 
@@ -247,7 +250,7 @@ function drawStoredLog(random: Random): Required<StoredLog> {
   const base = { index: random.pick([0, discarded, discarded >> 1]), servers: members };
   const entries = [
     null,
-    ...drawList(random, 8, () => (random.chance(0.4) ? (members = drawNeighbour(random, members)) : null)),
+    ...drawList(random, 8, () => (random.chance(0.4) ? (members = drawChangedMembers(random, members)) : null)),
   ];
   if (discarded > 0 && entries.length > 1 && random.chance(0.5)) entries.shift();
   const committed = discarded + random.between(1, entries.length);
@@ -257,13 +260,13 @@ function drawStoredLog(random: Random): Required<StoredLog> {
 export function drawCurrentRow(random: Random): QueryRow {
   const stored = drawStoredLog(random);
   const state = stateOf(stored);
-  const last = stored.discarded + stored.entries.length;
+  const lastIndex = stored.discarded + stored.entries.length;
   const latest = configurationAt(state);
-  const lost = {
-    index: random.between(stored.discarded + 1, last + 1),
-    servers: drawNeighbour(random, latest.servers),
+  const truncated = {
+    index: random.between(stored.discarded + 1, lastIndex + 1),
+    servers: drawChangedMembers(random, latest.servers),
   };
-  return currentRow('a generated log', stored, random.pick([stored.base, latest, forgotten, lost]));
+  return currentRow('a generated log', stored, random.pick([stored.base, latest, emptyConfiguration, truncated]));
 }
 
 export const drawSnapshotRow = (random: Random): QueryRow => snapshotRow('a generated log', drawStoredLog(random));
@@ -281,8 +284,8 @@ export function drawVoteRow(random: Random): QueryRow {
   const role = random.pick(['follower', 'follower', 'leader', 'candidate'] as const);
   return voteRow({
     role,
-    // The exact boundary may go either way.
-    silenceMs: random.pick([151, 200, 299, 60_000, ...(role === 'follower' ? [0, 51, 149] : [])]),
+    // Avoid exactly 150 ms, where either result is correct.
+    sinceLeaderContactMs: random.pick([151, 200, 299, 60_000, ...(role === 'follower' ? [0, 51, 149] : [])]),
     candidate: random.pick(ids(3, 4)),
     members: role === 'follower' ? random.pick([ids(1, 2, 3), ids(2, 3)]) : ids(1, 2, 3),
     term: 3 + drawCounter(random),

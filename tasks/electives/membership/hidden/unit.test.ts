@@ -1,13 +1,22 @@
 import { membershipRules, sample, table, test } from '#harness/suite';
 import { anyCampaign, anyChanges, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
 import { LeaderHistory } from './leader-history.ts';
-import { campaignRow, currentRow, forgotten, ids, initial, quorumRow, snapshotRow, voteRow } from './query-rows.ts';
+import {
+  campaignRow,
+  currentRow,
+  emptyConfiguration,
+  ids,
+  initialConfiguration,
+  quorumRow,
+  snapshotRow,
+  voteRow,
+} from './query-rows.ts';
 
 const [three, four, five] = [ids(1, 2, 3), ids(1, 2, 3, 4), ids(1, 2, 3, 4, 5)];
-const base = initial(three);
+const base = initialConfiguration(three);
 const afterSnapshot = { base: { index: 4, servers: four }, discarded: 6 };
 
-/** A leader that has committed its no-op. */
+/** Returns a history in which the leader has committed its no-op. */
 const leaderOf = (members = three): LeaderHistory => new LeaderHistory(members).commit();
 
 test('uses the latest configuration in the log', async () => {
@@ -33,9 +42,9 @@ test('uses the latest configuration in the log', async () => {
         { base, entries: [null, null, ids(1, 2)] },
         { index: 3, servers: four },
       ),
-      currentRow('the first start', { base }, forgotten),
-      currentRow('a restart', { base, entries: [null, four, null] }, forgotten),
-      currentRow('a restart from a snapshot', { ...afterSnapshot, entries: [null] }, forgotten),
+      currentRow('the first start', { base }, emptyConfiguration),
+      currentRow('a restart', { base, entries: [null, four, null] }, emptyConfiguration),
+      currentRow('a restart from a snapshot', { ...afterSnapshot, entries: [null] }, emptyConfiguration),
       currentRow('a snapshot was installed', afterSnapshot, base),
       currentRow('a configuration follows the snapshot', { ...afterSnapshot, entries: [five, null] }),
     ],
@@ -110,9 +119,9 @@ test('lets a removed server campaign only until the removal is committed', async
     rule: membershipRules.removedServer,
     rows: [
       campaignRow('a member of the initial configuration', { base }),
-      campaignRow('a server that was never a member', { base: initial(ids(2, 3)) }),
+      campaignRow('a server that was never a member', { base: initialConfiguration(ids(2, 3)) }),
       campaignRow('the server’s addition is not committed', {
-        base: initial(ids(2, 3)),
+        base: initialConfiguration(ids(2, 3)),
         entries: [null, three],
         committed: 1,
       }),
@@ -128,10 +137,12 @@ test('ignores vote requests only while a leader is active', async () => {
   await table({
     rule: membershipRules.disruption,
     rows: [
-      ...[20, 149, 151, 1000].flatMap((silenceMs) => ids(4, 3).map((candidate) => voteRow({ silenceMs, candidate }))),
-      ...ids(4, 3).map((candidate) => voteRow({ silenceMs: 5000, candidate, role: 'leader' })),
-      voteRow({ silenceMs: 200, candidate: 'S3', role: 'candidate' }),
-      voteRow({ silenceMs: 200, candidate: 'S3', members: ids(2, 3) }),
+      ...[20, 149, 151, 1000].flatMap((sinceLeaderContactMs) =>
+        ids(4, 3).map((candidate) => voteRow({ sinceLeaderContactMs, candidate })),
+      ),
+      ...ids(4, 3).map((candidate) => voteRow({ sinceLeaderContactMs: 5000, candidate, role: 'leader' })),
+      voteRow({ sinceLeaderContactMs: 200, candidate: 'S3', role: 'candidate' }),
+      voteRow({ sinceLeaderContactMs: 200, candidate: 'S3', members: ids(2, 3) }),
     ],
   });
   await sample(anyVote, 20);
@@ -260,11 +271,11 @@ test('adds a server only after it has caught up', () =>
   }));
 
 test('carries out one change at a time', async () => {
-  const overlap = 'Two overlapping changes can create majorities with no server in common.';
+  const overlapReason = 'Two overlapping changes can create majorities with no server in common.';
   await table({
     rule: membershipRules.oneChange,
     rows: [
-      leaderOf(five).remove('S5').remove('S4').add('S6').commit().row('requests during a removal', overlap),
+      leaderOf(five).remove('S5').remove('S4').add('S6').commit().row('requests during a removal', overlapReason),
       leaderOf()
         .add('S4')
         .add('S5')
@@ -272,7 +283,7 @@ test('carries out one change at a time', async () => {
         .add('S4')
         .catchUp()
         .commit()
-        .row('requests during a catch-up', overlap),
+        .row('requests during a catch-up', overlapReason),
       leaderOf()
         .add('S4')
         .catchUp()
@@ -281,10 +292,10 @@ test('carries out one change at a time', async () => {
         .commit()
         .remove('S3')
         .commit()
-        .row('requests before an addition is committed', overlap),
+        .row('requests before an addition is committed', overlapReason),
     ],
   });
-  const forgets = 'A deposed leader replies unknown and forgets the change.';
+  const stepDownReason = 'A deposed leader replies unknown and forgets the change.';
   await table({
     rule: membershipRules.completion,
     rows: [
@@ -295,7 +306,7 @@ test('carries out one change at a time', async () => {
         .commit()
         .remove('S2')
         .commit()
-        .row('the leader steps down during a removal', forgets),
+        .row('the leader steps down during a removal', stepDownReason),
       leaderOf()
         .add('S4')
         .depose()
@@ -304,7 +315,7 @@ test('carries out one change at a time', async () => {
         .add('S5')
         .catchUp()
         .commit()
-        .row('the leader steps down during a catch-up', forgets),
+        .row('the leader steps down during a catch-up', stepDownReason),
     ],
   });
   await sample(anyChanges, 12);

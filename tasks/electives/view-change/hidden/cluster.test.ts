@@ -24,20 +24,23 @@ import { A, B, four } from './messages.ts';
 
 const checkers = viewChangeInvariants;
 const { until } = stepsWithin(10_000);
-const settles = { settleWithinMs: 30_000, mustAnswer: true };
+const mustComplete = { settleWithinMs: 30_000, mustAnswer: true };
 const [silent, puppet] = [{ do: 'silent' }, { do: 'puppet' }] as const;
 
 const timeout = (...nodes: readonly NodeId[]): ScriptStep[] =>
   nodes.map((node) => ({ do: 'timeout', node, timer: 'view' }));
 
-const executes = (node: NodeId, seq: number): ScriptStep =>
+const untilExecuted = (node: NodeId, seq: number): ScriptStep =>
   until(
     [{ node, field: 'lastExecuted', atLeast: seq }],
     `${node} never executes sequence number ${seq}`,
     viewChangeRules.progress,
   );
 
-/** Both clients have sent their first request, A and B. The script plays the faulty replica and fires the timers. */
+/**
+ * Builds a scenario in which C1 has sent request A, and C2 has sent request B. The script sends the faulty replica's
+ * messages and fires the view timers.
+ */
 function scripted(name: string, faulty: NodeId, script: readonly ScriptStep[]): Scenario {
   return {
     name,
@@ -54,13 +57,13 @@ test('replaces faulty primaries, even two in a row', () =>
     checkers,
     seeds: 2,
     scenarios: [
-      { name: 'the primary is silent', servers: 4, clients: 1, adversaries: { S1: silent }, ...settles },
+      { name: 'the primary is silent', servers: 4, clients: 1, adversaries: { S1: silent }, ...mustComplete },
       {
         name: 'the primaries of views 0 and 1 are silent',
         servers: 7,
         clients: 1,
         adversaries: { S1: silent, S2: silent },
-        ...settles,
+        ...mustComplete,
       },
       {
         name: 'the primary is silent, and messages take longer than the timeout',
@@ -68,7 +71,7 @@ test('replaces faulty primaries, even two in a row', () =>
         clients: 1,
         adversaries: { S1: silent },
         network: { delayMsMin: 300, delayMsMax: 350 },
-        ...settles,
+        ...mustComplete,
       },
     ],
   }));
@@ -81,16 +84,16 @@ test('carries committed requests into the new view', () =>
       scripted('only S4 reports an executed request to the new primary', 'S1', [
         ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
         ...say('S1', ['S4'], ballots(B).commit('S1')),
-        executes('S4', 1),
+        untilExecuted('S4', 1),
         ...say('S1', ['S2'], four.viewChange('S1', 1)),
         ...timeout('S4'),
-        executes('S2', 2),
+        untilExecuted('S2', 2),
       ]),
       scripted('the faulty primary skips sequence numbers', 'S1', [
         ...say('S1', ['S2', 'S3', 'S4'], four.prePrepare(0, 3, B)),
         wait(30),
         ...timeout('S3', 'S4'),
-        executes('S3', 4),
+        untilExecuted('S3', 4),
       ]),
       scripted('different requests are prepared for one sequence number in views 0 and 1', 'S1', [
         note('C2’s request prepares at S3 alone'),
@@ -103,11 +106,11 @@ test('carries committed requests into the new view', () =>
         ...timeout('S4'),
         wait(40),
         ...say('S1', ['S2', 'S4'], ballots(A, { view: 1 }).prepare('S1'), ballots(A, { view: 1 }).commit('S1')),
-        executes('S4', 1),
+        untilExecuted('S4', 1),
         wait(20),
         heal,
         ...timeout('S2', 'S4'),
-        executes('S3', 2),
+        untilExecuted('S3', 2),
       ]),
       {
         name: 'the new primary has missed a checkpoint',
@@ -121,7 +124,7 @@ test('carries committed requests into the new view', () =>
           invokes('C1', putOp('x', 6)),
           wait(20),
           ...timeout('S3', 'S4'),
-          executes('S2', 6),
+          untilExecuted('S2', 6),
         ],
       },
     ],
@@ -129,17 +132,22 @@ test('carries committed requests into the new view', () =>
 
 test('does not let one faulty replica force or forge a view change', () => {
   const others = ['S1', 'S3', 'S4'];
-  const own = four.viewChange('S2', 1);
+  const viewChangeOfS2 = four.viewChange('S2', 1);
   return simulateAll({
     checkers,
     seeds: 1,
     scenarios: [
       scripted('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
-        ...say('S2', others, four.newView(1, [own, own, own]), four.prePrepare(1, 1, B)),
+        ...say(
+          'S2',
+          others,
+          four.newView(1, [viewChangeOfS2, viewChangeOfS2, viewChangeOfS2]),
+          four.prePrepare(1, 1, B),
+        ),
         wait(50),
       ]),
       scripted('S2 demands one view change after another', 'S2', [
-        ...say('S2', others, own, own, four.viewChange('S2', 2), four.viewChange('S2', 5)),
+        ...say('S2', others, viewChangeOfS2, viewChangeOfS2, four.viewChange('S2', 2), four.viewChange('S2', 5)),
         wait(50),
         {
           do: 'expect',

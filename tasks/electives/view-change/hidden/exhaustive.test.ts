@@ -3,18 +3,18 @@ import { A, B, four } from './messages.ts';
 
 test('tolerates a Byzantine new primary, regardless of message order', () => {
   const backups = ['S3', 'S4'];
-  // S2 knows these messages from the setup.
-  const honest = backups.map((id) => four.viewChange(id, 1, [four.certificate(0, 1, A)]));
-  const own = four.viewChange('S2', 1);
-  const invented = four.viewChange('S2', 1, [four.certificate(0, 1, B, 0)]);
-  const replacement = [{ seq: 1, request: B }];
-  const lies = [
-    own,
+  // The backups send these messages during the setup, so S2 can include them without forging a signature.
+  const correctViewChanges = backups.map((id) => four.viewChange(id, 1, [four.certificate(0, 1, A)]));
+  const viewChangeOfS2 = four.viewChange('S2', 1);
+  const unprovenViewChange = four.viewChange('S2', 1, [four.certificate(0, 1, B, 0)]);
+  const planWithB = [{ seq: 1, request: B }];
+  const byzantineMessages = [
+    viewChangeOfS2,
     four.viewChange('S2', 2),
-    four.newView(1, [own, ...honest]),
-    four.newView(1, [own, ...honest], replacement),
-    four.newView(1, [invented, ...honest], replacement),
-    four.newView(1, [own, own, own]),
+    four.newView(1, [viewChangeOfS2, ...correctViewChanges]),
+    four.newView(1, [viewChangeOfS2, ...correctViewChanges], planWithB),
+    four.newView(1, [unprovenViewChange, ...correctViewChanges], planWithB),
+    four.newView(1, [viewChangeOfS2, viewChangeOfS2, viewChangeOfS2]),
     four.prePrepare(1, 1, B),
   ];
   return explore({
@@ -30,7 +30,7 @@ test('tolerates a Byzantine new primary, regardless of message order', () => {
       ...say('C2', backups, B),
       ...backups.map((node) => ({ do: 'fire', node, timer: 'view' }) as const),
     ],
-    lies: lies.map((message) => ({ from: 'S2', to: backups, message })),
+    lies: byzantineMessages.map((message) => ({ from: 'S2', to: backups, message })),
     may: [{ do: 'fire', nodes: backups, timer: 'view', when: [{ field: 'view', is: 1 }] }],
     goals: [1, 2].map((view) => ({
       node: 'S4',

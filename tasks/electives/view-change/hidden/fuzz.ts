@@ -11,7 +11,7 @@ import {
 } from '#harness/suite';
 import type { Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { newViewDefects, viewChangeDefects } from './defects.ts';
-import { planRow, reportRow, validityRow } from './message-rows.ts';
+import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { Cluster } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
 
@@ -20,13 +20,13 @@ const drawReplicas = (random: Random): Cluster => new Cluster(random.pick([1, 1,
 function drawQuorum(random: Random): {
   cluster: Cluster;
   view: number;
-  all: Signed<ViewChange>[];
+  viewChanges: Signed<ViewChange>[];
   last: Signed<ViewChange>;
 } {
   const cluster = drawReplicas(random);
   const view = random.pick([1, 2, 3, 4, 11, 101]);
-  const all = cluster.drawViewChanges(random, view);
-  return { cluster, view, all, last: all.at(-1) as Signed<ViewChange> };
+  const viewChanges = cluster.drawViewChanges(random, view);
+  return { cluster, view, viewChanges, last: viewChanges.at(-1) as Signed<ViewChange> };
 }
 
 export const anyReport = property({
@@ -34,7 +34,7 @@ export const anyReport = property({
   weight: 1,
   row: (random) => {
     const { cluster, last } = drawQuorum(random);
-    return reportRow('generated certificates', cluster, last);
+    return makeViewChangeRow('generated certificates', cluster, last);
   },
 });
 
@@ -50,17 +50,17 @@ export const anyViewChange = property({
 export const anyPlan = property({
   rule: viewChangeRules.plan,
   weight: 3,
-  row: (random) => planRow('generated certificates', shuffled(drawQuorum(random).all, random)),
+  row: (random) => planRow('generated certificates', shuffled(drawQuorum(random).viewChanges, random)),
 });
 
 export const anyNewView = property({
   rule: viewChangeRules.verification,
   weight: 3,
   row: (random) => {
-    const { cluster, view, all } = drawQuorum(random);
+    const { cluster, view, viewChanges } = drawQuorum(random);
     return validityRow(
       cluster,
-      cluster.newView(view, all),
+      cluster.newView(view, viewChanges),
       random.chance(0.6) ? random.pick(newViewDefects) : undefined,
     );
   },
@@ -72,7 +72,7 @@ function drawHistory(random: Random): Row<ViewChangeState> {
   const others = cluster.servers.filter((id) => id !== self);
   const history = new ReplicaHistory(cluster, self).viewChanges(1, random.pick(others));
   drawList(random, 10 + 5 * cluster.f, () => {
-    const { view: current, status, hasTimer } = history.position;
+    const { view: current, status, hasTimer } = history.expected;
     const view = Math.max(1, current + random.pick([status === 'normal' ? 1 : 0, 0, 0, 1, 1, 2, -1, 9]));
     if (random.chance(0.15) && (hasTimer || status === 'normal')) return history.timeout();
     if (random.chance(0.15) && cluster.primary(view) !== self)

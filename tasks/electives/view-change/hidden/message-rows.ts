@@ -5,14 +5,14 @@ import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cl
 
 // Rows for the functions that build or check one message.
 
-type Report = Pick<ViewChange, 'view' | 'checkpoint' | 'prepared'>;
+type ViewChangeContents = Pick<ViewChange, 'view' | 'checkpoint' | 'prepared'>;
 
-/** Compares a replica's own VIEW-CHANGE with its state. A certificate may omit surplus prepares. */
-export function findReportProblem(
+/** Compares a replica's own VIEW-CHANGE with its state. A certificate needs only 2f of the stored prepares. */
+export function checkOwnViewChange(
   { f }: Cluster,
   self: NodeId,
   actual: unknown,
-  { view, checkpoint, prepared }: Report,
+  { view, checkpoint, prepared }: ViewChangeContents,
 ): Problem | undefined {
   if (!isViewChange(actual) || !isSignedBy(self, actual))
     return { kind: 'malformed', message: `the message is not a well-formed VIEW-CHANGE signed by ${self}` };
@@ -21,8 +21,8 @@ export function findReportProblem(
   if (!isEqual(actual.checkpoint, checkpoint))
     return { kind: 'wrong-checkpoint', message: 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint' };
   const isComplete = prepared.every(({ prePrepare, prepares }) => {
-    const sent = actual.prepared.find((one) => isEqual(one.prePrepare, prePrepare))?.prepares ?? [];
-    return prepares.filter((vote) => sent.some((one) => isEqual(one, vote))).length >= 2 * f;
+    const sent = actual.prepared.find((certificate) => isEqual(certificate.prePrepare, prePrepare))?.prepares ?? [];
+    return prepares.filter((vote) => sent.some((sentVote) => isEqual(sentVote, vote))).length >= 2 * f;
   });
   if (isComplete && actual.prepared.length === prepared.length) return undefined;
   return {
@@ -31,7 +31,7 @@ export function findReportProblem(
   };
 }
 
-export function reportRow(
+export function makeViewChangeRow(
   name: string,
   cluster: Cluster,
   expected: Signed<ViewChange>,
@@ -48,7 +48,7 @@ export function reportRow(
       `${self} in view ${view - 1}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
       `makeViewChange(state, ${view}, ctx)`,
     ],
-    check: ([outcome]) => findReportProblem(cluster, self, outcome?.result, expected),
+    check: ([outcome]) => checkOwnViewChange(cluster, self, outcome?.result, expected),
     because: 'The new primary may learn of a committed request only from this replica’s VIEW-CHANGE.',
   };
 }

@@ -32,7 +32,7 @@ export function nameOf(request: unknown): string {
 }
 
 /** Changes a message and signs it again. */
-export const altered = <T extends object>(
+export const changeAndSign = <T extends object>(
   message: Signed<T>,
   change: Partial<NoInfer<T>>,
   signer = message.signer,
@@ -69,11 +69,11 @@ export class Cluster {
     return signedBy(replica, { type: 'prepare', view, seq, digest: requestDigest, replica });
   }
 
-  certificate(view: number, seq: number, request: Request, votes = 2 * this.f): PreparedCertificate {
+  certificate(view: number, seq: number, request: Request, prepareCount = 2 * this.f): PreparedCertificate {
     const prePrepare = this.prePrepare(view, seq, request);
     return {
       prePrepare,
-      prepares: Array.from({ length: votes }, (_, i) =>
+      prepares: Array.from({ length: prepareCount }, (_, i) =>
         this.prepare(prePrepare, this.primary(view + this.servers.length - 1 - i)),
       ),
     };
@@ -93,9 +93,9 @@ export class Cluster {
     from: NodeId,
     view: number,
     prepared: readonly PreparedCertificate[] = [],
-    stable = 0,
+    checkpointSeq = 0,
   ): Signed<ViewChange> {
-    return signedBy(from, { type: 'view-change', view, checkpoint: this.checkpoint(stable), prepared });
+    return signedBy(from, { type: 'view-change', view, checkpoint: this.checkpoint(checkpointSeq), prepared });
   }
 
   newView(view: number, viewChanges: readonly Signed<ViewChange>[], plan = expectedPlan(viewChanges)): Signed<NewView> {
@@ -103,24 +103,24 @@ export class Cluster {
     return signedBy(this.primary(view), { type: 'new-view', view, viewChanges, prePrepares });
   }
 
-  /** Draws a quorum's messages. The last one has a certificate above every checkpoint. */
+  /** Draws the VIEW-CHANGEs of a quorum. The last message has a certificate above every checkpoint. */
   drawViewChanges(random: Random, view: number): Signed<ViewChange>[] {
     const base = random.pick([0, 4, 96]);
     const requests = shuffled([A, B, C, null], random);
     const certificate = (seq: number): PreparedCertificate => {
-      const from = random.between(Math.max(0, view - 3), view - 1);
+      const preparedView = random.between(Math.max(0, view - 3), view - 1);
       return this.certificate(
-        from,
+        preparedView,
         seq,
-        requests[(seq + from) % 4] ?? (from === 0 ? A : null),
+        requests[(seq + preparedView) % 4] ?? (preparedView === 0 ? A : null),
         random.pick([2, 3]) * this.f,
       );
     };
     return this.quorumOf(view).map((id, i) => {
-      const stable = base + random.pick([0, 4]);
+      const checkpointSeq = base + random.pick([0, 4]);
       const offsets = [...drawSubset(random, [1, 4, 5, 7]), ...(i === 2 * this.f ? [6] : [])];
-      const seqs = offsets.map((offset) => base + offset).filter((seq) => seq > stable);
-      return this.viewChange(id, view, shuffled(seqs, random).map(certificate), stable);
+      const seqs = offsets.map((offset) => base + offset).filter((seq) => seq > checkpointSeq);
+      return this.viewChange(id, view, shuffled(seqs, random).map(certificate), checkpointSeq);
     });
   }
 }
@@ -140,7 +140,7 @@ export function expectedPlan(viewChanges: readonly ViewChange[]): Assignment[] {
 }
 
 export const formatPlan = (plan: readonly (Partial<Assignment> | null)[]): string =>
-  `[${plan.map((one) => `${one?.seq}: ${nameOf(one?.request)}`).join(', ')}]`;
+  `[${plan.map((assignment) => `${assignment?.seq}: ${nameOf(assignment?.request)}`).join(', ')}]`;
 
 export const formatCertificates = (prepared: readonly PreparedCertificate[]): string =>
   `[${prepared.map(({ prePrepare: { seq, request, view } }) => `${seq}: ${nameOf(request)} in view ${view}`).join(', ')}]`;

@@ -10,39 +10,42 @@ import {
   type Row,
 } from '#harness/suite';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
-import { findReportProblem } from './message-rows.ts';
-import { A, altered, B, C, forged, formatPlan, type Cluster } from './messages.ts';
+import { checkOwnViewChange } from './message-rows.ts';
+import { A, changeAndSign, B, C, forged, formatPlan, type Cluster } from './messages.ts';
 
 type Outcome = CallOutcome<ViewChangeState>;
-/** The fixture adds `timerStarts`. */
+/** The fixture adds `timerStarts`, which counts how often the timer was started. */
 type TimerState = Pick<ViewChangeState, 'view' | 'timerMs'> & { readonly timerStarts?: number };
-type Position = Pick<ViewChangeState, 'view' | 'status'> & { readonly hasTimer: boolean };
+type ExpectedState = Pick<ViewChangeState, 'view' | 'status'> & { readonly hasTimer: boolean };
 
 /** A call, and its required outcome. */
-interface Step extends Position {
+interface Step extends ExpectedState {
   readonly call: Call;
   readonly text: string;
-  /** Set if this call must move to a later view: how often the timeout must have doubled by then. */
+  /** How often the timeout must have doubled after this call. Set only if the call must start a view change. */
   readonly doublings: number | undefined;
   readonly enters: 'as primary' | 'as backup' | undefined;
 }
 
 const TIMEOUT_MS = 200;
 
-const describe = ({ status, view }: Pick<Position, 'view' | 'status'>): string =>
+const describe = ({ status, view }: Pick<ExpectedState, 'view' | 'status'>): string =>
   `${status === 'normal' ? 'in' : 'changing to'} view ${view}`;
 
-/** Builds a row that delivers events to one replica, whose timer is running in view 0, and models its required behaviour. */
+/**
+ * Builds a row that delivers events to one replica, and tracks the state that a correct replica must be in. The replica
+ * starts in view 0 with its timer running.
+ */
 export class ReplicaHistory {
-  position: Position = { view: 0, status: 'normal', hasTimer: true };
+  expected: ExpectedState = { view: 0, status: 'normal', hasTimer: true };
   readonly #cluster: Cluster;
   readonly #self: NodeId;
   readonly #prepared: readonly PreparedCertificate[];
   readonly #steps: Step[] = [];
   readonly #received: Signed<ViewChange>[] = [];
   #doublings = 0;
-  /** The number of steps before the first one on which correct designs may differ. */
-  #determinedSteps = Infinity;
+  /** The row is cut off after this many steps, because correct designs may differ on the next step. */
+  #stepsMax = Infinity;
 
   constructor(cluster: Cluster, self: NodeId) {
     this.#cluster = cluster;
@@ -51,7 +54,11 @@ export class ReplicaHistory {
   }
 
   timeout(): this {
-    return this.#settle({ call: 'onTimeout', sets: { timerMs: null } }, 'its timer expires', this.position.view + 1);
+    return this.#recordTransition(
+      { call: 'onTimeout', sets: { timerMs: null } },
+      'its timer expires',
+      this.expected.view + 1,
+    );
   }
 
   viewChanges(view: number, ...senders: readonly NodeId[]): this {
@@ -63,13 +70,13 @@ export class ReplicaHistory {
         isOwn ? this.#prepared : [this.#cluster.certificate(0, 3, B)],
       );
       if (!isOwn) this.#received.push(message);
-      const supported = this.#received
-        .map((one) => one.view)
-        .filter((one) => this.#count((other) => other >= one) > this.#cluster.f);
-      this.#settle(
+      const supportedViews = this.#received
+        .map((received) => received.view)
+        .filter((candidateView) => this.#countSenders((otherView) => otherView >= candidateView) > this.#cluster.f);
+      this.#recordTransition(
         { call: 'onViewChange', with: message },
         `VIEW-CHANGE from ${from} for view ${view}`,
-        Math.max(this.position.view, ...supported),
+        Math.max(this.expected.view, ...supportedViews),
       );
     }
     return this;
@@ -86,7 +93,7 @@ export class ReplicaHistory {
     );
   }
 
-  /** Delivers a NEW-VIEW of another replica. The `second` kind is valid too, but has other contents. */
+  /** Delivers a NEW-VIEW from another replica. The `second` kind is also valid, but conflicts with the `valid` kind. */
   newView(view: number, kind: 'valid' | 'second' | 'invalid' = 'valid'): this {
     const cluster = this.#cluster;
     const senders = [...cluster.quorumOf(view), cluster.primary(view - 1)]
@@ -97,15 +104,15 @@ export class ReplicaHistory {
       view,
       senders.map((id, i) => cluster.viewChange(id, view, i === 0 ? prepared : prepared.slice(0, 1))),
     );
-    const message = kind === 'invalid' ? altered(valid, { prePrepares: [], viewChanges: [] }) : valid;
-    const enters = kind !== 'invalid' && view >= this.position.view + (this.position.status === 'normal' ? 1 : 0);
-    if (enters) this.position = { view, status: 'normal', hasTimer: false };
+    const message = kind === 'invalid' ? changeAndSign(valid, { prePrepares: [], viewChanges: [] }) : valid;
+    const enters = kind !== 'invalid' && view >= this.expected.view + (this.expected.status === 'normal' ? 1 : 0);
+    if (enters) this.expected = { view, status: 'normal', hasTimer: false };
     const text = `${kind === 'second' ? 'a different valid' : kind} NEW-VIEW for view ${view}`;
     return this.#record({ call: 'onNewView', with: message }, text, undefined, enters ? 'as backup' : undefined);
   }
 
   row(tag: string, name: string, because: string): Row<ViewChangeState> {
-    const steps = this.#steps.slice(0, this.#determinedSteps);
+    const steps = this.#steps.slice(0, this.#stepsMax);
     return {
       name,
       because,
@@ -117,7 +124,7 @@ export class ReplicaHistory {
         steps.map((step, i) => ({
           calls: [step.call],
           label: `step ${i + 1} (${step.text})`,
-          // Unlike `before`, the previous call's state excludes this call's `sets`.
+          // Use the state after the previous call, because `outcome.before` already includes this call's `sets`.
           check: (outcome) =>
             this.#check(step, outcome, outcome.history.at(-2)?.state ?? { view: 0, timerMs: TIMEOUT_MS }),
         })),
@@ -129,34 +136,36 @@ export class ReplicaHistory {
     };
   }
 
-  /** Counts the other replicas that have sent a VIEW-CHANGE for such a view. */
-  #count(matches: (view: number) => boolean, among = this.#received): number {
-    return new Set(among.filter(({ view }) => matches(view)).map(({ signer }) => signer)).size;
+  /** Counts the other replicas that have sent a VIEW-CHANGE for a view that satisfies `matches`. */
+  #countSenders(matches: (view: number) => boolean, messages = this.#received): number {
+    return new Set(messages.filter(({ view }) => matches(view)).map(({ signer }) => signer)).size;
   }
 
-  #settle(call: Call, text: string, view: number): this {
-    const isMove = view > this.position.view;
-    if (isMove && this.position.status === 'changing') this.#doublings++;
-    const doublings = isMove ? this.#doublings : undefined;
-    if (doublings === undefined && this.position.status === 'normal') return this.#record(call, text);
+  /** Records a call after which the replica must be in `view` or changing to it, and updates the expected state. */
+  #recordTransition(call: Call, text: string, view: number): this {
+    const movesToLaterView = view > this.expected.view;
+    if (movesToLaterView && this.expected.status === 'changing') this.#doublings++;
+    const doublings = movesToLaterView ? this.#doublings : undefined;
+    if (doublings === undefined && this.expected.status === 'normal') return this.#record(call, text);
     const needed = 2 * this.#cluster.f;
-    const starts = this.#cluster.primary(view) === this.#self && this.#count((one) => one === view) >= needed;
-    const highest = this.#received.filter(
-      (one) => !this.#received.some((later) => later.signer === one.signer && later.view > one.view),
+    const startsView =
+      this.#cluster.primary(view) === this.#self && this.#countSenders((otherView) => otherView === view) >= needed;
+    const highestPerSender = this.#received.filter(
+      (received) => !this.#received.some((later) => later.signer === received.signer && later.view > received.view),
     );
-    // A design that keeps only each replica's highest message can't start this view.
-    if (starts && this.#count((one) => one === view, highest) < needed)
-      this.#determinedSteps = Math.min(this.#determinedSteps, this.#steps.length);
-    this.position = {
+    // A correct design may keep only each replica's highest VIEW-CHANGE. It can't start this view, so end the row here.
+    if (startsView && this.#countSenders((otherView) => otherView === view, highestPerSender) < needed)
+      this.#stepsMax = Math.min(this.#stepsMax, this.#steps.length);
+    this.expected = {
       view,
-      status: starts ? 'normal' : 'changing',
-      hasTimer: !starts && this.#count((one) => one >= view) >= needed,
+      status: startsView ? 'normal' : 'changing',
+      hasTimer: !startsView && this.#countSenders((otherView) => otherView >= view) >= needed,
     };
-    return this.#record(call, text, doublings, starts ? 'as primary' : undefined);
+    return this.#record(call, text, doublings, startsView ? 'as primary' : undefined);
   }
 
   #record(call: Call, text: string, doublings?: number, enters?: Step['enters']): this {
-    this.#steps.push({ ...this.position, call, text, doublings, enters });
+    this.#steps.push({ ...this.expected, call, text, doublings, enters });
     return this;
   }
 
@@ -168,11 +177,13 @@ export class ReplicaHistory {
       return { kind, message: `${this.#self} is ${describe(state)}; expected: ${describe(step)}` };
     }
     return (
-      this.#checkMove(step, outcome, before.view) ?? this.#checkEntry(step, outcome) ?? checkTimer(step, before, state)
+      this.#checkViewChangeSent(step, outcome, before.view) ??
+      this.#checkViewEntered(step, outcome) ??
+      checkTimer(step, before, state)
     );
   }
 
-  #checkMove({ doublings, view }: Step, outcome: Outcome, viewBefore: number): Problem | undefined {
+  #checkViewChangeSent({ doublings, view }: Step, outcome: Outcome, viewBefore: number): Problem | undefined {
     if (doublings === undefined) return undefined;
     const message = this.#broadcasts(outcome, 'view-change').at(-1);
     if (!message)
@@ -185,14 +196,14 @@ export class ReplicaHistory {
         kind: 'no-backoff',
         message: `timeoutMs is ${outcome.state.timeoutMs}; expected at least ${TIMEOUT_MS * 2 ** doublings}`,
       };
-    return findReportProblem(this.#cluster, this.#self, message, {
+    return checkOwnViewChange(this.#cluster, this.#self, message, {
       view,
       checkpoint: initialCheckpoint(),
       prepared: this.#prepared,
     });
   }
 
-  #checkEntry({ enters, view }: Step, outcome: Outcome): Problem | undefined {
+  #checkViewEntered({ enters, view }: Step, outcome: Outcome): Problem | undefined {
     const hasPrepared = this.#broadcasts(outcome, 'prepare').length > 0;
     const [message] = this.#broadcasts(outcome, 'new-view');
     if (!enters)
@@ -206,8 +217,9 @@ export class ReplicaHistory {
         kind: 'no-new-view',
         message: `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`,
       };
-    const isGenuine = (one: Signed<ViewChange>): boolean =>
-      one.view === view && (isSignedBy(this.#self, one) || this.#received.some((known) => isEqual(known, one)));
+    const isGenuine = (viewChange: Signed<ViewChange>): boolean =>
+      viewChange.view === view &&
+      (isSignedBy(this.#self, viewChange) || this.#received.some((known) => isEqual(known, viewChange)));
     const signers = message.viewChanges.map(({ signer }) => signer);
     if (!message.viewChanges.every(isGenuine) || new Set(signers).size < this.#cluster.quorum)
       return {
@@ -222,7 +234,7 @@ export class ReplicaHistory {
     };
   }
 
-  /** Returns the messages of this type, if every other replica got one. */
+  /** Returns the sent messages of this type, or an empty array unless every other replica was sent such a message. */
   #broadcasts({ effects }: Outcome, type: string): readonly object[] {
     const sends = effects.flatMap((effect) => (effect.kind === 'send' && effect.message.type === type ? effect : []));
     return new Set(sends.map(({ to }) => to)).size === this.#cluster.servers.length - 1

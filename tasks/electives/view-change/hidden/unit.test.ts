@@ -2,38 +2,38 @@ import { sample, table, test, viewChangeRules } from '#harness/suite';
 import type { NodeId, PreparedCertificate } from '#tasks/electives/view-change';
 import { newViewDefects, viewChangeDefects } from './defects.ts';
 import { anyEvents, anyNewView, anyPlan, anyViewChange } from './fuzz.ts';
-import { planRow, reportRow, validityRow } from './message-rows.ts';
+import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { A, B, C, four, seven } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
 
 const certificate = four.certificate.bind(four);
 
-/** The VIEW-CHANGEs of S3, S4 and S1 for view 2. */
+/** Returns the VIEW-CHANGEs of S3, S4 and S1 for view 2. */
 const quorumWith = (prepared: readonly (readonly PreparedCertificate[])[], checkpoints: readonly number[] = []) =>
   four.quorumOf(2).map((id, i) => four.viewChange(id, 2, prepared[i], checkpoints[i]));
 
 const replica = (self: NodeId, cluster = four): ReplicaHistory => new ReplicaHistory(cluster, self);
 
-/** A receiver that is ahead of the message. */
-const ahead = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
+/** The state of a receiver whose view and checkpoint are later than the message's. */
+const laterState = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
 
 test('includes its checkpoint and every certificate in a VIEW-CHANGE', () =>
   table({
     rule: viewChangeRules.report,
     rows: [
-      reportRow('no request is prepared', four, four.viewChange('S3', 1)),
-      reportRow(
+      makeViewChangeRow('no request is prepared', four, four.viewChange('S3', 1)),
+      makeViewChangeRow(
         'two requests with a gap',
         four,
         four.viewChange('S3', 1, [certificate(0, 3, B), certificate(0, 1, A)]),
       ),
-      reportRow(
+      makeViewChangeRow(
         'a request that the replica has already executed',
         four,
         four.viewChange('S3', 1, [certificate(0, 5, A)], 4),
         5,
       ),
-      reportRow(
+      makeViewChangeRow(
         'certificates from several views',
         four,
         four.viewChange('S3', 3, [certificate(0, 3, A), certificate(1, 1, null), certificate(2, 2, B)]),
@@ -43,16 +43,16 @@ test('includes its checkpoint and every certificate in a VIEW-CHANGE', () =>
 
 test('accepts a VIEW-CHANGE only with valid signatures and certificates', async () => {
   const valid = four.viewChange('S4', 2, [certificate(1, 5, null, 3), certificate(0, 6, A)], 4);
-  const large = seven.viewChange('S4', 3, [seven.certificate(1, 1, A)]);
+  const validInSeven = seven.viewChange('S4', 3, [seven.certificate(1, 1, A)]);
   await table({
     rule: viewChangeRules.proof,
     rows: [
       validityRow(four, four.viewChange('S2', 1)),
       validityRow(four, valid),
-      validityRow(four, valid, undefined, ahead),
-      validityRow(seven, large),
+      validityRow(four, valid, undefined, laterState),
+      validityRow(seven, validInSeven),
       ...viewChangeDefects.map((defect) => validityRow(four, valid, defect)),
-      ...viewChangeDefects.filter(([tag]) => tag === 'count').map((defect) => validityRow(seven, large, defect)),
+      ...viewChangeDefects.filter(([tag]) => tag === 'count').map((defect) => validityRow(seven, validInSeven, defect)),
     ],
   });
   await sample(anyViewChange, 8);
@@ -98,7 +98,7 @@ test('accepts a NEW-VIEW only if it matches 2f + 1 valid VIEW-CHANGEs', async ()
     rows: [
       validityRow(four, valid),
       validityRow(four, withGap),
-      validityRow(four, valid, undefined, ahead),
+      validityRow(four, valid, undefined, laterState),
       validityRow(four, four.newView(2, quorumWith([]))),
       validityRow(four, four.newView(2, [...viewChanges, four.viewChange('S2', 2, [certificate(0, 3, C)])])),
       ...newViewDefects.map((defect) => validityRow(four, valid, defect)),
@@ -126,8 +126,8 @@ test('accepts a NEW-VIEW only if it matches 2f + 1 valid VIEW-CHANGEs', async ()
 });
 
 test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
-  const tooFew = 'Up to f replicas may be faulty, and must not be able to depose a correct primary.';
-  const enough =
+  const tooFewReason = 'Up to f replicas may be faulty, and must not be able to depose a correct primary.';
+  const joinReason =
     'Any f + 1 replicas include a correct one, so this replica moves to the highest view that all f + 1 have reached.';
   await table({
     rule: viewChangeRules.leaving,
@@ -142,10 +142,10 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
         .viewChanges(1, 'S4', 'S4')
         .viewChanges(3, 'S4')
         .viewChanges(900, 'S4')
-        .row('too-few', 'one replica sends several VIEW-CHANGEs', tooFew),
+        .row('too-few', 'one replica sends several VIEW-CHANGEs', tooFewReason),
       replica('S3', seven)
         .viewChanges(1, 'S4', 'S5')
-        .row('too-few', 'two of seven replicas send a VIEW-CHANGE', tooFew),
+        .row('too-few', 'two of seven replicas send a VIEW-CHANGE', tooFewReason),
       replica('S3')
         .viewChanges(1, 'S4')
         .invalidViewChange(1, 'S1', 'signature')
@@ -154,64 +154,64 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
         .row('invalid', 'invalid messages', 'An invalid message must not count, and must not replace a valid message.'),
       replica('S3', seven)
         .viewChanges(1, 'S4', 'S5', 'S6')
-        .row('join', 'three of seven replicas send a VIEW-CHANGE', enough),
+        .row('join', 'three of seven replicas send a VIEW-CHANGE', joinReason),
       replica('S3')
         .viewChanges(900, 'S4')
         .viewChanges(3, 'S2')
-        .row('mixed', 'two replicas send VIEW-CHANGEs for different views', enough),
+        .row('mixed', 'two replicas send VIEW-CHANGEs for different views', joinReason),
       replica('S3')
         .viewChanges(4, 'S4')
         .viewChanges(1, 'S4')
         .viewChanges(4, 'S2')
-        .row('late', 'an old message arrives after a newer one', enough),
+        .row('late', 'an old message arrives after a newer one', joinReason),
       replica('S3')
         .timeout()
         .viewChanges(3, 'S1', 'S2')
-        .row('join', 'the other replicas are one view change ahead', enough),
+        .row('join', 'the other replicas are one view change ahead', joinReason),
       replica('S3')
         .viewChanges(3, 'S4')
         .timeout()
         .newView(1)
         .viewChanges(3, 'S1')
-        .row('kept', 'a message for a future view arrives early', enough),
+        .row('kept', 'a message for a future view arrives early', joinReason),
     ],
   });
   await sample(anyEvents, 20);
 });
 
 test('starts or enters each view only once', () => {
-  const starts =
+  const primaryReason =
     'The primary starts its view only once. It needs VIEW-CHANGEs for exactly that view from 2f + 1 replicas, including itself.';
-  const enters = 'A backup accepts a valid NEW-VIEW for the view that it is changing to, or for a later view.';
+  const backupReason = 'A backup accepts a valid NEW-VIEW for the view that it is changing to, or for a later view.';
   return table({
     rule: viewChangeRules.entering,
     rows: [
       replica('S2')
         .timeout()
         .viewChanges(1, 'S3', 'S3', 'S2', 'S4', 'S1')
-        .row('primary', 'the new primary collects a quorum', starts),
+        .row('primary', 'the new primary collects a quorum', primaryReason),
       replica('S2')
         .viewChanges(1, 'S3', 'S4')
-        .row('primary', 'the primary’s own VIEW-CHANGE completes the quorum', starts),
+        .row('primary', 'the primary’s own VIEW-CHANGE completes the quorum', primaryReason),
       replica('S2')
         .timeout()
         .viewChanges(2, 'S3')
         .viewChanges(1, 'S4', 'S1')
-        .row('primary', 'one message is for a later view', starts),
+        .row('primary', 'one message is for a later view', primaryReason),
       replica('S2', seven)
         .viewChanges(8, 'S1', 'S3', 'S4', 'S5', 'S6')
-        .row('primary', 'the new primary in a cluster of seven', starts),
+        .row('primary', 'the new primary in a cluster of seven', primaryReason),
       replica('S3')
         .timeout()
         .newView(1)
-        .row('backup', 'a NEW-VIEW for the view that the replica is changing to', enters),
-      replica('S3').newView(3).timeout().newView(5).row('backup', 'a NEW-VIEW for a later view', enters),
+        .row('backup', 'a NEW-VIEW for the view that the replica is changing to', backupReason),
+      replica('S3').newView(3).timeout().newView(5).row('backup', 'a NEW-VIEW for a later view', backupReason),
       replica('S3')
         .timeout()
         .newView(1, 'invalid')
         .newView(3, 'invalid')
         .newView(1)
-        .row('unverified', 'a NEW-VIEW without VIEW-CHANGEs', enters),
+        .row('unverified', 'a NEW-VIEW without VIEW-CHANGEs', backupReason),
       replica('S3')
         .newView(1)
         .newView(1, 'second')

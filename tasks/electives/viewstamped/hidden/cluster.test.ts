@@ -19,7 +19,7 @@ import {
 } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/viewstamped';
 
-/** The scripts check only the consequence, so that a failing run shows the damage. */
+/** The scripts check only for lost operations, so that a failing run continues until it shows the bug's consequence. */
 const checkers = ['OPERATION-KEPT'];
 const { until } = stepsWithin(3000);
 
@@ -27,14 +27,14 @@ const ask = (node: NodeId, key: string): ScriptStep => ({ do: 'ask', node, messa
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'view' });
 const reboot = (node: NodeId): ScriptStep[] => [crash(node), restart(node)];
 
-const commits = (node: NodeId, count: number): ScriptStep =>
+const untilCommitted = (node: NodeId, count: number): ScriptStep =>
   until(
     [{ node, field: 'commitNumber', atLeast: count }],
     `${node} does not commit operation ${count}`,
     vrRules.progress,
   );
 
-const enters = (node: NodeId, view: number): ScriptStep =>
+const untilNormal = (node: NodeId, view: number): ScriptStep =>
   until(
     [
       { node, field: 'status', is: 'normal' },
@@ -44,7 +44,7 @@ const enters = (node: NodeId, view: number): ScriptStep =>
     vrRules.progress,
   );
 
-/** A copy of what S1 sends for S3's first recovery. */
+/** A copy of S1's response to S3's first recovery. */
 const earlierResponse = {
   type: 'RecoveryResponse',
   view: 0,
@@ -72,7 +72,7 @@ test('keeps committed operations through view changes', () =>
       {
         name: 'the primaries of views 0 and 1 are down',
         servers: 5,
-        script: [ask('S1', 'a'), commits('S1', 1), crash('S1'), crash('S2'), enters('S5', 2)],
+        script: [ask('S1', 'a'), untilCommitted('S1', 1), crash('S1'), crash('S2'), untilNormal('S5', 2)],
         settleWithinMs: 10_000,
       },
       scripted('a deposed primary has the longest log', [
@@ -80,25 +80,25 @@ test('keeps committed operations through view changes', () =>
         ask('S1', 'b'),
         ask('S1', 'c'),
         timeout('S3'),
-        enters('S3', 1),
+        untilNormal('S3', 1),
         ask('S2', 'x'),
-        commits('S2', 1),
+        untilCommitted('S2', 1),
         connect(['S1', 'S3']),
         timeout('S3'),
-        enters('S1', 2),
+        untilNormal('S1', 2),
       ]),
       scripted('a view change interrupts a state transfer', [
         note('S2 starts view 1 without S3, and commits a with S1'),
         connect(['S1', 'S2']),
         timeout('S2'),
-        enters('S1', 1),
+        untilNormal('S1', 1),
         ask('S2', 'a'),
-        commits('S2', 1),
+        untilCommitted('S2', 1),
         note('S3 starts view 2 with S2, but its StartView is lost'),
         connect(['S2', 'S3']),
         timeout('S3'),
         timeout('S3'),
-        enters('S3', 2),
+        untilNormal('S3', 2),
         connect(['S1']),
         wait(20),
         note('S1 hears of view 2, but its GetState is lost'),
@@ -112,7 +112,7 @@ test('keeps committed operations through view changes', () =>
         wait(70),
         connect(['S1', 'S2']),
         timeout('S2'),
-        enters('S2', 3),
+        untilNormal('S2', 3),
       ]),
     ],
   }));
@@ -128,14 +128,14 @@ test('recovers without losing operations that it acknowledged', () =>
         settleWithinMs: 10_000,
         script: [
           ask('S1', 'a'),
-          commits('S1', 1),
-          ...['S3', 'S1', 'S2'].flatMap((node) => [...reboot(node), enters(node, 0), wait(100)]),
+          untilCommitted('S1', 1),
+          ...['S3', 'S1', 'S2'].flatMap((node) => [...reboot(node), untilNormal(node, 0), wait(100)]),
         ],
       },
       scripted('the only backup that holds an operation restarts during a view change', [
         connect(['S1', 'S3']),
         ask('S1', 'a'),
-        commits('S1', 1),
+        untilCommitted('S1', 1),
         connect(['S2', 'S3']),
         ...reboot('S3'),
         timeout('S2'),
@@ -143,10 +143,10 @@ test('recovers without losing operations that it acknowledged', () =>
       ]),
       scripted('a response to an earlier recovery arrives late', [
         ...reboot('S3'),
-        enters('S3', 0),
+        untilNormal('S3', 0),
         connect(['S1', 'S3']),
         ask('S1', 'a'),
-        commits('S1', 1),
+        untilCommitted('S1', 1),
         connect(['S2', 'S3']),
         ...reboot('S3'),
         { do: 'inject', from: 'S1', to: 'S3', message: earlierResponse },

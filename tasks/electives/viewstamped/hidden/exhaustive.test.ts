@@ -1,6 +1,6 @@
 import { explore, put, test, vrInvariants, vrRules, type Explored } from '#harness/suite';
 
-/** S1 has committed an operation that only S3 shares. */
+/** S1 has committed an operation that only S1 and S3 have in their logs. */
 const afterCommit: Omit<Explored, 'name' | 'may' | 'network'> = {
   servers: 3,
   setup: [

@@ -7,16 +7,16 @@ const drawShape = (random: Random, view: number): LogShape => [
   random.between(0, 2),
 ];
 
-/** Draws any event but a DoViewChange or RecoveryResponse. */
+/** Adds a random event to `history`, but never a DoViewChange, a RecoveryResponse or a peer's restart. */
 function drawEvent(random: Random, history: ReplicaHistory): void {
-  const { position, others } = history;
-  const view = Math.max(1, position.view + random.pick([0, 0, 1, -1, 2]));
-  const isBackupIn = (one: number): boolean => others.includes(history.primary(one));
-  if (position.status === 'normal' && random.chance(0.3)) history.append();
+  const { expected, others } = history;
+  const view = Math.max(1, expected.view + random.pick([0, 0, 1, -1, 2]));
+  const isBackupIn = (otherView: number): boolean => others.includes(history.primary(otherView));
+  if (expected.status === 'normal' && random.chance(0.3)) history.append();
   if (random.chance(0.15)) history.recovery(random.pick(others));
-  else if (random.chance(0.15) && (position.status !== 'normal' || isBackupIn(position.view))) history.timeout();
+  else if (random.chance(0.15) && (expected.status !== 'normal' || isBackupIn(expected.view))) history.timeout();
   else if (random.chance(0.25) && isBackupIn(view)) history.startView(drawShape(random, view));
-  else if (random.chance(0.1) && isBackupIn(view) && view > position.view && position.status !== 'recovering')
+  else if (random.chance(0.1) && isBackupIn(view) && view > expected.view && expected.status !== 'recovering')
     history.missedView(view);
   else history.startViewChange(view, random.pick(others));
 }
@@ -45,11 +45,11 @@ export const anyPrimary = property({
   weight: 4,
   row: (random) => {
     const f = random.between(1, 3);
-    const base = random.pick([0, 8, 98]);
-    const drawLog = (): LogShape => drawShape(random, base + random.between(0, 2));
+    const baseView = random.pick([0, 8, 98]);
+    const drawLog = (): LogShape => drawShape(random, baseView + random.between(0, 2));
     const history = new ReplicaHistory(f, 'S1', drawLog());
-    const first = Math.ceil((base + 3) / (2 * f + 1)) * (2 * f + 1);
-    for (const view of [first, first + 2 * f + 1]) {
+    const firstViewAsPrimary = Math.ceil((baseView + 3) / (2 * f + 1)) * (2 * f + 1);
+    for (const view of [firstViewAsPrimary, firstViewAsPrimary + 2 * f + 1]) {
       history.startViewChange(view, ...history.others);
       for (const from of shuffled(history.others, random).slice(0, random.between(f - 1, f + 1))) {
         const shape = drawLog();

@@ -1,7 +1,7 @@
 import { canonicalText, isEqual, type Call, type CallOutcome, type Problem } from '#harness/suite';
 import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
 
-export type Position = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
+export type ExpectedState = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
 
 export interface Send {
   readonly to: NodeId;
@@ -12,20 +12,20 @@ export interface Send {
 export interface Step {
   readonly call: Call;
   readonly text: string;
-  readonly after: Position;
+  readonly after: ExpectedState;
   readonly required: readonly Send[];
-  /** Messages that are still true, and may be repeated. */
+  /** Messages that the replica may send or resend, because they match its current state. */
   readonly optional: readonly Send[];
 }
 
-export function format(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (!Array.isArray(value)) return typeof value === 'string' ? value : canonicalText(value);
   return `[${(value as (Extract<Command, { op: 'put' }> | null)[]).map((command) => command?.key ?? '?').join(' ')}]`;
 }
 
 export function formatFields(fields: object): string {
   const shown = Object.entries(fields).filter(([name]) => !['type', 'replica', 'crashVector'].includes(name));
-  return shown.map(([name, value]) => `${name} ${format(value)}`).join(', ');
+  return shown.map(([name, value]) => `${name} ${formatValue(value)}`).join(', ');
 }
 
 export const formatMessage = (message: { readonly type: string }): string =>
@@ -40,24 +40,27 @@ export function checkStep(
   { state, effects }: CallOutcome<VrState>,
 ): Problem | undefined {
   const field = findDifference(state, after.status === 'recovering' ? { status: after.status } : after) as
-    | keyof Position
+    | keyof ExpectedState
     | undefined;
   if (field)
     return {
       kind: field === 'status' ? `status-${state.status}` : field,
-      message: `${field} is ${format(state[field])}; expected ${format(after[field])}`,
+      message: `${field} is ${formatValue(state[field])}; expected ${formatValue(after[field])}`,
     };
   const sent = effects.filter((effect) => effect.kind === 'send');
   for (const { to, message } of sent) {
-    const allowed = [...required, ...optional].find((one) => one.to === to && one.message.type === message.type);
+    const allowed = [...required, ...optional].find((send) => send.to === to && send.message.type === message.type);
     const action = `it sent ${formatMessage(message)} to ${to}`;
     if (!allowed) return { kind: `unexpected-${message.type}`, message: `${action}; expected no such message` };
-    const wrong = findDifference(message, allowed.message);
-    if (wrong !== undefined)
-      return { kind: `${message.type}-${wrong}`, message: `${action}; expected ${formatMessage(allowed.message)}` };
+    const wrongField = findDifference(message, allowed.message);
+    if (wrongField !== undefined)
+      return {
+        kind: `${message.type}-${wrongField}`,
+        message: `${action}; expected ${formatMessage(allowed.message)}`,
+      };
   }
   const missing = required.find(
-    ({ to, message }) => !sent.some((one) => one.to === to && one.message.type === message.type),
+    ({ to, message }) => !sent.some((send) => send.to === to && send.message.type === message.type),
   );
   return (
     missing && {

@@ -1,10 +1,21 @@
 import { inSteps, primaryOf, replicasOf, type Call, type Row } from '#harness/suite';
 import type { Command, DoViewChange, NodeId, RecoveryResponse, VrMessage, VrState } from '#tasks/electives/viewstamped';
-import { checkStep, format, formatFields, formatMessage, type Position, type Send, type Step } from './judge-step.ts';
+import {
+  checkStep,
+  formatValue,
+  formatFields,
+  formatMessage,
+  type ExpectedState,
+  type Send,
+  type Step,
+} from './judge-step.ts';
 
 const NONCE = 2;
 
-/** A prefix of the log of a view's primary. All views share the first two operations; `c1` is view 1's third. */
+/**
+ * Returns the first `length` operations in the log of `view`'s primary. All views share the first two operations. Later
+ * keys include the view: `c1` is the third operation of view 1.
+ */
 function logIn(view: number, length: number): Command[] {
   return Array.from({ length }, (_, i) => ({
     op: 'put',
@@ -16,7 +27,7 @@ function logIn(view: number, length: number): Command[] {
 /** A replica's log: the view in which it was last normal, its length, and its commit number, which is at most 2. */
 export type LogShape = readonly [view: number, length: number, commitNumber: number];
 
-const normalWith = ([view, length, commitNumber]: LogShape): Position => ({
+const normalStateWith = ([view, length, commitNumber]: LogShape): ExpectedState => ({
   status: 'normal',
   view,
   log: logIn(view, length),
@@ -24,30 +35,30 @@ const normalWith = ([view, length, commitNumber]: LogShape): Position => ({
   commitNumber,
 });
 
-/** Builds a row that delivers events to one replica, and models its required behaviour. */
+/** Builds a row that delivers events to one replica, and tracks the state and the messages of a correct replica. */
 export class ReplicaHistory {
-  position: Position;
+  expected: ExpectedState;
   readonly others: readonly NodeId[];
   readonly #f: number;
   readonly #self: NodeId;
-  readonly #start: Position;
+  readonly #start: ExpectedState;
   readonly #steps: Step[] = [];
-  readonly #joined = new Set<NodeId>();
-  readonly #reports = new Map<NodeId, DoViewChange>();
+  readonly #startViewChangeSenders = new Set<NodeId>();
+  readonly #doViewChanges = new Map<NodeId, DoViewChange>();
   readonly #responses = new Map<NodeId, RecoveryResponse>();
-  /** The number of joined replicas that have restarted since. A design may or may not count them. */
-  #doubtful = 0;
-  #required: Send[] = [];
-  #appended: Pick<Position, 'log'> | undefined;
-  /** The number of steps before the first one on which correct designs may differ. */
-  #determinedSteps = Infinity;
+  /** How many replicas restarted after sending a StartViewChange. A correct design may or may not count them. */
+  #restartedSenders = 0;
+  #requiredSends: Send[] = [];
+  #appended: Pick<ExpectedState, 'log'> | undefined;
+  /** The row is cut off after this many steps, because correct designs may differ on the next step. */
+  #stepsMax = Infinity;
 
   constructor(f: number, self: NodeId, start: LogShape | 'recovering') {
     this.#f = f;
     this.#self = self;
     this.others = replicasOf(2 * f + 1).filter((id) => id !== self);
-    this.#start = this.position =
-      start === 'recovering' ? { ...normalWith([0, 0, 0]), status: start } : normalWith(start);
+    this.#start = this.expected =
+      start === 'recovering' ? { ...normalStateWith([0, 0, 0]), status: start } : normalStateWith(start);
     if (start === 'recovering') this.timeout();
   }
 
@@ -56,16 +67,22 @@ export class ReplicaHistory {
   }
 
   timeout(): this {
-    if (this.position.status === 'recovering') this.#required.push(...this.#toAll({ type: 'Recovery', nonce: NONCE }));
-    else this.#isChangingTo(this.position.view + 1);
+    if (this.expected.status === 'recovering')
+      this.#requiredSends.push(...this.#toAll({ type: 'Recovery', nonce: NONCE }));
+    else this.#tryJoinViewChange(this.expected.view + 1);
     return this.#record({ call: 'onTimeout' }, 'a timeout');
   }
 
   startViewChange(view: number, ...senders: readonly NodeId[]): this {
     for (const from of senders) {
-      if (this.#isChangingTo(view) && !this.#joined.has(from) && this.#joined.add(from).size === this.#f) {
-        this.#endIf(this.#doubtful > 0);
-        if (this.primary(view) !== this.#self) this.#required.push({ to: this.primary(view), message: this.#report() });
+      if (
+        this.#tryJoinViewChange(view) &&
+        !this.#startViewChangeSenders.has(from) &&
+        this.#startViewChangeSenders.add(from).size === this.#f
+      ) {
+        this.#endRowIf(this.#restartedSenders > 0);
+        if (this.primary(view) !== this.#self)
+          this.#requiredSends.push({ to: this.primary(view), message: this.#buildDoViewChange() });
       }
       this.#receive(from, { type: 'StartViewChange', view });
     }
@@ -73,52 +90,60 @@ export class ReplicaHistory {
   }
 
   doViewChange(view: number, from: NodeId, shape: LogShape): this {
-    const message = this.#report({ ...normalWith(shape), view });
-    if (this.#isChangingTo(view) && this.#reports.set(from, message).size >= this.#f) {
+    const message = this.#buildDoViewChange({ ...normalStateWith(shape), view });
+    if (this.#tryJoinViewChange(view) && this.#doViewChanges.set(from, message).size >= this.#f) {
       // A primary may wait for f StartViewChanges before it counts its own log.
-      this.#endIf(this.#joined.size - this.#doubtful < this.#f);
-      const all = [this.#report(), ...this.#reports.values()];
-      const latest = Math.max(...all.map(({ lastNormalView }) => lastNormalView));
-      const length = Math.max(...all.map(({ lastNormalView, log }) => (lastNormalView === latest ? log.length : 0)));
-      const log = all.find((one) => one.lastNormalView === latest && one.log.length === length)?.log ?? [];
+      this.#endRowIf(this.#startViewChangeSenders.size - this.#restartedSenders < this.#f);
+      const all = [this.#buildDoViewChange(), ...this.#doViewChanges.values()];
+      const latestNormalView = Math.max(...all.map(({ lastNormalView }) => lastNormalView));
+      const length = Math.max(
+        ...all.map(({ lastNormalView, log }) => (lastNormalView === latestNormalView ? log.length : 0)),
+      );
+      const log =
+        all.find((candidate) => candidate.lastNormalView === latestNormalView && candidate.log.length === length)
+          ?.log ?? [];
       this.#enter(view, log, Math.max(...all.map(({ commitNumber }) => commitNumber)));
-      this.#required.push(...this.#toAll(this.#announcement()));
+      this.#requiredSends.push(...this.#toAll(this.#buildStartView()));
     }
     return this.#receive(from, message);
   }
 
   startView(shape: LogShape): this {
-    const { view, log, commitNumber } = normalWith(shape);
-    const lowest = { 'normal': this.position.view + 1, 'view-change': this.position.view, 'recovering': Infinity };
-    if (view >= lowest[this.position.status]) this.#enter(view, log, commitNumber);
+    const { view, log, commitNumber } = normalStateWith(shape);
+    const lowestAcceptedView = {
+      'normal': this.expected.view + 1,
+      'view-change': this.expected.view,
+      'recovering': Infinity,
+    };
+    if (view >= lowestAcceptedView[this.expected.status]) this.#enter(view, log, commitNumber);
     return this.#receive(this.primary(view), { type: 'StartView', view, log, commitNumber });
   }
 
-  /** Normal operation extends the log before the next event. */
+  /** Appends an operation to the log before the next event, as normal operation would. */
   append(): this {
-    const { view, log } = this.position;
+    const { view, log } = this.expected;
     this.#appended = { log: [...log, ...logIn(view, log.length + 1).slice(-1)] };
-    this.position = { ...this.position, ...this.#appended };
+    this.expected = { ...this.expected, ...this.#appended };
     return this;
   }
 
   missedView(view: number): this {
-    this.#required.push({ to: this.primary(view), message: { type: 'GetState', view } });
+    this.#requiredSends.push({ to: this.primary(view), message: { type: 'GetState', view } });
     return this.#record({ call: 'onMissedView', with: view }, `it learns that view ${view} has started`);
   }
 
   recovery(from: NodeId): this {
     const nonce = 7;
-    if (this.position.status === 'normal')
-      this.#required.push({ to: from, message: this.#response(this.#self, this.position, nonce) });
+    if (this.expected.status === 'normal')
+      this.#requiredSends.push({ to: from, message: this.#buildResponse(this.#self, this.expected, nonce) });
     return this.#receive(from, { type: 'Recovery', nonce });
   }
 
   response(from: NodeId, view: number, { nonce = NONCE, length = 3 } = {}): this {
-    const message = this.#response(from, normalWith([view, length, Math.min(2, length)]), nonce);
-    if (this.position.status === 'recovering' && nonce === NONCE) {
-      // The latest response may be the last to arrive, or the one with the highest view.
-      this.#endIf(view < (this.#responses.get(from)?.view ?? 0));
+    const message = this.#buildResponse(from, normalStateWith([view, length, Math.min(2, length)]), nonce);
+    if (this.expected.status === 'recovering' && nonce === NONCE) {
+      // A correct design may keep either a sender's last response or its response with the highest view.
+      this.#endRowIf(view < (this.#responses.get(from)?.view ?? 0));
       this.#responses.set(from, message);
       const source = this.#recoverySource();
       if (source) this.#enter(source.view, source.log ?? [], source.commitNumber ?? 0);
@@ -127,15 +152,15 @@ export class ReplicaHistory {
   }
 
   peerRestarted(peer: NodeId): this {
-    this.#reports.delete(peer);
+    this.#doViewChanges.delete(peer);
     this.#responses.delete(peer);
-    if (this.#joined.has(peer)) this.#doubtful++;
-    this.#endIf(this.#recoverySource() !== undefined);
+    if (this.#startViewChangeSenders.has(peer)) this.#restartedSenders++;
+    this.#endRowIf(this.#recoverySource() !== undefined);
     return this.#record({ call: 'onPeerRestarted', with: peer }, `it learns that ${peer} has restarted`);
   }
 
   row(tag: string, name: string, because: string): Row<VrState> {
-    const steps = this.#steps.slice(0, this.#determinedSteps);
+    const steps = this.#steps.slice(0, this.#stepsMax);
     const start =
       this.#start.status === 'recovering' ? `is recovering with nonce ${NONCE}` : `has ${formatFields(this.#start)}`;
     return {
@@ -156,24 +181,28 @@ export class ReplicaHistory {
     };
   }
 
-  #isChangingTo(view: number): boolean {
-    const { status, view: current } = this.position;
+  /**
+   * Starts a view change if `view` is later and the replica isn't recovering. Returns whether the replica is now
+   * changing to `view`.
+   */
+  #tryJoinViewChange(view: number): boolean {
+    const { status, view: current } = this.expected;
     if (status === 'recovering' || view <= current) return status === 'view-change' && view === current;
-    this.position = { ...this.position, status: 'view-change', view };
-    this.#joined.clear();
-    this.#reports.clear();
-    this.#doubtful = 0;
-    this.#required.push(...this.#toAll({ type: 'StartViewChange', view }));
+    this.expected = { ...this.expected, status: 'view-change', view };
+    this.#startViewChangeSenders.clear();
+    this.#doViewChanges.clear();
+    this.#restartedSenders = 0;
+    this.#requiredSends.push(...this.#toAll({ type: 'StartViewChange', view }));
     return true;
   }
 
   #enter(view: number, log: readonly Command[], commitNumber: number): void {
-    this.position = {
+    this.expected = {
       status: 'normal',
       view,
       log,
       lastNormalView: view,
-      commitNumber: Math.max(commitNumber, this.position.commitNumber),
+      commitNumber: Math.max(commitNumber, this.expected.commitNumber),
     };
     this.#responses.clear();
   }
@@ -185,16 +214,16 @@ export class ReplicaHistory {
       : undefined;
   }
 
-  #report({ view, log, lastNormalView, commitNumber } = this.position): DoViewChange {
+  #buildDoViewChange({ view, log, lastNormalView, commitNumber } = this.expected): DoViewChange {
     return { type: 'DoViewChange', view, log, lastNormalView, commitNumber };
   }
 
-  #announcement(): VrMessage {
-    const { view, log, commitNumber } = this.position;
+  #buildStartView(): VrMessage {
+    const { view, log, commitNumber } = this.expected;
     return { type: 'StartView', view, log, commitNumber };
   }
 
-  #response(from: NodeId, { view, log, commitNumber }: Position, nonce: number): RecoveryResponse {
+  #buildResponse(from: NodeId, { view, log, commitNumber }: ExpectedState, nonce: number): RecoveryResponse {
     return { type: 'RecoveryResponse', view, nonce, ...(this.primary(view) === from && { log, commitNumber }) };
   }
 
@@ -202,18 +231,18 @@ export class ReplicaHistory {
     return this.others.map((to) => ({ to, message }));
   }
 
-  #repeatable(): Send[] {
-    const { status, view } = this.position;
+  #optionalSends(): Send[] {
+    const { status, view } = this.expected;
     if (status === 'recovering') return this.#toAll({ type: 'Recovery', nonce: NONCE });
     const sends = this.#toAll({ type: 'StartViewChange', view });
-    if (status === 'normal' && this.primary(view) === this.#self) sends.push(...this.#toAll(this.#announcement()));
-    if (status === 'view-change' && this.#joined.size >= this.#f)
-      sends.push({ to: this.primary(view), message: this.#report() });
+    if (status === 'normal' && this.primary(view) === this.#self) sends.push(...this.#toAll(this.#buildStartView()));
+    if (status === 'view-change' && this.#startViewChangeSenders.size >= this.#f)
+      sends.push({ to: this.primary(view), message: this.#buildDoViewChange() });
     return sends;
   }
 
-  #endIf(mayDiffer: boolean): void {
-    if (mayDiffer) this.#determinedSteps = Math.min(this.#determinedSteps, this.#steps.length);
+  #endRowIf(mayDiffer: boolean): void {
+    if (mayDiffer) this.#stepsMax = Math.min(this.#stepsMax, this.#steps.length);
   }
 
   #receive(replica: NodeId, message: VrMessage): this {
@@ -225,15 +254,15 @@ export class ReplicaHistory {
 
   #record(call: Call, event: string): this {
     const sets = this.#appended;
-    const text = sets ? `its log grows to ${format(sets.log)}; then ${event}` : event;
+    const text = sets ? `its log grows to ${formatValue(sets.log)}; then ${event}` : event;
     this.#steps.push({
       call: { ...call, ...(sets && { sets }) },
       text,
-      after: this.position,
-      required: this.#required,
-      optional: this.#repeatable(),
+      after: this.expected,
+      required: this.#requiredSends,
+      optional: this.#optionalSends(),
     });
-    this.#required = [];
+    this.#requiredSends = [];
     this.#appended = undefined;
     return this;
   }

@@ -8,33 +8,39 @@ const ofFive = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new 
 const recovering = (self: NodeId, f = 1): ReplicaHistory => new ReplicaHistory(f, self, 'recovering');
 
 test('joins a view change and sends its whole log in the DoViewChange', () => {
-  const moves =
+  const moveReason =
     'A replica that moves to a new view broadcasts a StartViewChange, and keeps its log and lastNormalView.';
-  const reports = 'A replica sends its DoViewChange once f other replicas have sent a StartViewChange for this view.';
+  const doViewChangeReason =
+    'A replica sends its DoViewChange once f other replicas have sent a StartViewChange for this view.';
   return table({
     rule: vrRules.viewChange,
     rows: [
-      ofThree('S3').timeout().timeout().row('move', 'two timeouts', moves),
-      ofThree('S3').timeout().startViewChange(1, 'S2').row('report', 'another replica joins the view change', reports),
-      ofThree('S1').startViewChange(4, 'S3').row('report', 'the primary learns of a later view', reports),
-      ofFive('S2').doViewChange(1, 'S3', [0, 2, 1]).row('move', 'a DoViewChange arrives first', moves),
-      ofFive('S4').startViewChange(1, 'S3', 'S3', 'S5').row('duplicate', 'a duplicate StartViewChange', reports),
+      ofThree('S3').timeout().timeout().row('move', 'two timeouts', moveReason),
+      ofThree('S3')
+        .timeout()
+        .startViewChange(1, 'S2')
+        .row('report', 'another replica joins the view change', doViewChangeReason),
+      ofThree('S1').startViewChange(4, 'S3').row('report', 'the primary learns of a later view', doViewChangeReason),
+      ofFive('S2').doViewChange(1, 'S3', [0, 2, 1]).row('move', 'a DoViewChange arrives first', moveReason),
+      ofFive('S4')
+        .startViewChange(1, 'S3', 'S3', 'S5')
+        .row('duplicate', 'a duplicate StartViewChange', doViewChangeReason),
       ofFive('S4')
         .startViewChange(1, 'S2')
         .timeout()
         .startViewChange(2, 'S5')
         .startViewChange(1, 'S1')
         .startViewChange(2, 'S2')
-        .row('old-view', 'messages for two views', reports),
+        .row('old-view', 'messages for two views', doViewChangeReason),
       ofFive('S4')
         .startViewChange(1, 'S2')
         .startViewChange(2, 'S5', 'S1')
-        .row('old-view', 'another replica moves to a later view first', reports),
+        .row('old-view', 'another replica moves to a later view first', doViewChangeReason),
       ofThree('S1')
         .startViewChange(1, 'S3')
         .timeout()
         .startViewChange(2, 'S2')
-        .row('report', 'view 1 never starts', moves),
+        .row('report', 'view 1 never starts', moveReason),
       ofThree('S3')
         .startView([1, 3, 1])
         .startViewChange(1, 'S1')
@@ -48,54 +54,56 @@ test('joins a view change and sends its whole log in the DoViewChange', () => {
 });
 
 test('starts the new view with the most recent log', async () => {
-  const choose = (own: LogShape, other: LogShape): ReplicaHistory =>
+  const primaryWithLogs = (own: LogShape, other: LogShape): ReplicaHistory =>
     ofThree('S3', own).startViewChange(2, 'S1').doViewChange(2, 'S1', other);
-  const recent =
+  const newerViewReason =
     'Prefer the log with the higher lastNormalView. That view started with all earlier committed operations, and may have committed more.';
-  const longest = 'Within one view, the longer log contains the shorter, and any of its operations may be committed.';
-  const quorum = 'The primary starts the view only once. It needs DoViewChanges for that view from f other replicas.';
-  const fiveWithOne = (): ReplicaHistory =>
+  const longerLogReason =
+    'Within one view, the longer log contains the shorter, and any of its operations may be committed.';
+  const quorumReason =
+    'The primary starts the view only once. It needs DoViewChanges for that view from f other replicas.';
+  const afterOneDoViewChange = (): ReplicaHistory =>
     ofFive('S2').startViewChange(1, 'S3', 'S4').doViewChange(1, 'S3', [0, 4, 1]);
   await table({
     rule: vrRules.newLog,
     rows: [
-      choose([0, 3, 1], [0, 4, 1]).row('same-view', 'the other replica’s log is longer', longest),
-      choose([0, 4, 1], [0, 3, 1]).row('same-view', 'the primary’s own log is longer', longest),
-      choose([1, 3, 1], [0, 5, 1]).row('different-views', 'a longer log from an older view', recent),
-      choose([0, 5, 1], [1, 3, 1]).row('different-views', 'a shorter log from a newer view', recent),
-      choose([0, 4, 0], [0, 2, 2]).row(
+      primaryWithLogs([0, 3, 1], [0, 4, 1]).row('same-view', 'the other replica’s log is longer', longerLogReason),
+      primaryWithLogs([0, 4, 1], [0, 3, 1]).row('same-view', 'the primary’s own log is longer', longerLogReason),
+      primaryWithLogs([1, 3, 1], [0, 5, 1]).row('different-views', 'a longer log from an older view', newerViewReason),
+      primaryWithLogs([0, 5, 1], [1, 3, 1]).row('different-views', 'a shorter log from a newer view', newerViewReason),
+      primaryWithLogs([0, 4, 0], [0, 2, 2]).row(
         'commit',
         'the shorter log has the higher commit number',
         'The primary takes the highest commit number of all DoViewChanges.',
       ),
-      choose([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorum),
-      choose([0, 3, 1], [0, 3, 1])
+      primaryWithLogs([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorumReason),
+      primaryWithLogs([0, 3, 1], [0, 3, 1])
         .append()
         .doViewChange(2, 'S2', [0, 5, 1])
-        .row('late', 'a DoViewChange arrives after the view has started', quorum),
-      fiveWithOne()
+        .row('late', 'a DoViewChange arrives after the view has started', quorumReason),
+      afterOneDoViewChange()
         .doViewChange(1, 'S3', [0, 4, 1])
         .doViewChange(1, 'S4', [0, 2, 1])
-        .row('duplicate', 'a duplicate DoViewChange', quorum),
-      fiveWithOne()
+        .row('duplicate', 'a duplicate DoViewChange', quorumReason),
+      afterOneDoViewChange()
         .startViewChange(6, 'S4', 'S5')
         .doViewChange(6, 'S4', [0, 2, 1])
         .doViewChange(1, 'S5', [0, 2, 1])
         .doViewChange(6, 'S5', [2, 3, 1])
-        .row('old-view', 'DoViewChanges for an earlier view with the same primary', quorum),
+        .row('old-view', 'DoViewChanges for an earlier view with the same primary', quorumReason),
       ofFive('S2')
         .doViewChange(1, 'S3', [0, 4, 1])
         .startViewChange(1, 'S4', 'S5')
         .doViewChange(1, 'S4', [0, 2, 1])
-        .row('first', 'a DoViewChange makes the primary join the view change', quorum),
+        .row('first', 'a DoViewChange makes the primary join the view change', quorumReason),
     ],
   });
   await sample(anyPrimary, 20);
 });
 
 test('replaces its log only when it enters a later view', async () => {
-  const enters = 'Entering a view replaces the log and lastNormalView, and never lowers the commit number.';
-  const keeps =
+  const enterReason = 'Entering a view replaces the log and lastNormalView, and never lowers the commit number.';
+  const keepLogReason =
     'The replica must keep its log until the StartView arrives. If another view change starts first, the next primary may need a committed operation from this log.';
   await table({
     rule: vrRules.startView,
@@ -103,9 +111,11 @@ test('replaces its log only when it enters a later view', async () => {
       ofThree('S3')
         .timeout()
         .startView([1, 4, 2])
-        .row('enter', 'a StartView for the view that the replica is changing to', enters),
-      ofThree('S1', [0, 5, 2]).startView([2, 3, 1]).row('enter', 'a shorter log and a lower commit number', enters),
-      ofThree('S3').timeout().startView([4, 3, 1]).row('enter', 'a StartView for an even later view', enters),
+        .row('enter', 'a StartView for the view that the replica is changing to', enterReason),
+      ofThree('S1', [0, 5, 2])
+        .startView([2, 3, 1])
+        .row('enter', 'a shorter log and a lower commit number', enterReason),
+      ofThree('S3').timeout().startView([4, 3, 1]).row('enter', 'a StartView for an even later view', enterReason),
       ofThree('S3')
         .startView([1, 3, 1])
         .append()
@@ -127,8 +137,8 @@ test('replaces its log only when it enters a later view', async () => {
         .missedView(1)
         .missedView(1)
         .startView([1, 4, 2])
-        .row('missed', 'a view has started without this replica', keeps),
-      ofThree('S3').timeout().missedView(1).row('missed', 'the StartView was lost', keeps),
+        .row('missed', 'a view has started without this replica', keepLogReason),
+      ofThree('S3').timeout().missedView(1).row('missed', 'the StartView was lost', keepLogReason),
     ],
   });
   await sample(anyBackup, 30);
@@ -177,20 +187,21 @@ test('ignores view changes and Recovery messages while it is recovering', () => 
 });
 
 test('needs f + 1 responses to recover, one of them from the latest primary', async () => {
-  const quorum =
+  const quorumReason =
     'Recovery needs f + 1 responses, so that at least one comes from a replica that knows the latest view.';
-  const primary = 'Only the primary of the latest view is sure to have everything that this replica acknowledged.';
+  const primaryReason =
+    'Only the primary of the latest view is sure to have everything that this replica acknowledged.';
   const stale = { nonce: 1, length: 2 };
   await table({
     rule: vrRules.recovery,
     rows: [
-      recovering('S3').response('S1', 0).response('S2', 0).row('quorum', 'the primary responds first', quorum),
+      recovering('S3').response('S1', 0).response('S2', 0).row('quorum', 'the primary responds first', quorumReason),
       recovering('S3')
         .response('S2', 0)
         .timeout()
         .response('S1', 0, { length: 0 })
-        .row('retry', 'an empty log after a retry', quorum),
-      recovering('S3').response('S1', 0).response('S1', 0).row('duplicate', 'a duplicate response', quorum),
+        .row('retry', 'an empty log after a retry', quorumReason),
+      recovering('S3').response('S1', 0).response('S1', 0).row('duplicate', 'a duplicate response', quorumReason),
       recovering('S3')
         .response('S1', 0, stale)
         .response('S2', 0)
@@ -205,23 +216,23 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
         .response('S3', 0)
         .response('S4', 0)
         .response('S1', 0)
-        .row('primary', 'three backups respond first', primary),
+        .row('primary', 'three backups respond first', primaryReason),
       recovering('S5', 2)
         .response('S1', 0)
         .response('S3', 1)
         .response('S4', 0)
         .response('S2', 1)
-        .row('primary', 'a deposed primary responds', primary),
+        .row('primary', 'a deposed primary responds', primaryReason),
       recovering('S3')
         .response('S1', 0)
         .response('S2', 3)
         .response('S1', 3)
-        .row('primary', 'the primary’s response is from an earlier view in which it was also primary', primary),
+        .row('primary', 'the primary’s response is from an earlier view in which it was also primary', primaryReason),
       recovering('S1')
         .response('S2', 0)
         .response('S3', 0)
         .response('S2', 1)
-        .row('primary', 'the recovering replica was the primary', primary),
+        .row('primary', 'the recovering replica was the primary', primaryReason),
       recovering('S3')
         .response('S2', 0)
         .response('S1', 0)
@@ -241,17 +252,17 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
 test('discards earlier messages from a replica that has restarted', () => {
   const because =
     'The restarted replica has forgotten its message, and may now contradict it. The others’ messages still count.';
-  const withReport = (): ReplicaHistory =>
+  const afterOneDoViewChange = (): ReplicaHistory =>
     ofFive('S2').startViewChange(1, 'S3', 'S4', 'S5').doViewChange(1, 'S3', [0, 5, 1]);
   return table({
     rule: vrRules.restarts,
     rows: [
-      withReport()
+      afterOneDoViewChange()
         .peerRestarted('S3')
         .doViewChange(1, 'S4', [0, 2, 1])
         .doViewChange(1, 'S5', [0, 4, 1])
         .row('restarted', 'the restarted replica had sent a DoViewChange', because),
-      withReport()
+      afterOneDoViewChange()
         .peerRestarted('S1')
         .doViewChange(1, 'S4', [0, 2, 1])
         .row('unrelated', 'the restarted replica had sent nothing', because),
