@@ -89,7 +89,7 @@ test('gives a learner starters, grading, hints and replays', async () => {
   const { grade } = learner();
   expect(await grade()).toMatchObject({ code: 0, err: '' });
   expect(read(file)).toBe(starter);
-  writeFileSync(join(out, file), reference.replace(' && termAt(candidate) === currentTerm', ''));
+  writeFileSync(join(out, file), reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
   const graded = await grade('task-03', '--seeds', '1');
   expect(graded.code).toBe(1);
   expect(graded.out).toContain('Most likely: ');
@@ -131,7 +131,7 @@ test('shows the solutions of a task only after it is solved', async () => {
   const solved = await grade('task-03', '--seeds', '1');
   expect(solved.out).toMatch(/Other correct solutions +npx grade solution task-03\n +ascending-scan, /);
   const shown = await grade('solution', 'task-03', '--design', 'ascending-scan');
-  expect(shown.out).toContain("/** Every voter's last entry, the leader's from its own disk. */");
+  expect(shown.out).toContain('// Another correct design: ');
   expect(shown.out).not.toContain('solutions/');
   expect((await grade('solution', 'task-03')).out).toContain('is identical.');
 });

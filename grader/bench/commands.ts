@@ -41,16 +41,16 @@ async function solvedWorkbook(): Promise<string> {
 
 /** Deliberate bugs, each an edit of a reference solution. */
 const BUGS = {
-  'a mistake': ['task-03-commitment', ' && termAt(candidate) === currentTerm', ''],
+  'a mistake': ['task-03-commitment', 'termAt(quorumIndex) !== currentTerm', 'false'],
   'an endless loop': [
     'task-03-commitment',
-    'const candidate = quorumMatch(view);',
-    'const candidate = quorumMatch(view);\n  while (termAt(candidate) !== currentTerm);',
+    'const quorumIndex = quorumMatch(view);',
+    'const quorumIndex = quorumMatch(view);\n  while (termAt(quorumIndex) !== currentTerm);',
   ],
   'a growing array': [
     'task-03-commitment',
-    'const candidate = quorumMatch(view);',
-    'const candidate = quorumMatch(view);\n  for (const seen = []; ; ) seen.push({ ...view });',
+    'const quorumIndex = quorumMatch(view);',
+    'const quorumIndex = quorumMatch(view);\n  for (const seen = []; ; ) seen.push({ ...view });',
   ],
   'a retry storm': ['task-11-paxos-prepare', '100 + Math.floor(ctx.random() * 200)', '1'],
 } as const;

@@ -56,7 +56,7 @@ const root = makeWorkbook();
 const [task] = (await discover(root)).tasks;
 if (!task) throw new Error(`There is no task ${taskId}.`);
 const referenceSource = readFileSync(join(repository, solutionFolder(taskId), task.manifest.file), 'utf8');
-const mutantSource = referenceSource.replace(' && termAt(candidate) === currentTerm', '');
+const mutantSource = referenceSource.replace('termAt(quorumIndex) !== currentTerm', 'false');
 let count = 0;
 const save = (source: string): void => writeFileSync(task.submission, `${source}// ${(count += 1)}\n`);
 

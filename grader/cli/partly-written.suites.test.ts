@@ -61,7 +61,7 @@ test.each([
   ['a correct file', reference],
   ['a partly written file', twoWritten],
 ])('says how to see what %s printed', async (_name, code) => {
-  const source = code.replace('const next =', "console.log('leader', ctx.id, '\\x1b[2J'); const next =");
+  const source = code.replace('state.nextIndex =', "console.log('leader', ctx.id, '\\x1b[2J'); $&");
   const summary = await gradeSource(source);
   expect(summary).toContain('Your code printed in 2 tests. To see it: npx grade task-01 --details');
   expect(summary).not.toContain('leader S1');

@@ -61,7 +61,7 @@ describe.each(modes)('in $mode', ({ request, stride }) => {
 
   test('a failing run shows its own prints, however much the other runs printed', async () => {
     const id = 'task-05-election-restriction';
-    const faulty = referenceOf(id).replace(/const isFree = .*;/, 'const isFree = true;');
+    const faulty = referenceOf(id).replace(/const canVote = .*;/, 'const canVote = true;');
     const { tests } = tasks.find((task) => task.id === id)?.manifest ?? { tests: [] };
     const { result } = await gradeCode(id, withPrints(faulty), {
       options: { seeds: null, firstSeed: 1 },
@@ -76,7 +76,7 @@ describe.each(modes)('in $mode', ({ request, stride }) => {
 
   test('prints don’t change which events explain a failure', async () => {
     const id = 'task-05-election-restriction';
-    const faulty = referenceOf(id).replace(/const isFree = .*;/, 'const isFree = true;');
+    const faulty = referenceOf(id).replace(/const canVote = .*;/, 'const canVote = true;');
     const keyEventsOf = async (code: string) => {
       const { result } = await gradeCode(id, code, { ...everyTest, ...request });
       return result.tests.flatMap(({ failure }) => failure?.keyEvents?.map(({ number }) => number) ?? []);

@@ -1,3 +1,10 @@
+// Reference solution for task 1: Log replication.
+//
+// The leader tracks each follower with a guess, nextIndex, and a fact, matchIndex. Rejections lower the guess until the
+// logs agree, and a success raises both numbers. A stale reply never undoes that progress.
+//
+// Lesson steps: 1 becomeLeader; 2 makeAppendEntries; 3 onClientCommand; 4 and 5 onAppendEntriesReply.
+
 import type {
   Answer,
   AppendEntries,
@@ -13,8 +20,10 @@ import type {
  * nextIndex starts at the leader's last index + 1, matchIndex at 0.
  */
 export function becomeLeader(state: RaftState, ctx: RaftContext): void {
-  const next = ctx.log.lastIndex(state) + 1;
-  state.nextIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, next]));
+  // Guess that every follower has the whole log. A wrong guess only costs a retry.
+  const nextIndex = ctx.log.lastIndex(state) + 1;
+  state.nextIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, nextIndex]));
+  // Discard the values from an earlier term: another leader may have replaced those entries since.
   state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));
 }
 
@@ -24,8 +33,11 @@ export function becomeLeader(state: RaftState, ctx: RaftContext): void {
  */
 export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {
   ctx.log.append(state, { term: state.currentTerm, command: message.command });
-  // The followers may write while this server does (thesis §10.2.1); its own copy counts once it is on disk.
+  // Send before persisting, so that all servers write at the same time. This is safe because the leader's own copy
+  // counts towards a majority only when it is on disk (thesis §10.2.1).
   for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));
+  // No await is needed: this runtime holds the handler's later messages and replies until the write finishes.
+  // In other runtimes, not awaiting a write loses data.
   void ctx.persist();
 }
 
@@ -34,6 +46,7 @@ export function onClientCommand(state: RaftState, message: ClientCommand, ctx: R
  * term of the entry immediately before them. Raft Fig. 2 (AppendEntries RPC, arguments).
  */
 export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {
+  // becomeLeader sets an index for every peer, so the `??` defaults in this file only satisfy the types.
   const nextIndex = state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1;
   const prevLogIndex = nextIndex - 1;
   return {
@@ -57,6 +70,7 @@ export function onAppendEntriesReply(
   { from, request, reply }: Answer<AppendEntries, AppendEntriesReply>,
   ctx: RaftContext,
 ): void {
+  // A newer election has started, so another server may be the leader by now. Step down (Raft §5.1).
   if (reply.term > state.currentTerm) {
     state.currentTerm = reply.term;
     state.votedFor = null;
@@ -64,16 +78,20 @@ export function onAppendEntriesReply(
     void ctx.persist();
     return;
   }
-  // A reply to a request of an earlier term says nothing about the log that this server has now.
+  // Ignore a reply to a request from an earlier term. Another leader may have changed either log since then, so the
+  // reply no longer proves that the logs match (Raft §5.1, §5.3).
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
 
   const matchIndex = state.matchIndex[from] ?? 0;
   const nextIndex = state.nextIndex[from] ?? 1;
   if (reply.success) {
+    // The follower confirms only this request. The log may have grown since, and counting the newer entries could
+    // commit an entry that no majority stores (Raft §5.3). Math.max keeps a stale success from lowering either index.
     state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);
     state.nextIndex[from] = Math.max(nextIndex, state.matchIndex[from] + 1);
   } else if (request.prevLogIndex === nextIndex - 1 && request.prevLogIndex > matchIndex) {
-    // Only the refusal of the present probe moves it; what is known to match is never probed again.
+    // The follower rejected the current guess, so retry from one entry earlier (Raft §5.3). The first condition ignores
+    // rejections of an older guess. The second keeps nextIndex above matchIndex, and therefore at 1 or above.
     state.nextIndex[from] = nextIndex - 1;
     ctx.send(from, makeAppendEntries(state, from, ctx));
   }

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference in several ways. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L1-MATCH-AT-REPLY',
@@ -55,7 +55,7 @@ export const mutants = [
     edits: [
       {
         find: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));',
-        replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, next - 1]));',
+        replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, nextIndex - 1]));',
       },
     ],
   },
@@ -71,7 +71,7 @@ export const mutants = [
     edits: [
       {
         find: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));',
-        replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, next]));',
+        replace: 'state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, nextIndex]));',
       },
     ],
   },
@@ -362,11 +362,11 @@ export const mutants = [
     design: 'stop-and-wait',
     edits: [
       {
-        find: 'const MOST_ENTRIES = 2;',
-        replace: 'const MOST_ENTRIES = 2;\nlet underWay: Record<NodeId, Index | undefined> = {};',
+        find: 'const MAX_ENTRIES = 2;',
+        replace: 'const MAX_ENTRIES = 2;\nlet sharedInFlight: Record<NodeId, Index | undefined> = {};',
       },
-      { find: `  state.own['awaited'] = {};\n`, replace: '  underWay = {};\n' },
-      { find: `return state.own['awaited'] as Record<NodeId, Index | undefined>;`, replace: 'return underWay;' },
+      { find: `  state.own['awaited'] = {};\n`, replace: '  sharedInFlight = {};\n' },
+      { find: `return state.own['awaited'] as Record<NodeId, Index | undefined>;`, replace: 'return sharedInFlight;' },
     ],
   },
   {
@@ -391,8 +391,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const held = request.prevLogIndex + request.entries.length;',
-        replace: 'const held = state.log.length;',
+        find: 'const confirmedIndex = request.prevLogIndex + request.entries.length;',
+        replace: 'const confirmedIndex = state.log.length;',
       },
     ],
   },
@@ -402,8 +402,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const held = Math.max(known, request.prevLogIndex + request.entries.length);',
-        replace: 'const held = Math.max(known, ctx.log.lastIndex(state));',
+        find: 'const confirmedIndex = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
+        replace: 'const confirmedIndex = Math.max(matchIndex, ctx.log.lastIndex(state));',
       },
     ],
   },
@@ -434,8 +434,8 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   lastSent(state)[peer] = state.log.length;`,
       },
       {
-        find: 'reply.success ? request.prevLogIndex + request.entries.length : known',
-        replace: 'reply.success ? (lastSent(state)[from] ?? 0) : known',
+        find: 'reply.success ? request.prevLogIndex + request.entries.length : matchIndex',
+        replace: 'reply.success ? (lastSent(state)[from] ?? 0) : matchIndex',
       },
     ],
   },
@@ -478,12 +478,12 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: '    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > known) {',
+        find: '    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > matchIndex) {',
         replace: '    } else {',
       },
       {
-        find: 'Math.min(request.prevLogIndex, Math.max(known + 1, hinted))',
-        replace: 'Math.max(1, Math.min(request.prevLogIndex, hinted))',
+        find: 'Math.min(request.prevLogIndex, Math.max(matchIndex + 1, hintedIndex))',
+        replace: 'Math.max(1, Math.min(request.prevLogIndex, hintedIndex))',
       },
     ],
   },
@@ -493,12 +493,12 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `  if (awaited(state)[from] !== request.prevLogIndex) return;
+        find: `  if (inFlight(state)[from] !== request.prevLogIndex) return;
 `,
         replace: '',
       },
       {
-        find: `  } else if (request.prevLogIndex > known) {
+        find: `  } else if (request.prevLogIndex > matchIndex) {
     state.nextIndex[from] = request.prevLogIndex;
   }`,
         replace: `  } else {
@@ -513,8 +513,8 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `  } else if (!reply.success && request.prevLogIndex > known && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
-    state.nextIndex[from] = known + 1 + Math.floor((request.prevLogIndex - known) / 2);`,
+        find: `  } else if (!reply.success && request.prevLogIndex > matchIndex && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
+    state.nextIndex[from] = matchIndex + 1 + Math.floor((request.prevLogIndex - matchIndex) / 2);`,
         replace: `  } else if (!reply.success) {
     const half = Math.ceil(request.prevLogIndex / 2);
     state.nextIndex[from] = half > 0 ? half : 1;`,
@@ -547,8 +547,8 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `  } else if (!reply.success && request.prevLogIndex > known && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
-    state.nextIndex[from] = known + 1 + Math.floor((request.prevLogIndex - known) / 2);`,
+        find: `  } else if (!reply.success && request.prevLogIndex > matchIndex && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
+    state.nextIndex[from] = matchIndex + 1 + Math.floor((request.prevLogIndex - matchIndex) / 2);`,
         replace: `  } else if (!reply.success) {
     state.nextIndex[from]!--;`,
       },
@@ -560,9 +560,9 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > known) {
-      const hinted = afterHint(state, request.prevLogIndex, reply, ctx);
-      state.nextIndex[from] = Math.min(request.prevLogIndex, Math.max(known + 1, hinted));`,
+        find: `    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > matchIndex) {
+      const hintedIndex = nextIndexFromHints(state, request.prevLogIndex, reply, ctx);
+      state.nextIndex[from] = Math.min(request.prevLogIndex, Math.max(matchIndex + 1, hintedIndex));`,
         replace: `    } else {
       state.nextIndex[from] = reply.conflictIndex ?? (state.nextIndex[from] ?? 1) - 1;`,
       },
@@ -671,8 +671,8 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `    prevLogIndex: from - 1,
-    prevLogTerm: state.log[from - 2]?.term ?? 0,`,
+        find: `    prevLogIndex: nextIndex - 1,
+    prevLogTerm: state.log[nextIndex - 2]?.term ?? 0,`,
         replace: `    prevLogIndex: state.log.length,
     prevLogTerm: state.log.at(-1)?.term ?? 0,`,
       },
@@ -685,7 +685,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     edits: [
       {
         find: 'prevLogTerm: ctx.log.termAt(state, nextIndex - 1) ?? 0',
-        replace: 'prevLogTerm: ctx.log.termAt(state, last) ?? 0',
+        replace: 'prevLogTerm: ctx.log.termAt(state, lastIndex) ?? 0',
       },
     ],
   },
@@ -723,9 +723,9 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     second: true,
     edits: [
       {
-        find: `  const from = state.nextIndex[peer] ?? 1;
+        find: `  const nextIndex = state.nextIndex[peer] ?? 1;
 `,
-        replace: `  const from = state.nextIndex[peer] ?? 1;
+        replace: `  const nextIndex = state.nextIndex[peer] ?? 1;
   state.own[\`sent \${peer}\`] = new Date().toISOString();
 `,
       },
@@ -761,8 +761,8 @@ export function becomeLeader`,
       {
         find: `  void ctx.persist();
   for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));`,
-        replace: `  const written = ctx.persist();
-  await written;
+        replace: `  const entryPersisted = ctx.persist();
+  await entryPersisted;
   await replicate(state, ctx);`,
       },
       {
@@ -776,7 +776,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'it goes on leading until the later term is on disk',
+    about: 'stays leader until the higher term is on disk',
     edits: [
       {
         find: "    state.role = 'follower';\n    void ctx.persist();",
@@ -785,7 +785,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'a command that comes during a write is never written',
+    about: 'never persists a command that arrives during a write',
     edits: [
       {
         find: 'ctx));\n  void ctx.persist();',
@@ -795,7 +795,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'deposed during its write, it sends a heartbeat in the term of the next leader',
+    about: 'sends AppendEntries after its write, in the new leader’s term if it has stepped down meanwhile',
     design: 'sent-ahead',
     edits: [
       {
@@ -806,14 +806,14 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    about: 'checks a reply’s term before a write, and adopts the term afterwards',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       { find: 'state.currentTerm = reply.term;', replace: 'await ctx.persist();\n    state.currentTerm = reply.term;' },
     ],
   },
   {
-    about: 'reads matchIndex before a write, and raises it from there afterwards',
+    about: 'reads matchIndex before a write, and updates it from the stale value afterwards',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       {
@@ -823,7 +823,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'tries again after a write, in whatever term it is by then',
+    about: 'retries after a write without checking the term again',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       {
@@ -833,7 +833,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'clears its vote after a write, and may have voted anew by then',
+    about: 'clears its vote after a write, although it may have voted again meanwhile',
     design: 'conflict-hints',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
@@ -841,17 +841,17 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'takes the size of a batch for the index at which it ends',
+    about: 'uses the batch size as the batch’s end index',
     edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
   },
   {
-    about: 'sends the newest entries where they are too many for one message',
+    about: 'sends only the newest entries if they don’t all fit in one message',
     edits: [
       { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
     ],
   },
   {
-    about: 'steps down when an old request is refused in the term that it leads',
+    about: 'steps down when a stale request is rejected in the term that it leads',
     edits: [
       {
         find: 'if (reply.term > state.currentTerm) {',
@@ -860,7 +860,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'raises matchIndex to what it noted in an earlier leadership',
+    about: 'raises matchIndex to a value recorded in an earlier term',
     edits: [
       {
         find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
@@ -870,7 +870,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'takes a refusal for late by what it noted in an earlier leadership',
+    about: 'treats a rejection as stale because of a matchIndex recorded in an earlier term',
     edits: [
       {
         find: 'state.matchIndex[from] + 1);',
@@ -880,17 +880,17 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'heeds each refusal once, also across leaderships',
+    about: 'ignores a repeated rejection, even if the first one was in an earlier term',
     edits: [
       {
         find: '    state.nextIndex[from] = nextIndex - 1;\n',
         replace:
-          '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
+          '    if (state.own[`${from} rejected ${request.prevLogIndex}`]) return;\n    state.own[`${from} rejected ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
       },
     ],
   },
   {
-    about: 'limits a message’s size, also where that leaves no entry',
+    about: 'limits a message’s size, even if no entry then fits',
     edits: [
       {
         find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
@@ -900,7 +900,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'does not persist without peers',
+    about: 'does not persist when it has no peers',
     edits: [
       {
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
@@ -920,7 +920,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'goes back by at most 64 entries',
+    about: 'lowers nextIndex by at most 64 entries',
     edits: [
       {
         find: 'request.prevLogIndex > matchIndex',
@@ -929,7 +929,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'clears its vote at a repeated reply of the new term',
+    about: 'clears its vote on a duplicate reply from the new term',
     edits: [
       {
         find: 'reply.term > state.currentTerm',
@@ -938,7 +938,7 @@ export function makeAppendEntries(`,
     ],
   },
   {
-    about: 'repeats lost entries only when its log has grown',
+    about: 'resends lost entries only when its log has grown',
     edits: [
       {
         find: '    entries: ctx.log.entriesFrom(state, nextIndex),',

@@ -1,3 +1,10 @@
+// Reference solution for task 2: Log matching.
+//
+// The follower accepts a message only if it has the entry just before the new ones. It truncates its log only at a
+// conflict, commits only entries that the message has verified, and persists its changes before it replies.
+//
+// Lesson steps: 1 to 5 onAppendEntries, in order. conflictHints is optional; see the lesson's "Details".
+
 import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
 
 /**
@@ -6,42 +13,53 @@ import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '
  * on disk before the reply leaves.
  */
 export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntriesReply {
-  // 1. A leader of an earlier term is told so.
+  // Step 1. Reject a stale leader, which could overwrite committed entries. The reply makes it step down (Raft §5.1).
   if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };
 
   let mustPersist = false;
+  // Only a higher term clears the vote. Otherwise this server could vote twice in one term (Raft §5.2).
   if (message.term > state.currentTerm) {
     state.currentTerm = message.term;
     state.votedFor = null;
     mustPersist = true;
   }
-  // Whoever was a candidate in this term has lost to the sender.
+  // The sender leads the current term, so a candidate in this term has lost (Raft §5.2).
   state.role = 'follower';
 
-  // 2. The logs must agree on the entry before the new ones.
+  // The consistency check. Without it, two logs could share an entry but differ before that entry (Raft §5.3).
   const { prevLogIndex, prevLogTerm, entries } = message;
   if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {
+    // A new term must survive a crash, even after a rejection. No await is needed: this runtime holds the handler's
+    // later messages and replies until the write finishes. In other runtimes, not awaiting a write loses data.
     if (mustPersist) void ctx.persist();
     return { term: state.currentTerm, success: false, ...conflictHints(state, prevLogIndex, ctx) };
   }
 
-  // 3. and 4. Entries that are here already stay; the first that differs goes, with all after it.
+  // Step 2. Skip the entries that the log already has. If it has all of them, firstNew is -1 and the log stays as it
+  // is: the message may be late, and truncating could delete committed entries (Raft §5.3).
   const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
   if (firstNew >= 0) {
     const index = prevLogIndex + 1 + firstNew;
+    // Step 3. An existing entry at this index conflicts with the leader's. Delete it and all later entries (Raft §5.3).
     if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
     ctx.log.append(state, ...entries.slice(firstNew));
     mustPersist = true;
   }
-  if (mustPersist) void ctx.persist();
 
-  // 5. Only what this message has verified is known to be the leader's; beyond it may lie anything.
+  // Step 4. Entries after lastVerified may differ from the leader's, so don't commit them (Raft Fig. 2, receiver 5).
+  // Math.max keeps a late message from lowering commitIndex.
   const lastVerified = prevLogIndex + entries.length;
   state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
+
+  // Step 5. After this reply the leader may commit the entries, so they must survive a crash (Raft Fig. 2).
+  if (mustPersist) void ctx.persist();
   return { term: state.currentTerm, success: true };
 }
 
-/** Where the leader may look next (Raft §5.3, end): the first entry of the conflicting term, or the end of a short log. */
+/**
+ * Returns hints that let the leader lower nextIndex faster after a failed check at `index` (Raft §5.3): the term of the
+ * entry at `index`, and the first index with that term. If the log is too short, the only hint is its last index + 1.
+ */
 function conflictHints(state: RaftState, index: number, ctx: RaftContext): Partial<AppendEntriesReply> {
   const conflictTerm = ctx.log.termAt(state, index);
   if (conflictTerm === undefined) return { conflictIndex: ctx.log.lastIndex(state) + 1 };

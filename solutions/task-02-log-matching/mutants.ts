@@ -1,4 +1,15 @@
-/** Each common mistake of the task, planted in the reference in several ways. */
+const mergeEntries = `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
+  if (firstNew >= 0) {
+    const index = prevLogIndex + 1 + firstNew;
+    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
+    ctx.log.append(state, ...entries.slice(firstNew));
+    mustPersist = true;
+  }
+`;
+const accept = 'return { term: state.currentTerm, success: true };';
+const persistAndAccept = `if (mustPersist) void ctx.persist();\n  ${accept}`;
+
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L2-TRUNC-STALE',
@@ -16,14 +27,7 @@ export const mutants = [
     },
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
+        find: mergeEntries,
         replace: `  if (prevLogIndex < ctx.log.lastIndex(state) || entries.length > 0) {
     ctx.log.truncateFrom(state, prevLogIndex + 1); ctx.log.append(state, ...entries); mustPersist = true; }
 `,
@@ -34,14 +38,7 @@ export const mutants = [
     mistake: 'L2-TRUNC-STALE',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
+        find: mergeEntries,
         replace: `  if (entries.length > 0) {
     ctx.log.truncateFrom(state, prevLogIndex + 1); ctx.log.append(state, ...entries); mustPersist = true; }
 `,
@@ -52,22 +49,8 @@ export const mutants = [
     mistake: 'L2-TRUNC-STALE',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
-        replace: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-  if (entries.length > 0 && ctx.log.lastIndex(state) > prevLogIndex + entries.length) { ctx.log.truncateFrom(state, prevLogIndex + entries.length + 1); mustPersist = true; }
+        find: mergeEntries,
+        replace: `${mergeEntries}  if (entries.length > 0 && ctx.log.lastIndex(state) > prevLogIndex + entries.length) { ctx.log.truncateFrom(state, prevLogIndex + entries.length + 1); mustPersist = true; }
 `,
       },
     ],
@@ -76,22 +59,8 @@ export const mutants = [
     mistake: 'L2-TRUNC-STALE',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
-        replace: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-  if (entries.length === 0 && ctx.log.lastIndex(state) > prevLogIndex) { ctx.log.truncateFrom(state, prevLogIndex + 1); mustPersist = true; }
+        find: mergeEntries,
+        replace: `${mergeEntries}  if (entries.length === 0 && ctx.log.lastIndex(state) > prevLogIndex) { ctx.log.truncateFrom(state, prevLogIndex + 1); mustPersist = true; }
 `,
       },
     ],
@@ -100,14 +69,7 @@ export const mutants = [
     mistake: 'L2-STALE-TAIL',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
+        find: mergeEntries,
         replace: `  if (entries.length > 0) { entries.forEach((e, i) => { state.log[prevLogIndex + i] = e; }); mustPersist = true; }
 `,
       },
@@ -117,14 +79,7 @@ export const mutants = [
     mistake: 'L2-STALE-TAIL',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
+        find: mergeEntries,
         replace: `  const missing = entries.slice(Math.max(0, ctx.log.lastIndex(state) - prevLogIndex));
   if (missing.length > 0) { ctx.log.append(state, ...missing); mustPersist = true; }
 `,
@@ -135,16 +90,9 @@ export const mutants = [
     mistake: 'L2-STALE-TAIL',
     edits: [
       {
-        find: `  const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-  if (firstNew >= 0) {
-    const index = prevLogIndex + 1 + firstNew;
-    if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-    ctx.log.append(state, ...entries.slice(firstNew));
-    mustPersist = true;
-  }
-`,
-        replace: `  if (firstNewOf() >= 0) { state.log.splice(prevLogIndex, entries.length, ...entries); mustPersist = true; }
-  function firstNewOf() { return entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term); }
+        find: mergeEntries,
+        replace: `  if (findFirstNew() >= 0) { state.log.splice(prevLogIndex, entries.length, ...entries); mustPersist = true; }
+  function findFirstNew() { return entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term); }
 `,
       },
     ],
@@ -173,13 +121,8 @@ export const mutants = [
     mistake: 'L2-REPLY-FIRST',
     edits: [
       {
-        find: `  if (mustPersist) void ctx.persist();
-
-  // 5.`,
-        replace: `  ctx.reply({ term: state.currentTerm, success: true });
-  if (mustPersist) void ctx.persist();
-
-  // 5.`,
+        find: persistAndAccept,
+        replace: `ctx.reply({ term: state.currentTerm, success: true });\n  ${persistAndAccept}`,
       },
     ],
   },
@@ -206,10 +149,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: `  if (mustPersist) void ctx.persist();
-
-  // 5.`,
-        replace: '  // 5.',
+        find: persistAndAccept,
+        replace: accept,
       },
     ],
   },
@@ -227,16 +168,12 @@ export const mutants = [
     mistake: 'L2-REPLY-FIRST',
     edits: [
       {
-        find: `    mustPersist = true;
-  }
-  if (mustPersist)`,
-        replace: `    mustPersist ||= index > before;
-  }
-  if (mustPersist)`,
+        find: '(firstNew));\n    mustPersist = true;',
+        replace: '(firstNew));\n    mustPersist ||= index > previousLastIndex;',
       },
       {
         find: '  let mustPersist = false;',
-        replace: '  let mustPersist = false; const before = ctx.log.lastIndex(state);',
+        replace: '  let mustPersist = false; const previousLastIndex = ctx.log.lastIndex(state);',
       },
     ],
   },
@@ -264,15 +201,13 @@ export const mutants = [
     mistake: 'L2-REPLY-FIRST',
     edits: [
       {
-        find: `  if (mustPersist) void ctx.persist();
-
-  // 5.`,
-        replace: '  // 5.',
+        find: persistAndAccept,
+        replace: accept,
       },
       {
-        find: '  // 3. and 4.',
+        find: '  const firstNew =',
         replace: `  void ctx.persist();
-  // 3. and 4.`,
+  const firstNew =`,
       },
     ],
   },
@@ -280,12 +215,8 @@ export const mutants = [
     mistake: 'L2-REPLY-FIRST',
     edits: [
       {
-        find: `  if (mustPersist) void ctx.persist();
-
-  // 5.`,
-        replace: `  if (firstNew >= 0) void ctx.persist();
-
-  // 5.`,
+        find: persistAndAccept,
+        replace: `if (firstNew >= 0) void ctx.persist();\n  ${accept}`,
       },
     ],
   },
@@ -346,9 +277,9 @@ export const mutants = [
     },
     edits: [
       {
-        find: '  // 2. The logs',
+        find: '  const { prevLogIndex,',
         replace: `  if (message.entries.length === 0) { if (mustPersist) void ctx.persist(); state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, ctx.log.lastIndex(state))); return { term: state.currentTerm, success: true }; }
-  // 2. The logs`,
+  const { prevLogIndex,`,
       },
     ],
   },
@@ -356,9 +287,9 @@ export const mutants = [
     mistake: 'L2-HEARTBEAT-SKIP',
     edits: [
       {
-        find: '  // 2. The logs',
+        find: '  const { prevLogIndex,',
         replace: `  if (message.entries.length === 0) { if (mustPersist) void ctx.persist(); return { term: state.currentTerm, success: true }; }
-  // 2. The logs`,
+  const { prevLogIndex,`,
       },
     ],
   },
@@ -375,9 +306,9 @@ export const mutants = [
     mistake: 'G-ALIAS',
     edits: [
       {
-        find: '  // 3. and 4.',
+        find: '  const firstNew =',
         replace: `  (entries as unknown[]).sort(() => 0);
-  // 3. and 4.`,
+  const firstNew =`,
       },
     ],
   },
@@ -386,13 +317,13 @@ export const mutants = [
     design: 'async-persist',
     edits: [
       {
-        find: `  if (isLater) {
+        find: `  if (isHigherTerm) {
     state.currentTerm = message.term;
     state.votedFor = null;
   }
   state.role = 'follower';
 `,
-        replace: `  if (isLater) {
+        replace: `  if (isHigherTerm) {
     await ctx.persist();
     state.currentTerm = message.term;
     state.votedFor = null;
@@ -407,11 +338,11 @@ export const mutants = [
     design: 'async-persist',
     edits: [
       {
-        find: `  takeOver(state, message, ctx);
+        find: `  mergeEntries(state, message, ctx);
   await ctx.persist();
 `,
         replace: `  await ctx.persist();
-  takeOver(state, message, ctx);
+  mergeEntries(state, message, ctx);
   await ctx.persist();
 `,
       },
@@ -421,8 +352,8 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: '/** Where the leader may look next',
-        replace: 'let highestTerm = 0;\n\n/** Where the leader may look next',
+        find: 'function conflictHints(',
+        replace: 'let highestTerm = 0;\n\nfunction conflictHints(',
       },
       {
         find: 'if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };',
@@ -437,8 +368,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const isHere = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
-  return isHere ? log : [...log.slice(0, prevLogIndex), ...entries];`,
+        find: `  const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
+  return hasAllEntries ? log : [...log.slice(0, prevLogIndex), ...entries];`,
         replace: '  return log.slice(0, prevLogIndex).concat(entries);',
       },
     ],
@@ -451,9 +382,9 @@ export const mutants = [
       {
         find: `    for (let i = 0; i < entries.length; i++) {
       const entry = entries[i];
-      const at = prevLogIndex + i;
-      if (entry === undefined || state.log[at]?.term === entry.term) continue;
-      state.log.splice(at, state.log.length - at, ...entries.slice(i));
+      const position = prevLogIndex + i;
+      if (entry === undefined || state.log[position]?.term === entry.term) continue;
+      state.log.splice(position, state.log.length - position, ...entries.slice(i));
       break;
     }
 `,
@@ -474,9 +405,9 @@ export const mutants = [
         find: `  let index = prevLogIndex;
   for (const entry of entries) {
     index++;
-    const present = ctx.log.termAt(state, index);
-    if (present === entry.term) continue;
-    if (present !== undefined) ctx.log.truncateFrom(state, index);
+    const existingTerm = ctx.log.termAt(state, index);
+    if (existingTerm === entry.term) continue;
+    if (existingTerm !== undefined) ctx.log.truncateFrom(state, index);
     ctx.log.append(state, entry);
   }`,
         replace: `  if (ctx.log.lastIndex(state) > prevLogIndex) ctx.log.truncateFrom(state, prevLogIndex + 1);
@@ -490,8 +421,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const isHere = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
-  return isHere ? log : [...log.slice(0, prevLogIndex), ...entries];`,
+        find: `  const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
+  return hasAllEntries ? log : [...log.slice(0, prevLogIndex), ...entries];`,
         replace: `  const end = prevLogIndex + entries.length;
   return [...log.slice(0, prevLogIndex), ...entries, ...log.slice(end)];`,
       },
@@ -503,10 +434,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `      state.log.splice(at, state.log.length - at, ...entries.slice(i));
+        find: `      state.log.splice(position, state.log.length - position, ...entries.slice(i));
       break;
 `,
-        replace: `      state.log[at] = entry;
+        replace: `      state.log[position] = entry;
 `,
       },
     ],
@@ -517,10 +448,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `    if (present === entry.term) continue;
-    if (present !== undefined) ctx.log.truncateFrom(state, index);
+        find: `    if (existingTerm === entry.term) continue;
+    if (existingTerm !== undefined) ctx.log.truncateFrom(state, index);
 `,
-        replace: `    if (present !== undefined) continue;
+        replace: `    if (existingTerm !== undefined) continue;
 `,
       },
     ],
@@ -553,8 +484,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const verified = message.prevLogIndex + message.entries.length;',
-        replace: 'const verified = ctx.log.lastIndex(state);',
+        find: 'const lastVerified = message.prevLogIndex + message.entries.length;',
+        replace: 'const lastVerified = ctx.log.lastIndex(state);',
       },
     ],
   },
@@ -565,16 +496,16 @@ export const mutants = [
     edits: [
       {
         find: `  void ctx.persist();
-  if (agrees &&`,
-        replace: `  answer(agrees);
+  if (isConsistent &&`,
+        replace: `  sendReply(isConsistent);
   void ctx.persist();
-  if (agrees &&`,
+  if (isConsistent &&`,
       },
       {
-        find: `    if (verified > state.commitIndex) state.commitIndex = verified;
+        find: `    if (newCommitIndex > state.commitIndex) state.commitIndex = newCommitIndex;
   }
-  answer(agrees);`,
-        replace: `    if (verified > state.commitIndex) state.commitIndex = verified;
+  sendReply(isConsistent);`,
+        replace: `    if (newCommitIndex > state.commitIndex) state.commitIndex = newCommitIndex;
   }`,
       },
     ],
@@ -596,10 +527,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  takeOver(state, message, ctx);
+        find: `  mergeEntries(state, message, ctx);
   await ctx.persist();
 `,
-        replace: `  takeOver(state, message, ctx);
+        replace: `  mergeEntries(state, message, ctx);
   ctx.reply({ term: message.term, success: true });
   await ctx.persist();
 `,
@@ -614,7 +545,7 @@ export const mutants = [
       {
         find: `  void ctx.persist();
 `,
-        replace: `  if (agrees) void ctx.persist();
+        replace: `  if (isConsistent) void ctx.persist();
 `,
       },
     ],
@@ -625,8 +556,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const agrees = prevLogIndex === 0 || state.log[prevLogIndex - 1]?.term === prevLogTerm;',
-        replace: 'const agrees = state.log.length >= prevLogIndex;',
+        find: 'const isConsistent = prevLogIndex === 0 || state.log[prevLogIndex - 1]?.term === prevLogTerm;',
+        replace: 'const isConsistent = state.log.length >= prevLogIndex;',
       },
     ],
   },
@@ -658,8 +589,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'const agrees = prevLogIndex === 0 ||',
-        replace: 'const agrees = prevLogIndex === 0 || !entries.length ||',
+        find: 'const isConsistent = prevLogIndex === 0 ||',
+        replace: 'const isConsistent = prevLogIndex === 0 || !entries.length ||',
       },
     ],
   },
@@ -685,7 +616,7 @@ export const mutants = [
 `,
         replace: `  state.role = 'follower';
   if (message.entries.length === 0) {
-    if (isLater) await ctx.persist();
+    if (isHigherTerm) await ctx.persist();
     return { term: message.term, success: true };
   }
 `,
@@ -700,19 +631,19 @@ export const mutants = [
       {
         find: `    for (let i = 0; i < entries.length; i++) {
       const entry = entries[i];
-      const at = prevLogIndex + i;
-      if (entry === undefined || state.log[at]?.term === entry.term) continue;
-      state.log.splice(at, state.log.length - at, ...entries.slice(i));
+      const position = prevLogIndex + i;
+      if (entry === undefined || state.log[position]?.term === entry.term) continue;
+      state.log.splice(position, state.log.length - position, ...entries.slice(i));
       break;
     }
 `,
         replace: `    const rest = entries as LogEntry[];
-    let at = prevLogIndex;
-    while (rest.length > 0 && state.log[at]?.term === rest[0]?.term) {
+    let position = prevLogIndex;
+    while (rest.length > 0 && state.log[position]?.term === rest[0]?.term) {
       rest.shift();
-      at++;
+      position++;
     }
-    if (rest.length > 0) state.log.splice(at, state.log.length - at, ...rest);
+    if (rest.length > 0) state.log.splice(position, state.log.length - position, ...rest);
 `,
       },
       {
@@ -727,17 +658,17 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '/** The old log where it agrees',
-        replace: `const cuts = new Map<string, number>();
+        find: 'function mergedLog(',
+        replace: `const messageCounts = new Map<string, number>();
 
-/** The old log where it agrees`,
+function mergedLog(`,
       },
       {
         find: `  state.role = 'follower';
 `,
         replace: `  state.role = 'follower';
-  cuts.set(ctx.id, (cuts.get(ctx.id) ?? 0) + 1);
-  state.own['messages'] = cuts.get(ctx.id);
+  messageCounts.set(ctx.id, (messageCounts.get(ctx.id) ?? 0) + 1);
+  state.own['messages'] = messageCounts.get(ctx.id);
 `,
       },
     ],
@@ -762,14 +693,14 @@ export const mutants = [
   }`,
       },
       {
-        find: '/** Where the leader may look next',
+        find: 'function conflictHints(',
         replace: `async function becomeFollower(state: RaftState, term: number, ctx: RaftContext): Promise<void> {
   await ctx.persist();
   Object.assign(state, { currentTerm: term, votedFor: null });
   await ctx.persist();
 }
 
-/** Where the leader may look next`,
+function conflictHints(`,
       },
     ],
   },
@@ -779,20 +710,18 @@ export const mutants = [
     edits: [
       {
         find: `ctx: RaftContext): AppendEntriesReply {
-  // 1. A leader of an earlier term is told so.
   if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };
 `,
         replace: `ctx: RaftContext): AppendEntriesReply | Promise<AppendEntriesReply> {
   if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };
-  // One after the other, each with its write.
   return ctx.runExclusive(async () => {
-    const reply = follow(state, message, ctx);
+    const reply = handleMessage(state, message, ctx);
     await ctx.persist();
     return reply;
   });
 }
 
-function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntriesReply {
+function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntriesReply {
 `,
       },
     ],
@@ -838,7 +767,7 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'an entry conflicts where its command differs, not its term',
+    about: 'detects conflicts by comparing commands instead of terms',
     edits: [
       {
         find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term',
@@ -847,7 +776,7 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'an entry conflicts only where both its term and its command differ',
+    about: 'detects a conflict only if both the term and the command differ',
     design: 'rebuilt-array',
     edits: [
       {
@@ -858,28 +787,28 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'waits for the write of a later term, and does not compare the terms again',
+    about: 'awaits the write of a higher term, and doesn’t check the term again',
     design: 'async-persist',
     edits: [
       {
         find: "  state.role = 'follower';",
-        replace: "  state.role = 'follower';\n  if (isLater) await ctx.persist();",
+        replace: "  state.role = 'follower';\n  if (isHigherTerm) await ctx.persist();",
       },
     ],
   },
   {
-    about: 'waits for the write of a later term, and leads on meanwhile',
+    about: 'stays leader while it awaits the write of a higher term',
     design: 'async-persist',
     edits: [
       {
         find: "  state.role = 'follower';",
         replace:
-          "  if (isLater) await ctx.persist();\n  if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };\n  state.role = 'follower';",
+          "  if (isHigherTerm) await ctx.persist();\n  if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };\n  state.role = 'follower';",
       },
     ],
   },
   {
-    about: 'writes a later term before it has cleared its vote',
+    about: 'persists a higher term before clearing its vote',
     edits: [
       {
         find: '    state.votedFor = null;\n    mustPersist = true;',
@@ -888,19 +817,19 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'checks the entry before the new ones, waits, and then appends',
+    about: 'awaits between the consistency check and the append',
     design: 'rebuilt-array',
     edits: [
       { find: 'export function onAppendEntries(', replace: 'export async function onAppendEntries(' },
       {
-        find: 'state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));',
+        find: 'state.log = success ? mergedLog(state.log, message) : state.log.slice(0, lengthAfterRejection(state.log, message));',
         replace:
-          'await ctx.persist(); state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));',
+          'await ctx.persist(); state.log = success ? mergedLog(state.log, message) : state.log.slice(0, lengthAfterRejection(state.log, message));',
       },
     ],
   },
   {
-    about: 'refuses a conflicting entry before it looks at the term',
+    about: 'rejects a conflicting previous entry before it checks the message’s term',
     edits: [
       {
         find: '  let mustPersist = false;\n',
@@ -910,7 +839,7 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'compares nothing again that the same server has verified, in whichever term',
+    about: 'skips the consistency check at an index that the same leader verified before, in any term',
     edits: [
       {
         find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
@@ -925,17 +854,17 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     ],
   },
   {
-    about: 'takes 32 entries, and confirms all',
+    about: 'appends at most 32 entries, but confirms all of them',
     edits: [{ find: 'entries.slice(firstNew)', replace: 'entries.slice(firstNew, firstNew + 32)' }],
   },
   {
-    about: 'keeps an old vote for the new leader',
+    about: 'keeps its vote from an earlier term if that vote was for the new leader',
     edits: [
       { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },
     ],
   },
   {
-    about: 'follows leaderCommit only in a message with entries',
+    about: 'updates commitIndex only if the message has entries',
     edits: [
       {
         find: '  state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',

@@ -1,7 +1,10 @@
 const majority = 'const majority = Math.floor(voters.length / 2) + 1;';
-const held = 'voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)))';
+const indices = 'voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)))';
+const commitRule = `if (quorumIndex <= commitIndex) return commitIndex;
+  if (termAt(quorumIndex) !== currentTerm) return commitIndex;
+  return quorumIndex;`;
 
-/** Each common mistake of the task, planted in the reference or in another correct design. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L3-OLD-TERM',
@@ -21,7 +24,7 @@ export const mutants = [
         { do: 'deliver', among: ['S2'] },
       ],
     },
-    edits: [{ find: ' && termAt(candidate) === currentTerm', replace: '' }],
+    edits: [{ find: 'if (termAt(quorumIndex) !== currentTerm) return commitIndex;', replace: '' }],
   },
   {
     mistake: 'L3-OLD-TERM',
@@ -30,7 +33,7 @@ export const mutants = [
   },
   {
     mistake: 'L3-SORT-LEX',
-    edits: [{ find: 'held.sort((a, b) => b - a);', replace: 'held.sort().reverse();' }],
+    edits: [{ find: 'indices.sort((a, b) => b - a);', replace: 'indices.sort().reverse();' }],
   },
   {
     mistake: 'L3-HALF',
@@ -43,7 +46,7 @@ export const mutants = [
   },
   {
     mistake: 'L3-SELF',
-    edits: [{ find: held, replace: 'voters.map((voter) => matchIndex[voter] ?? 0)' }],
+    edits: [{ find: indices, replace: 'voters.map((voter) => matchIndex[voter] ?? 0)' }],
   },
   {
     mistake: 'L3-SELF',
@@ -60,9 +63,9 @@ export const mutants = [
     mistake: 'L3-BREAK-EARLY',
     edits: [
       {
-        find: 'return candidate > commitIndex && termAt(candidate) === currentTerm ? candidate : commitIndex;',
+        find: commitRule,
         replace: `let committed = commitIndex;
-  while (committed < candidate) {
+  while (committed < quorumIndex) {
     if (termAt(committed + 1) !== currentTerm) break;
     committed++;
   }
@@ -91,10 +94,10 @@ export const mutants = [
     },
     edits: [
       {
-        find: 'const candidate = quorumMatch(view);',
+        find: 'const quorumIndex = quorumMatch(view);',
         replace: `let last = 0;
   while (termAt(last + 1) !== undefined) last++;
-  const candidate = quorumMatch({ ...view, lastDurableSelf: last });`,
+  const quorumIndex = quorumMatch({ ...view, lastDurableSelf: last });`,
       },
     ],
   },
@@ -102,7 +105,7 @@ export const mutants = [
     mistake: 'G-ALIAS',
     edits: [
       {
-        find: held,
+        find: indices,
         replace:
           '(Object.assign(matchIndex, { [self]: lastDurableSelf }), voters.map((voter) => matchIndex[voter] ?? 0))',
       },
@@ -112,18 +115,20 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: "/**\n * The leader's new commitIndex",
-        replace: "let highest = 0;\n\n/**\n * The leader's new commitIndex",
+        find: 'export function nextCommitIndex(',
+        replace: 'let highest = 0;\n\nexport function nextCommitIndex(',
       },
       {
-        find: 'const candidate = quorumMatch(view);',
-        replace: 'const candidate = (highest = Math.max(highest, quorumMatch(view)));',
+        find: 'const quorumIndex = quorumMatch(view);',
+        replace: 'const quorumIndex = (highest = Math.max(highest, quorumMatch(view)));',
       },
     ],
   },
   {
     mistake: 'G-NONDET',
-    edits: [{ find: 'held.sort((a, b) => b - a);', replace: 'held.sort((a, b) => b - a || Math.random() - 0.5);' }],
+    edits: [
+      { find: 'indices.sort((a, b) => b - a);', replace: 'indices.sort((a, b) => b - a || Math.random() - 0.5);' },
+    ],
   },
   {
     mistake: 'L3-OLD-TERM',
@@ -132,12 +137,11 @@ export const mutants = [
     edits: [
       {
         find: `  let committed = view.commitIndex;
-  for (let index = view.commitIndex + 1; index <= top; index++) {
-    // An entry of an earlier term is passed over, not stopped at: one of this term may follow.
+  for (let index = view.commitIndex + 1; index <= quorumIndex; index++) {
     if (view.termAt(index) === view.currentTerm) committed = index;
   }
   return committed;`,
-        replace: '  return top > view.commitIndex ? top : view.commitIndex;',
+        replace: '  return quorumIndex > view.commitIndex ? quorumIndex : view.commitIndex;',
       },
     ],
   },
@@ -157,8 +161,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'termAt(candidate) === currentTerm',
-        replace: '(termAt(candidate) ?? 0) <= currentTerm',
+        find: 'termAt(quorumIndex) !== currentTerm',
+        replace: '(termAt(quorumIndex) ?? 0) > currentTerm',
       },
     ],
   },
@@ -168,12 +172,12 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const held = [...tails(view).values()];
+        find: `  const indices = [...lastIndexByVoter(view).values()];
   let index = 0;
-  while (held.filter((tail) => tail > index).length > view.voters.length / 2) index++;
+  while (indices.filter((lastIndex) => lastIndex > index).length > view.voters.length / 2) index++;
   return index;`,
-        replace: `  const held = [...tails(view).values()].sort();
-  return held[Math.ceil(held.length / 2) - 1] ?? 0;`,
+        replace: `  const indices = [...lastIndexByVoter(view).values()].sort();
+  return indices[Math.ceil(indices.length / 2) - 1] ?? 0;`,
       },
     ],
   },
@@ -184,9 +188,9 @@ export const mutants = [
     edits: [
       {
         find: `  const majority = (view.voters.length >> 1) + 1;
-  return Math.max(0, tally(view).findLastIndex((count) => count >= majority));`,
-        replace: `  const tails = view.voters.map((voter) => (voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)));
-  return tails.sort((a, b) => (\`\${a}\` < \`\${b}\` ? 1 : -1))[view.voters.length >> 1] ?? 0;`,
+  return Math.max(0, copiesByIndex(view).findLastIndex((count) => count >= majority));`,
+        replace: `  const indices = view.voters.map((voter) => (voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)));
+  return indices.sort((a, b) => (\`\${a}\` < \`\${b}\` ? 1 : -1))[view.voters.length >> 1] ?? 0;`,
       },
     ],
   },
@@ -196,8 +200,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'while (held.filter((tail) => tail > index).length > view.voters.length / 2) index++;',
-        replace: 'while (2 * held.filter((tail) => tail > index).length >= view.voters.length) index++;',
+        find: 'while (indices.filter((lastIndex) => lastIndex > index).length > view.voters.length / 2) index++;',
+        replace: 'while (2 * indices.filter((lastIndex) => lastIndex > index).length >= view.voters.length) index++;',
       },
     ],
   },
@@ -220,7 +224,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  if (view.voters.includes(view.self)) all.set(view.self, view.lastDurableSelf);
+        find: `  if (view.voters.includes(view.self)) byVoter.set(view.self, view.lastDurableSelf);
 `,
         replace: '',
       },
@@ -253,13 +257,11 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const candidate = quorumMatch(view);
-  return candidate > commitIndex && termAt(candidate) === currentTerm ? candidate : commitIndex;`,
-        replace: `  const candidate = quorumMatch(view);
-  for (let index = commitIndex + 1; index <= candidate; index++) {
+        find: commitRule,
+        replace: `for (let index = commitIndex + 1; index <= quorumIndex; index++) {
     if (termAt(index) !== currentTerm) return index - 1;
   }
-  return Math.max(candidate, commitIndex);`,
+  return Math.max(quorumIndex, commitIndex);`,
       },
     ],
   },
@@ -319,10 +321,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '/** Counts copies index by index',
+        find: 'function copiesByIndex(',
         replace: `const seen: Record<string, number> = {};
 
-/** Counts copies index by index`,
+function copiesByIndex(`,
       },
       {
         find: `(view.matchIndex[voter] ?? 0);
@@ -338,9 +340,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  const top = quorumMatch(view);',
+        find: '  const quorumIndex = quorumMatch(view);',
         replace: `  if (performance.now() < 0) return view.commitIndex;
-  const top = quorumMatch(view);`,
+  const quorumIndex = quorumMatch(view);`,
       },
     ],
   },
@@ -348,8 +350,8 @@ export const mutants = [
     mistake: 'L3-BACKWARDS',
     edits: [
       {
-        find: 'candidate > commitIndex && termAt(candidate) === currentTerm',
-        replace: 'termAt(candidate) === currentTerm',
+        find: 'if (quorumIndex <= commitIndex) return commitIndex;',
+        replace: '',
       },
     ],
   },
@@ -363,8 +365,8 @@ export const mutants = [
     mistake: 'L3-LEADER-FIRST',
     edits: [
       {
-        find: 'return held[majority - 1] ?? 0;',
-        replace: 'return Math.min(held[majority - 1] ?? 0, lastDurableSelf);',
+        find: 'return indices[majority - 1] ?? 0;',
+        replace: 'return Math.min(indices[majority - 1] ?? 0, lastDurableSelf);',
       },
     ],
   },
@@ -384,12 +386,11 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  held.sort((a, b) => b - a);
-  // Descending: the server at this position and all before it, a majority, hold at least that much.
+        find: `  indices.sort((a, b) => b - a);
   const majority = Math.floor(voters.length / 2) + 1;
-  return held[majority - 1] ?? 0;`,
-        replace: `  held.sort();
-  return held[Math.floor(held.length / 2)] ?? 0;`,
+  return indices[majority - 1] ?? 0;`,
+        replace: `  indices.sort();
+  return indices[Math.floor(indices.length / 2)] ?? 0;`,
       },
     ],
   },
@@ -398,13 +399,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'termAt(candidate) === currentTerm',
-        replace: '(termAt(candidate) === currentTerm || termAt(candidate) === termAt(commitIndex))',
+        find: 'termAt(quorumIndex) !== currentTerm',
+        replace: 'termAt(quorumIndex) !== currentTerm && termAt(quorumIndex) !== termAt(commitIndex)',
       },
     ],
   },
   {
-    about: 'takes the first of the voters for the leader',
+    about: 'assumes that the first voter is the leader',
     edits: [
       {
         find: 'voters.map((voter) => (voter === self ?',
@@ -413,42 +414,45 @@ export const mutants = [
     ],
   },
   {
-    about: 'keeps indices in sixteen bits',
-    edits: [{ find: 'return held[majority - 1] ?? 0;', replace: 'return Uint16Array.from(held)[majority - 1] ?? 0;' }],
+    about: 'stores indices in 16 bits',
+    edits: [
+      { find: 'return indices[majority - 1] ?? 0;', replace: 'return Uint16Array.from(indices)[majority - 1] ?? 0;' },
+    ],
   },
   {
-    about: 'looks for its own term on its own disk',
+    about: 'commits only if the last entry on its own disk is from the current term',
     edits: [
       {
-        find: '  const candidate = quorumMatch(view);',
+        find: '  const quorumIndex = quorumMatch(view);',
         replace:
-          '  if (termAt(view.lastDurableSelf) !== currentTerm) return commitIndex;\n  const candidate = quorumMatch(view);',
+          '  if (termAt(view.lastDurableSelf) !== currentTerm) return commitIndex;\n  const quorumIndex = quorumMatch(view);',
       },
     ],
   },
   {
-    about: 'looks at no more than 64 entries at a time',
+    about: 'advances commitIndex by at most 64 entries per call',
     edits: [
       {
-        find: '  const candidate = quorumMatch(view);',
-        replace: '  const candidate = Math.min(quorumMatch(view), commitIndex + 64);',
+        find: '  const quorumIndex = quorumMatch(view);',
+        replace: '  const quorumIndex = Math.min(quorumMatch(view), commitIndex + 64);',
       },
     ],
   },
   {
-    about: 'takes S10 for S1',
+    about: 'confuses S10 with S1',
     edits: [{ find: 'voter === self', replace: 'voter.startsWith(self)' }],
   },
   {
-    about: 'never needs more than five servers',
+    about: 'caps the majority at five servers',
     edits: [{ find: 'Math.floor(voters.length / 2) + 1', replace: 'Math.min(5, Math.floor(voters.length / 2) + 1)' }],
   },
   {
-    about: 'commits the whole log of a single server',
+    about: 'commits the whole log in a cluster of one server',
     edits: [
       {
-        find: '  const candidate = quorumMatch(view);',
-        replace: '  if (view.voters.length === 1) return view.lastDurableSelf;\n  const candidate = quorumMatch(view);',
+        find: '  const quorumIndex = quorumMatch(view);',
+        replace:
+          '  if (view.voters.length === 1) return view.lastDurableSelf;\n  const quorumIndex = quorumMatch(view);',
       },
     ],
   },

@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other designs, in several ways. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L4-UNCOMMITTED',
@@ -127,8 +127,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  return operation?.(contents.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };',
-        replace: '  return operation!(contents.table, command as never);',
+        find: '  return operation?.(store.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };',
+        replace: '  return operation!(store.table, command as never);',
       },
     ],
   },
@@ -139,12 +139,12 @@ export const mutants = [
     edits: [
       {
         find: `  try {
-    return { ok: true, value: perform(contents, entry.command) };
+    return { ok: true, value: runCommand(store, entry.command) };
   } catch (error) {
     return { ok: false, error: (error as Error).message };
   }
 `,
-        replace: '  return { ok: true, value: perform(contents, entry.command) };\n',
+        replace: '  return { ok: true, value: runCommand(store, entry.command) };\n',
       },
     ],
   },
@@ -154,12 +154,12 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  contents.table = table;
-  contents.applied = index;
+        find: `  store.table = table;
+  store.applied = index;
 `,
         replace: `  if (!result.ok) return result;
-  contents.table = table;
-  contents.applied = index;
+  store.table = table;
+  store.applied = index;
 `,
       },
     ],
@@ -178,14 +178,16 @@ export const mutants = [
 
   {
     mistake: 'L4-NONDET',
-    edits: [{ find: 'return textOf(Object.fromEntries(values));', replace: 'return textOf([...values]);' }],
+    edits: [
+      { find: 'return canonicalString(Object.fromEntries(values));', replace: 'return canonicalString([...values]);' },
+    ],
   },
   {
     mistake: 'L4-NONDET',
     edits: [
       {
-        find: 'return textOf(Object.fromEntries(values));',
-        replace: 'return textOf([...values].sort(([a], [b]) => a.localeCompare(b)));',
+        find: 'return canonicalString(Object.fromEntries(values));',
+        replace: 'return canonicalString([...values].sort(([a], [b]) => a.localeCompare(b)));',
       },
     ],
   },
@@ -202,8 +204,8 @@ export const mutants = [
       {
         find: '    const result = applyCommand(state.machine, { index, command: entry.command });\n',
         replace: `    const { command } = entry;
-    const dated = command.op === 'put' ? { ...command, value: { value: command.value, atMs: ctx.now() } } : command;
-    const result = applyCommand(state.machine, { index, command: dated });
+    const timestamped = command.op === 'put' ? { ...command, value: { value: command.value, atMs: ctx.now() } } : command;
+    const result = applyCommand(state.machine, { index, command: timestamped });
 `,
       },
     ],
@@ -226,9 +228,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const at = rows.findIndex(([other]) => other > key);
-  return rows.toSpliced(at < 0 ? rows.length : at, 0, [key, frozen(value)]);`,
-        replace: '  return [...rows, [key, frozen(value)]];',
+        find: `  const position = rows.findIndex(([other]) => other > key);
+  return rows.toSpliced(position < 0 ? rows.length : position, 0, [key, frozenCopy(value)]);`,
+        replace: '  return [...rows, [key, frozenCopy(value)]];',
       },
     ],
   },
@@ -290,7 +292,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'counts an entry as applied before the machine has done it',
+    about: 'raises lastApplied before the state machine has finished the command',
     edits: [
       {
         find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
@@ -371,7 +373,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'counts an entry as applied, and applies it later',
+    about: 'raises lastApplied, and applies the entry after an await',
     design: 'bare-object',
     edits: [
       {
@@ -391,14 +393,14 @@ export const mutants = [
     edits: [
       {
         find: `      values.set(command.key, command.value);
-      return done;
+      return OK;
     case 'noop':`,
         replace: `      replace(values, command.key, command.value);
-      return done;
+      return OK;
     case 'noop':`,
       },
       {
-        find: '/** The same text for equal values:',
+        find: 'function canonicalString(',
         replace: `function replace(values: Map<string, Plain>, key: string, value: Plain): void {
   const old = values.get(key) as Record<string, Plain>;
   if (typeof old !== 'object' || old === null || typeof value !== 'object' || value === null || Array.isArray(old) || Array.isArray(value)) values.set(key, value);
@@ -408,7 +410,7 @@ export const mutants = [
   }
 }
 
-/** The same text for equal values:`,
+function canonicalString(`,
       },
     ],
   },
@@ -437,9 +439,9 @@ export const mutants = [
     design: 'copy-on-write',
     second: true,
     edits: [
-      { find: '[key, frozen(value)]);', replace: '[key, value]);' },
-      { find: '{ ok: true, value: frozen(current[1]) }', replace: '{ ok: true, value: current[1] }' },
-      { find: '/** A copy that nobody can change. */\n', replace: '/** A copy that nobody can change. */\nexport ' },
+      { find: '[key, frozenCopy(value)]);', replace: '[key, value]);' },
+      { find: '{ ok: true, value: frozenCopy(current[1]) }', replace: '{ ok: true, value: current[1] }' },
+      { find: 'function frozenCopy(', replace: 'export function frozenCopy(' },
     ],
   },
   {
@@ -456,10 +458,10 @@ export const mutants = [
       {
         find: '  const operation = Object.hasOwn(',
         replace: `  const plain = command as { op?: string; expected?: Plain };
-  if (plain.op === 'cas') plain.expected = written(plain.expected);
+  if (plain.op === 'cas') plain.expected = canonicalJson(plain.expected);
   const operation = Object.hasOwn(`,
       },
-      { find: 'if (table.get(key) !== written(expected))', replace: 'if (table.get(key) !== expected)' },
+      { find: 'if (table.get(key) !== canonicalJson(expected))', replace: 'if (table.get(key) !== expected)' },
     ],
   },
 
@@ -538,9 +540,9 @@ export const mutants = [
     mistake: 'G-NONDET',
     edits: [
       {
-        find: "      values.set(command.key, command.value);\n      return done;\n    case 'get':",
+        find: "      values.set(command.key, command.value);\n      return OK;\n    case 'get':",
         replace:
-          "      values.set(command.key, command.value ?? Date.now());\n      if (Date.now() < 0) values.clear();\n      return done;\n    case 'get':",
+          "      values.set(command.key, command.value ?? Date.now());\n      if (Date.now() < 0) values.clear();\n      return OK;\n    case 'get':",
       },
     ],
   },
@@ -548,22 +550,22 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: '/** An empty machine:',
-        replace: 'const everything = new Map<string, Plain>();\n\n/** An empty machine:',
+        find: 'export function newMachine(',
+        replace: 'const sharedValues = new Map<string, Plain>();\n\nexport function newMachine(',
       },
-      { find: 'return execute(store.values, command);', replace: 'return execute(everything, command);' },
+      { find: 'return runCommand(store.values, command);', replace: 'return runCommand(sharedValues, command);' },
       {
-        find: '  const { values } = machine as unknown as Store;\n  return textOf(Object.fromEntries(values));',
-        replace: '  return textOf([machine, Object.fromEntries(everything)]);',
+        find: '  const { values } = machine as unknown as Store;\n  return canonicalString(Object.fromEntries(values));',
+        replace: '  return canonicalString([machine, Object.fromEntries(sharedValues)]);',
       },
     ],
   },
   {
-    about: 'the order of fields counts in an object that lies in a list',
-    edits: [{ find: 'value.map(textOf)', replace: 'value.map((item) => JSON.stringify(item))' }],
+    about: 'depends on the field order of an object inside an array',
+    edits: [{ find: 'value.map(canonicalString)', replace: 'value.map((item) => JSON.stringify(item))' }],
   },
   {
-    about: 'deleting a key that is not there deletes the last one',
+    about: 'deletes the last key when asked to delete a missing key',
     design: 'copy-on-write',
     edits: [
       {
@@ -573,46 +575,47 @@ export const mutants = [
     ],
   },
   {
-    about: 'still counts as busy during a write after its last entry',
+    about: 'keeps its busy flag set during a write after its last entry',
     design: 'single-drain',
     edits: [
       { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
     ],
   },
   {
-    about: 'the digest joins keys and values by signs that a key may hold too',
+    about: 'joins keys and values in the digest with characters that a key may contain',
     edits: [
       {
-        find: 'return textOf(Object.fromEntries(values));',
-        replace: "return [...values.keys()].sort().map((key) => key + '=' + textOf(values.get(key))).join(';');",
+        find: 'return canonicalString(Object.fromEntries(values));',
+        replace:
+          "return [...values.keys()].sort().map((key) => key + '=' + canonicalString(values.get(key))).join(';');",
       },
     ],
   },
   {
-    about: 'the digest writes the names of fields as they are',
+    about: 'doesn’t quote field names in the digest',
     edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
   },
   {
-    about: 'a command without a key is refused before it is counted',
+    about: 'rejects a command without a key before it records the index',
     edits: [
       {
-        find: '  store.lastApplied = index;\n  return execute(',
+        find: '  store.lastApplied = index;\n  return runCommand(',
         replace:
-          "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return execute(",
+          "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return runCommand(",
       },
     ],
   },
   {
-    about: 'looks for operations in an object that has inherited names',
+    about: 'looks up operations in an object that has inherited properties',
     edits: [
       {
         find: "      return { ok: false, error: 'unknown operation' };",
-        replace: "      return (command as Command).op in {} ? done : { ok: false, error: 'unknown operation' };",
+        replace: "      return (command as Command).op in {} ? OK : { ok: false, error: 'unknown operation' };",
       },
     ],
   },
   {
-    about: 'applies at most 256 entries in a call',
+    about: 'applies at most 256 entries per call',
     edits: [
       {
         find: 'while (state.lastApplied < state.commitIndex)',
@@ -622,19 +625,20 @@ export const mutants = [
   },
   {
     about: 'accepts a get out of order',
-    edits: [{ find: 'index !== due', replace: "index !== due && command.op !== 'get'" }],
+    edits: [{ find: 'index !== expectedIndex', replace: "index !== expectedIndex && command.op !== 'get'" }],
   },
   {
     about: 'skips the comparison if a cas would change nothing',
     edits: [
       {
         find: "    case 'cas':",
-        replace: "    case 'cas':\n      if (textOf(values.get(command.key)) === textOf(command.value)) return done;",
+        replace:
+          "    case 'cas':\n      if (canonicalString(values.get(command.key)) === canonicalString(command.value)) return OK;",
       },
     ],
   },
   {
-    about: 'compares only the start of a long text',
+    about: 'compares only the start of a long string',
     edits: [{ find: 'return JSON.stringify(value);', replace: 'return JSON.stringify(value.slice(0, 256));' }],
   },
 ];

@@ -1,7 +1,15 @@
+// Reference solution for task 4: State machine.
+//
+// Every server applies the committed entries in log order, each once. A command's result depends only on the commands
+// before it, so all servers end up with the same data. A failed command is a result like any other.
+//
+// Lesson steps: 1 newMachine, runCommand; 2 canonicalString, digest; 3 applyCommand, runCommand; 4 applyCommitted.
+
 import type { ApplyResult, Command, Index, Machine, Plain, RaftContext, RaftState } from '#harness';
 
-/** Keys and values lie in a Map, where a key such as `__proto__` is a key like any other. */
+/** The contents of a `Machine`. */
 interface Store {
+  /** A Map, because an ordinary object would mishandle keys such as `__proto__`. */
   readonly values: Map<string, Plain>;
   lastApplied: Index;
 }
@@ -22,34 +30,39 @@ export function applyCommand(
   { index, command }: { readonly index: Index; readonly command: Command },
 ): ApplyResult {
   const store = machine as unknown as Store;
-  const due = store.lastApplied + 1;
-  if (index !== due) throw new RangeError(`entry ${index} came where entry ${due} is due`);
+  const expectedIndex = store.lastApplied + 1;
+  // Skipping or repeating an entry would make this server's data differ from the others' (Raft §2).
+  if (index !== expectedIndex) throw new RangeError(`expected entry ${expectedIndex}, but got entry ${index}`);
+  // The entry counts as applied even if its command fails.
   store.lastApplied = index;
-  return execute(store.values, command);
+  return runCommand(store.values, command);
 }
 
-const done: ApplyResult = { ok: true, value: null };
+const OK: ApplyResult = { ok: true, value: null };
 
-function execute(values: Map<string, Plain>, command: Command): ApplyResult {
+/** Runs a command on `values`. A failure changes nothing, and is returned instead of thrown. */
+function runCommand(values: Map<string, Plain>, command: Command): ApplyResult {
   switch (command.op) {
     case 'put':
       values.set(command.key, command.value);
-      return done;
+      return OK;
     case 'get':
-      // What a caller does to its result must not be seen here.
-      return values.has(command.key) ? { ok: true, value: structuredClone(values.get(command.key)) } : done;
+      // Return a copy. Otherwise a caller that modifies the result would change this server's store and log.
+      return values.has(command.key) ? { ok: true, value: structuredClone(values.get(command.key)) } : OK;
     case 'delete':
       values.delete(command.key);
-      return done;
+      return OK;
     case 'cas':
+      // Task 10 looks for this error text.
       if (!values.has(command.key)) return { ok: false, error: 'no such key' };
-      if (textOf(values.get(command.key)) !== textOf(command.expected)) return { ok: false, error: 'another value' };
+      if (canonicalString(values.get(command.key)) !== canonicalString(command.expected))
+        return { ok: false, error: 'another value' };
       values.set(command.key, command.value);
-      return done;
+      return OK;
     case 'noop':
-      return done;
+      return OK;
     default:
-      // A later version of the program may know more operations than this one.
+      // The operation may come from a newer version of the program. Throwing would stop every server at this entry.
       return { ok: false, error: 'unknown operation' };
   }
 }
@@ -60,18 +73,24 @@ function execute(values: Map<string, Plain>, command: Command): ApplyResult {
  */
 export function digest(machine: Machine): string {
   const { values } = machine as unknown as Store;
-  return textOf(Object.fromEntries(values));
+  return canonicalString(Object.fromEntries(values));
 }
 
-/** The same text for equal values: an object's keys are written in code-unit order, which no locale and no history changes. */
-function textOf(value: Plain): string {
+/**
+ * Returns the same string for equal values, and different strings for different values. The order of an object's fields
+ * doesn't matter.
+ */
+function canonicalString(value: Plain): string {
+  // The quotes keep '1' different from 1.
   if (typeof value === 'string') return JSON.stringify(value);
+  // String(-0) is '0', so -0 needs its own case.
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
-  if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`;
+  if (Array.isArray(value)) return `[${value.map(canonicalString).join(',')}]`;
   const record = value as Readonly<Record<string, Plain>>;
+  // Use plain sort(). localeCompare depends on language settings, which may differ between servers.
   const fields = Object.keys(record)
     .sort()
-    .map((key) => `${JSON.stringify(key)}:${textOf(record[key])}`);
+    .map((key) => `${JSON.stringify(key)}:${canonicalString(record[key])}`);
   return `{${fields.join(',')}}`;
 }
 
@@ -81,9 +100,11 @@ function textOf(value: Plain): string {
  * function is async, it can be called again before it is done. Raft Fig. 2 (rules for all servers).
  */
 export function applyCommitted(state: RaftState, ctx: RaftContext): void {
+  // Stop at commitIndex. A later leader may replace uncommitted entries, and a command can't be undone (Raft §5.3).
   while (state.lastApplied < state.commitIndex) {
     const index = state.lastApplied + 1;
     const entry = ctx.log.entriesFrom(state, index)[0];
+    // Only for the types: a committed entry is always in the log.
     if (!entry) return;
     const result = applyCommand(state.machine, { index, command: entry.command });
     state.lastApplied = index;

@@ -1,3 +1,10 @@
+// Reference solution for task 5: Election restriction.
+//
+// A server votes for at most one candidate per term, and only if the candidate's log is at least as up-to-date as its
+// own. Any two majorities share a server. So a term has at most one leader, and that leader has every committed entry.
+//
+// Lesson steps: 1 isUpToDate; 2 and 3 onRequestVote; 4 startElection; 5 onVoteReply.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -14,7 +21,9 @@ import {
  * pure function; an empty log ends at index 0 of term 0. Raft §5.4.1.
  */
 export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
+  // Compare terms first. A longer log that ends in a lower term may lack committed entries (Raft §5.4.1).
   if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  // Equal logs must pass. Otherwise a new cluster with empty logs could never elect a leader.
   return candidate.lastLogIndex >= voter.lastLogIndex;
 }
 
@@ -25,15 +34,25 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
  */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   const before = { term: state.currentTerm, vote: state.votedFor };
-  // Whatever becomes of the vote: a later term is heard of and counts from now on.
+  // Adopt a higher term even if the candidate is then rejected. A stale leader must step down (Raft §5.1).
   if (message.term > state.currentTerm) adoptTerm(state, message.term);
-  const isFree = state.votedFor === null || state.votedFor === message.candidateId;
-  const voteGranted = message.term === state.currentTerm && isFree && isUpToDate(message, logEnd(state, ctx));
+
+  // A lower term means a stale request. A vote now would belong to the wrong election (Raft §5.1).
+  const isCurrentTerm = message.term === state.currentTerm;
+  // A vote for a second candidate could elect two leaders in one term (Raft §5.2).
+  const canVote = state.votedFor === null || state.votedFor === message.candidateId;
+  // The election restriction: a candidate whose log is behind may lack a committed entry (Raft §5.4.1).
+  const voteGranted = isCurrentTerm && canVote && isUpToDate(message, logEnd(state, ctx));
   if (voteGranted) {
     state.votedFor = message.candidateId;
-    // Only a vote that was given is a reason to wait longer before standing for election oneself.
+    // Give the candidate time to win (Raft §5.2). If rejections also reset the timer, a candidate with an old log could
+    // keep delaying the elections of better candidates.
     resetElectionTimer(ctx);
   }
+
+  // A voter that forgets its vote in a crash could vote again in the same term (Raft Fig. 2, persistent state).
+  // No await is needed: this runtime holds the handler's later messages and replies until the write finishes.
+  // In other runtimes, not awaiting a write loses data.
   if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();
   return { term: state.currentTerm, voteGranted };
 }
@@ -48,10 +67,12 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.leaderId = null;
   state.votedFor = ctx.id;
   state.votesGranted = [ctx.id];
+  // Persist before sending: this server's vote for itself must survive a crash too.
   void ctx.persist();
   for (const peer of ctx.peers) {
     ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx) });
   }
+  // In a cluster of one server, this server's own vote is enough, and no reply will come.
   countVotes(state, ctx);
 }
 
@@ -64,24 +85,28 @@ export function onVoteReply(
   { from, request, reply }: Answer<RequestVote, RequestVoteReply>,
   ctx: RaftContext,
 ): void {
+  // A newer election has started. Step down, even if this server has already won its own (Raft §5.1).
   if (reply.term > state.currentTerm) {
     adoptTerm(state, reply.term);
     void ctx.persist();
     return;
   }
-  // A vote counts in the term for which it was asked.
-  if (state.role !== 'candidate' || request.term !== state.currentTerm || !reply.voteGranted) return;
+  // A vote counts only in its own term. The voter may have chosen another candidate in the current term (Raft §5.2).
+  if (state.role !== 'candidate' || request.term !== state.currentTerm) return;
+  // A rejection doesn't end the election: the other servers may still form a majority.
+  if (!reply.voteGranted) return;
+  // Count each voter once. Otherwise duplicate replies could elect a leader without a majority.
   if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];
   countVotes(state, ctx);
 }
 
-/** More than half of all servers make a leader; each has been counted once. */
+/** Makes this candidate the leader if more than half of all servers have voted for it (Raft §5.2). */
 function countVotes(state: RaftState, ctx: RaftContext): void {
-  const servers = ctx.peers.length + 1;
-  if (state.votesGranted.length * 2 > servers) state.role = 'leader';
+  const clusterSize = ctx.peers.length + 1;
+  if (state.votesGranted.length * 2 > clusterSize) state.role = 'leader';
 }
 
-/** A new term begins: nobody is known to lead it, and no vote has been cast in it. */
+/** Moves to a higher term as a follower, with no vote and no known leader. The caller must persist. */
 function adoptTerm(state: RaftState, term: Term): void {
   state.currentTerm = term;
   state.votedFor = null;
@@ -89,7 +114,7 @@ function adoptTerm(state: RaftState, term: Term): void {
   state.leaderId = null;
 }
 
-/** Where this server's own log ends. */
+/** Returns the index and term of this server's last entry. Both are 0 for an empty log. */
 function logEnd(state: RaftState, ctx: RaftContext): LogEnd {
   const lastLogIndex = ctx.log.lastIndex(state);
   return { lastLogIndex, lastLogTerm: ctx.log.termAt(state, lastLogIndex) ?? 0 };

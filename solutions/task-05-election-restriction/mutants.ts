@@ -1,4 +1,4 @@
-/** Each common mistake of the task, planted in the reference and in other correct designs, in several ways. */
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   // L5-LONGER-WINS
   {
@@ -40,8 +40,8 @@ export const mutants = [
     mistake: 'L5-LONGER-WINS',
     edits: [
       {
-        find: 'isFree && isUpToDate(message, logEnd(state, ctx));',
-        replace: 'isFree && message.lastLogIndex >= logEnd(state, ctx).lastLogIndex;',
+        find: 'canVote && isUpToDate(message, logEnd(state, ctx));',
+        replace: 'canVote && message.lastLogIndex >= logEnd(state, ctx).lastLogIndex;',
       },
     ],
   },
@@ -106,8 +106,8 @@ export const mutants = [
     mistake: 'L5-TERM-ONLY',
     edits: [
       {
-        find: 'isFree && isUpToDate(message, logEnd(state, ctx));',
-        replace: 'isFree && message.lastLogTerm >= logEnd(state, ctx).lastLogTerm;',
+        find: 'canVote && isUpToDate(message, logEnd(state, ctx));',
+        replace: 'canVote && message.lastLogTerm >= logEnd(state, ctx).lastLogTerm;',
       },
     ],
   },
@@ -123,8 +123,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'if (!isUpToDate(message, ownEnd(state, ctx))) return false;',
-        replace: `const { lastLogTerm, lastLogIndex } = ownEnd(state, ctx);
+        find: 'if (!isUpToDate(message, logEnd(state, ctx))) return false;',
+        replace: `const { lastLogTerm, lastLogIndex } = logEnd(state, ctx);
   if (message.term < lastLogTerm || (message.term === lastLogTerm && message.lastLogIndex < lastLogIndex)) return false;`,
       },
     ],
@@ -144,8 +144,8 @@ export const mutants = [
     mistake: 'L5-STRICT',
     edits: [
       {
-        find: 'isFree && isUpToDate(message, logEnd(state, ctx));',
-        replace: 'isFree && !isUpToDate(logEnd(state, ctx), message);',
+        find: 'canVote && isUpToDate(message, logEnd(state, ctx));',
+        replace: 'canVote && !isUpToDate(logEnd(state, ctx), message);',
       },
     ],
   },
@@ -164,7 +164,7 @@ export const mutants = [
     mistake: 'L5-STRICT',
     design: 'async-persist',
     second: true,
-    edits: [{ find: 'isLonger >= 0', replace: 'isLonger > 0' }],
+    edits: [{ find: 'indexDifference >= 0', replace: 'indexDifference > 0' }],
   },
 
   // L5-VOTE-VOLATILE
@@ -216,8 +216,8 @@ export const mutants = [
     edits: [
       { find: '  void ctx.persist();\n  for (const peer', replace: '  for (const peer' },
       {
-        find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
-        replace: '  }\n  void ctx.persist();\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
+        find: '  }\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
+        replace: '  }\n  void ctx.persist();\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
       },
     ],
   },
@@ -283,11 +283,11 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const voteGranted = judge(state, message, ctx);
+        find: `  const voteGranted = tryGrantVote(state, message, ctx);
   const { currentTerm } = state;
   if (currentTerm !== ctx.disk['currentTerm'] || voteGranted) await ctx.persist();
 `,
-        replace: `  const mayVote = judge(state, message, ctx);
+        replace: `  const mayVote = tryGrantVote(state, message, ctx);
   const { currentTerm } = state;
   if (currentTerm !== ctx.disk['currentTerm'] || mayVote) await ctx.persist();
   const voteGranted = mayVote && currentTerm === state.currentTerm;
@@ -308,7 +308,7 @@ export const mutants = [
       {
         find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n',
         replace:
-          '  const isGood = isUpToDate(message, logEnd(state, ctx));\n  if (message.term > state.currentTerm && isGood) adoptTerm(state, message.term);\n',
+          '  const isLogUpToDate = isUpToDate(message, logEnd(state, ctx));\n  if (message.term > state.currentTerm && isLogUpToDate) adoptTerm(state, message.term);\n',
       },
     ],
   },
@@ -316,9 +316,9 @@ export const mutants = [
     mistake: 'L5-NO-ADOPT',
     edits: [
       {
-        find: '  // Whatever becomes of the vote',
+        find: '  if (message.term > state.currentTerm)',
         replace:
-          '  if (!isUpToDate(message, logEnd(state, ctx))) return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote',
+          '  if (!isUpToDate(message, logEnd(state, ctx))) return { term: state.currentTerm, voteGranted: false };\n  if (message.term > state.currentTerm)',
       },
     ],
   },
@@ -341,11 +341,11 @@ export const mutants = [
     design: 'sticky',
     second: true,
     edits: [
-      { find: '  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };\n', replace: '' },
+      { find: '  if (!isUpToDate(message, logEnd(state, ctx))) return { term, voteGranted: false };\n', replace: '' },
       {
-        find: 'if (term < state.currentTerm || hearsLeader(state, ctx)) return refused;',
+        find: 'if (term < state.currentTerm || hasLiveLeader(state, ctx)) return rejection;',
         replace:
-          'if (term < state.currentTerm || hearsLeader(state, ctx) || !isUpToDate(message, ownEnd(state, ctx))) return refused;',
+          'if (term < state.currentTerm || hasLiveLeader(state, ctx) || !isUpToDate(message, logEnd(state, ctx))) return rejection;',
       },
     ],
   },
@@ -355,13 +355,13 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (message.term > state.currentTerm) adopt(state, message.term);\n  if ((state',
+        find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n  if ((state',
         replace: '  if ((state',
       },
       {
         find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
         replace:
-          '  if (message.term > state.currentTerm) adopt(state, message.term);\n  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+          '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
       },
       {
         find: 'if ((state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
@@ -391,8 +391,8 @@ export const mutants = [
     },
     edits: [
       {
-        find: "  if (state.role !== 'candidate' || request.term !== state.currentTerm || !reply.voteGranted) return;",
-        replace: "  if (state.role !== 'candidate' || !reply.voteGranted) return;",
+        find: ' || request.term !== state.currentTerm',
+        replace: '',
       },
     ],
   },
@@ -400,8 +400,8 @@ export const mutants = [
     mistake: 'L5-COUNT-REPLIES',
     edits: [
       {
-        find: "  if (state.role !== 'candidate' || request.term !== state.currentTerm || !reply.voteGranted) return;",
-        replace: "  if (state.role !== 'candidate' || request.term !== state.currentTerm) return;",
+        find: '  if (!reply.voteGranted) return;',
+        replace: '',
       },
     ],
   },
@@ -470,11 +470,11 @@ export const mutants = [
         find: 'votesGranted: [ctx.id] });',
         replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });',
       },
-      // This wait does no harm, and must not be blamed.
+      // This await is harmless, so the diagnosis must not blame it.
       {
-        find: '  const voteGranted = judge(',
+        find: '  const voteGranted = tryGrantVote(',
         replace:
-          '  if (message.term > state.currentTerm) {\n    adopt(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = judge(',
+          '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = tryGrantVote(',
       },
     ],
   },
@@ -508,9 +508,9 @@ export const mutants = [
     mistake: 'L5-VOTE-FORGOTTEN',
     edits: [
       {
-        find: 'const isFree = state.votedFor === null || state.votedFor === message.candidateId;',
+        find: 'const canVote = state.votedFor === null || state.votedFor === message.candidateId;',
         replace:
-          "const isFree = state.votedFor === null || state.votedFor === message.candidateId || (state.role === 'follower' && state.votedFor === ctx.id);",
+          "const canVote = state.votedFor === null || state.votedFor === message.candidateId || (state.role === 'follower' && state.votedFor === ctx.id);",
       },
     ],
   },
@@ -518,8 +518,8 @@ export const mutants = [
     mistake: 'L5-VOTE-FORGOTTEN',
     edits: [
       {
-        find: "servers) state.role = 'leader';",
-        replace: "servers) Object.assign(state, { role: 'leader', votedFor: null });",
+        find: "clusterSize) state.role = 'leader';",
+        replace: "clusterSize) Object.assign(state, { role: 'leader', votedFor: null });",
       },
     ],
   },
@@ -563,7 +563,7 @@ export const mutants = [
       {
         find: '  if (!wasGranted) return;',
         replace:
-          "  if (!wasGranted) {\n    if (state.role !== 'leader') leaveTerm(state, state.currentTerm);\n    return;\n  }",
+          "  if (!wasGranted) {\n    if (state.role !== 'leader') adoptTerm(state, state.currentTerm);\n    return;\n  }",
       },
     ],
   },
@@ -573,7 +573,7 @@ export const mutants = [
     mistake: 'L5-TIMER',
     edits: [
       {
-        find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n  }\n',
+        find: '    resetElectionTimer(ctx);\n  }\n',
         replace: '  }\n  resetElectionTimer(ctx);\n',
       },
     ],
@@ -651,10 +651,10 @@ export const mutants = [
     design: 'async-persist',
     edits: [
       {
-        find: `  const voteGranted = judge(state, message, ctx);
+        find: `  const voteGranted = tryGrantVote(state, message, ctx);
   const { currentTerm } = state;
 `,
-        replace: `  const voteGranted = judge(state, message, ctx);
+        replace: `  const voteGranted = tryGrantVote(state, message, ctx);
   const { currentTerm } = state;
   if (voteGranted) {
     await ctx.persist();
@@ -688,8 +688,8 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: '/** More than half of all servers',
-        replace: 'const voters = new Set<string>();\n\n/** More than half of all servers',
+        find: 'function countVotes(',
+        replace: 'const voters = new Set<string>();\n\nfunction countVotes(',
       },
       {
         find: '  state.votesGranted = [ctx.id];\n',
@@ -711,8 +711,8 @@ export const mutants = [
         replace: 'const lastVotes: Record<string, string> = {};\n\nexport function startElection',
       },
       {
-        find: '  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };\n',
-        replace: `  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };
+        find: '  if (!isUpToDate(message, logEnd(state, ctx))) return { term, voteGranted: false };\n',
+        replace: `  if (!isUpToDate(message, logEnd(state, ctx))) return { term, voteGranted: false };
   lastVotes[\`\${ctx.id} \${term}\`] ??= candidateId;
   if (lastVotes[\`\${ctx.id} \${term}\`] !== candidateId) return { term, voteGranted: false };
 `,
@@ -722,13 +722,15 @@ export const mutants = [
   // L5-HALF
   {
     mistake: 'L5-HALF',
-    edits: [{ find: 'state.votesGranted.length * 2 > servers', replace: 'state.votesGranted.length * 2 >= servers' }],
+    edits: [
+      { find: 'state.votesGranted.length * 2 > clusterSize', replace: 'state.votesGranted.length * 2 >= clusterSize' },
+    ],
   },
   {
     mistake: 'L5-HALF',
     edits: [
       {
-        find: '  const servers = ctx.peers.length + 1;\n  if (state.votesGranted.length * 2 > servers)',
+        find: '  const clusterSize = ctx.peers.length + 1;\n  if (state.votesGranted.length * 2 > clusterSize)',
         replace: '  if (state.votesGranted.length > ctx.peers.length / 2)',
       },
     ],
@@ -789,8 +791,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'return isLater > 0 || (isLater === 0 && isLonger >= 0);',
-        replace: 'return isLater >= 0 && isLonger >= 0;',
+        find: 'return termDifference > 0 || (termDifference === 0 && indexDifference >= 0);',
+        replace: 'return termDifference >= 0 && indexDifference >= 0;',
       },
     ],
   },
@@ -811,8 +813,8 @@ export const mutants = [
     mistake: 'L5-LONE',
     edits: [
       {
-        find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
-        replace: '  }\n}\n\n/**\n * A reply to one',
+        find: '  }\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
+        replace: '  }\n}\n\nexport function onVoteReply(',
       },
     ],
   },
@@ -839,9 +841,8 @@ export const mutants = [
     mistake: 'L5-REFUSED',
     edits: [
       {
-        find: "  if (state.role !== 'candidate' || request.term !== state.currentTerm || !reply.voteGranted) return;",
-        replace: `  if (state.role !== 'candidate' || request.term !== state.currentTerm) return;
-  if (!reply.voteGranted) {
+        find: '  if (!reply.voteGranted) return;',
+        replace: `  if (!reply.voteGranted) {
     state.role = 'follower';
     return;
   }`,
@@ -887,7 +888,7 @@ export const mutants = [
     edits: [
       { find: '  resetElectionTimer,\n', replace: '' },
       {
-        find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n',
+        find: '    resetElectionTimer(ctx);\n',
         replace: '',
       },
     ],
@@ -904,14 +905,14 @@ export const mutants = [
     ],
   },
 
-  // Leaders that take no notice of later terms.
+  // Leaders that ignore higher terms.
   {
     mistake: 'L5-NO-ADOPT',
     edits: [
       {
-        find: '  // Whatever becomes of the vote',
+        find: '  if (message.term > state.currentTerm)',
         replace:
-          "  if (state.role === 'leader') return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote",
+          "  if (state.role === 'leader') return { term: state.currentTerm, voteGranted: false };\n  if (message.term > state.currentTerm)",
       },
     ],
   },
@@ -921,8 +922,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '  if (heardOf(state, answer.reply.term)) void ctx.persist();',
-        replace: "  if (state.role === 'leader') return;\n  if (heardOf(state, answer.reply.term)) void ctx.persist();",
+        find: '  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();',
+        replace:
+          "  if (state.role === 'leader') return;\n  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();",
       },
     ],
   },
@@ -958,46 +960,49 @@ export const mutants = [
     ],
   },
   {
-    about: 'waits for the write of a later term, and then votes in whichever term it is',
+    about: 'awaits the write of a higher term, and then votes without checking the term again',
     design: 'async-persist',
     edits: [
       { find: '  if (message.term < state.currentTerm) return false;\n', replace: '' },
       {
-        find: '  const voteGranted = judge(state, message, ctx);',
+        find: '  const voteGranted = tryGrantVote(state, message, ctx);',
         replace: `  if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
   if (message.term > state.currentTerm) {
-    adopt(state, message.term);
+    adoptTerm(state, message.term);
     await ctx.persist();
   }
-  const voteGranted = judge(state, message, ctx);`,
+  const voteGranted = tryGrantVote(state, message, ctx);`,
       },
     ],
   },
   ...[
-    { about: 'counts a vote of an earlier term', find: ' && request.term === state.currentTerm', replace: '' },
+    { about: 'counts a vote from an earlier term', find: ' && request.term === state.currentTerm', replace: '' },
     {
-      about: 'overlooks a later term in an answer',
+      about: 'ignores a higher term in a rejection',
       find: 'reply.term > state.currentTerm',
       replace: 'reply.voteGranted && reply.term > state.currentTerm',
     },
   ].map(({ about, ...edit }) => ({
-    about: `takes its answers from RPCs alone, and ${about}`,
+    about: `handles only RPC replies, and ${about}`,
     design: 'asked-by-rpc',
     edits: [
-      { find: '(reply) => onVoteReply(', replace: '(reply) => hear(' },
-      { find: 'export function onVoteReply(', replace: 'export function onVoteReply(): void {}\n\nfunction hear(' },
+      { find: '(reply) => onVoteReply(', replace: '(reply) => handleReply(' },
+      {
+        find: 'export function onVoteReply(',
+        replace: 'export function onVoteReply(): void {}\n\nfunction handleReply(',
+      },
       edit,
     ],
   })),
   {
-    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    about: 'checks a reply’s term before a write, and adopts the term afterwards',
     edits: [
       { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
       { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
     ],
   },
   {
-    about: 'counts the votes after a write, in whatever term it is by then',
+    about: 'counts the votes after a write without checking the term again',
     edits: [
       { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
       { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
@@ -1008,11 +1013,14 @@ export const mutants = [
     design: 'awaited-polls',
     edits: [
       { find: 'export function onRequestVote(', replace: 'export async function onRequestVote(' },
-      { find: 'hearOf(state, message.term, ctx);', replace: 'await ctx.persist(); hearOf(state, message.term, ctx);' },
+      {
+        find: 'adoptTermIfHigher(state, message.term, ctx);',
+        replace: 'await ctx.persist(); adoptTermIfHigher(state, message.term, ctx);',
+      },
     ],
   },
   {
-    about: 'is a candidate during a write, and raises its term afterwards',
+    about: 'becomes a candidate before a write, and raises its term afterwards',
     design: 'sticky',
     edits: [
       { find: 'export function startElection(', replace: 'export async function startElection(' },
@@ -1020,17 +1028,17 @@ export const mutants = [
     ],
   },
   {
-    about: 'stands in the term of its pre-votes, though it has voted in that term since',
+    about: 'starts an election in the term of its pre-votes, although it has since voted in that term',
     design: 'pre-vote',
     edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term < state.currentTerm' }],
   },
   {
-    about: 'stands in the term of its pre-votes, though it has adopted a later one since',
+    about: 'starts an election in the term of its pre-votes, although it has since adopted a higher term',
     design: 'pre-vote',
     edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term === state.currentTerm' }],
   },
   {
-    about: 'counts a pre-vote as a vote when the election has begun',
+    about: 'counts a pre-vote as a vote once the election has started',
     design: 'pre-vote',
     edits: [
       {
@@ -1040,7 +1048,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a vote resets the timer only where it comes with a new term',
+    about: 'resets the timer only for a vote that comes with a new term',
     edits: [
       {
         find: '    resetElectionTimer(ctx);',
@@ -1049,12 +1057,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'gives up after three refusals, though they are copies of one',
+    about: 'gives up after three rejections, even if they are duplicates',
     edits: [
       {
-        find: '  // A vote counts in the term',
+        find: "  if (state.role !== 'candidate'",
         replace:
-          "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `refusals ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  // A vote counts in the term",
+          "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `rejections ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  if (state.role !== 'candidate'",
       },
     ],
   },
@@ -1069,7 +1077,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'sticks to its leader for the longest election timeout',
+    about: 'stays sticky for the longest election timeout',
     design: 'sticky',
     edits: [{ find: 'heardAtMs < ELECTION_TIMEOUT_MS_MIN', replace: 'heardAtMs < 2 * ELECTION_TIMEOUT_MS_MIN' }],
   },
@@ -1078,7 +1086,7 @@ export const mutants = [
     edits: [{ find: '    resetElectionTimer(ctx);', replace: "    ctx.setTimer('election', 200);" }],
   },
   {
-    about: 'resets the timer when it refuses an earlier term',
+    about: 'resets the timer when it rejects a stale request',
     edits: [
       {
         find: '  if (voteGranted) {',
@@ -1087,16 +1095,16 @@ export const mutants = [
     ],
   },
   {
-    about: 'does not persist its term when it is alone',
+    about: 'does not persist its term when it has no peers',
     edits: [{ find: '[ctx.id];\n  void', replace: '[ctx.id];\n  if (ctx.peers.length > 0) void' }],
   },
   {
     about: 'skips the log comparison for the candidate that it last voted for',
     edits: [
       {
-        find: 'const voteGranted = message.term === state.currentTerm && isFree && isUpToDate(message, logEnd(state, ctx));',
+        find: 'const voteGranted = isCurrentTerm && canVote && isUpToDate(message, logEnd(state, ctx));',
         replace:
-          'const voteGranted = message.term === state.currentTerm && isFree && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
+          'const voteGranted = isCurrentTerm && canVote && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
       },
     ],
   },

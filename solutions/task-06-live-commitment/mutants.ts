@@ -48,10 +48,10 @@ export const mutants = [
     edits: [
       {
         find: `export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  for (const peer of ctx.peers) void exchange(state, peer, ctx, parts);
+  for (const peer of ctx.peers) void replicateTo(state, peer, ctx, parts);
 `,
         replace: `export async function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  for (const peer of ctx.peers) await exchange(state, peer, ctx, parts);
+  for (const peer of ctx.peers) await replicateTo(state, peer, ctx, parts);
 `,
       },
       {
@@ -68,12 +68,12 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  await majorityOf([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
+        find: `  await waitForMajority([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
 `,
-        replace: `  let yes = (await self) ? 1 : 0;
+        replace: `  let successCount = (await ownAck) ? 1 : 0;
   for (const peer of ctx.peers) {
-    if (2 * yes > ctx.peers.length + 1) break;
-    if (await confirmedBy(peer, state, ctx, parts)) yes++;
+    if (2 * successCount > ctx.peers.length + 1) break;
+    if (await replicateTo(peer, state, ctx, parts)) successCount++;
   }
 `,
       },
@@ -107,13 +107,13 @@ export const mutants = [
         find: `  await Promise.all(ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts)));
 `,
         replace: `  await Promise.all(ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts)));
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 `,
       },
       {
         find: `    throw error;
   }
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }`,
         replace: `    throw error;
   }
@@ -129,13 +129,13 @@ export const mutants = [
         find: `  await Promise.all(ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts)));
 `,
         replace: `  await Promise.all(ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts)));
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 `,
       },
       {
         find: `    throw error;
   }
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }`,
         replace: `    throw error;
   }
@@ -152,9 +152,9 @@ export const mutants = [
     design: 'quorum-helper',
     edits: [
       {
-        find: `  await majorityOf([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
+        find: `  await waitForMajority([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
 `,
-        replace: `  await Promise.all([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
+        replace: `  await Promise.all([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
 `,
       },
     ],
@@ -191,10 +191,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  await majorityOf([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
+        find: `  await waitForMajority([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
 `,
-        replace: `  const votes = await Promise.allSettled([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
-  if (votes.filter((vote) => vote.status === 'fulfilled' && vote.value).length * 2 <= votes.length) return;
+        replace: `  const acks = await Promise.allSettled([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
+  if (acks.filter((ack) => ack.status === 'fulfilled' && ack.value).length * 2 <= acks.length) return;
 `,
       },
     ],
@@ -206,11 +206,11 @@ export const mutants = [
     edits: [
       {
         find: `export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  for (const peer of ctx.peers) void exchange(state, peer, ctx, parts);
+  for (const peer of ctx.peers) void replicateTo(state, peer, ctx, parts);
 }`,
         replace: `export async function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  await Promise.all(ctx.peers.map((peer) => exchange(state, peer, ctx, parts)));
-  await ctx.runExclusive(() => advance(state, ctx, parts));
+  await Promise.all(ctx.peers.map((peer) => replicateTo(state, peer, ctx, parts)));
+  await ctx.runExclusive(() => advanceCommit(state, ctx, parts));
 }`,
       },
       {
@@ -221,7 +221,7 @@ export const mutants = [
       },
       {
         find: `    await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
-    advance(state, ctx, parts);
+    advanceCommit(state, ctx, parts);
   });`,
         replace: `    await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
   });`,
@@ -349,22 +349,22 @@ export const mutants = [
     design: 'loop-per-peer',
     edits: [
       {
-        find: '  while (leads()) {',
+        find: '  while (isStillLeader()) {',
         replace: '  for (;;) {',
       },
       {
-        find: `    if (!leads()) return;
+        find: `    if (!isStillLeader()) return;
     await takeReply`,
         replace: '    await takeReply',
       },
       {
-        find: `    if (!leads()) return;
-    advance`,
-        replace: '    advance',
+        find: `    if (!isStillLeader()) return;
+    advanceCommit`,
+        replace: '    advanceCommit',
       },
       {
         find: `  const term = state.currentTerm;
-  const leads = (): boolean => state.role === 'leader' && state.currentTerm === term;
+  const isStillLeader = (): boolean => state.role === 'leader' && state.currentTerm === term;
 `,
         replace: '',
       },
@@ -409,10 +409,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const written = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
-  await Promise.all([written, replicate(state, ctx, parts)]);`,
+  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);`,
         replace: `  void parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
@@ -487,9 +487,9 @@ export const mutants = [
     design: 'self-handling-branches',
     edits: [
       {
-        find: `  await Promise.all([written, replicate(state, ctx, parts)]);
+        find: `  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);
 `,
-        replace: `  await written;
+        replace: `  await entryPersisted;
   await ctx.persist();
   for (const waiter of state.waiting.splice(0)) ctx.reply({ ok: true, value: null }, waiter.request);
   await replicate(state, ctx, parts);
@@ -503,10 +503,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const appended = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return appended;`,
+  return entryPersisted;`,
         replace: `  void parts.leader.onClientCommand(state, message, ctx);
   return { ok: true, value: null } as unknown as Eventually<void>;`,
       },
@@ -518,11 +518,11 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  advance(state, ctx, parts);
+        find: `  advanceCommit(state, ctx, parts);
 }
 
 export function onDurable`,
-        replace: `  advance(state, ctx, parts);
+        replace: `  advanceCommit(state, ctx, parts);
   const copies = Object.values(state.matchIndex);
   for (const waiter of [...state.waiting]) {
     if (!copies.some((index) => index >= waiter.index)) continue;
@@ -551,8 +551,9 @@ export function onDurable`,
     },
     edits: [
       {
-        find: `ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);`,
-        replace: 'ctx.reply(result, request);',
+        find: `{ term, request } of waiters) {
+    ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);`,
+        replace: '{ request } of waiters) {\n    ctx.reply(result, request);',
       },
       {
         find: '{ index, entry, result }: Applied',
@@ -603,8 +604,8 @@ export function onDurable`,
     second: true,
     edits: [
       {
-        find: 'one.index === index && one.term === entry.term',
-        replace: 'one.index === index',
+        find: 'waiter.index === index && waiter.term === entry.term',
+        replace: 'waiter.index === index',
       },
       {
         find: '{ index, entry, result }: Applied',
@@ -618,12 +619,12 @@ export function onDurable`,
     second: true,
     edits: [
       {
-        find: '    const isItsOwn = at === index && term === entry.term;',
-        replace: '    const isItsOwn = at === index;',
+        find: '    const isSameEntry = waiterIndex === index && term === entry.term;',
+        replace: '    const isSameEntry = waiterIndex === index;',
       },
       {
-        find: 'const { term, index: at, request }',
-        replace: 'const { index: at, request }',
+        find: 'const { term, index: waiterIndex, request }',
+        replace: 'const { index: waiterIndex, request }',
       },
       {
         find: 'const { index, entry, result } = applied',
@@ -675,12 +676,12 @@ export function onDurable`,
       {
         find: `  const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return appended;
+  return entryPersisted;
 `,
         replace: `  return ctx.persist().then(() => {
     const { waiting, currentTerm: term } = state;
     if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-    return appended;
+    return entryPersisted;
   });
 `,
       },
@@ -724,9 +725,9 @@ export function onDurable`,
 `,
       },
       {
-        find: '  await Promise.all([written, replicate(state, ctx, parts)]);',
+        find: '  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);',
         replace: `  replicate(state, ctx, parts);
-  await written;`,
+  await entryPersisted;`,
       },
       {
         find: `  RpcTimeout,
@@ -776,7 +777,7 @@ export function onDurable`,
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: "/** Task 3's rule, asked",
+        find: 'function advanceCommit(',
         replace: `const repliedIndexes = new Set<number>();
 
 function advanceCommit(`,
@@ -810,7 +811,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'what is committed is worked out from a view of before the answer',
+    about: 'computes commitIndex from a view taken before the reply',
     edits: [
       {
         find: '  await takeReply(state, answer, ctx, parts);\n',
@@ -828,12 +829,12 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'what is committed is worked out before the answer is taken in',
+    about: 'computes commitIndex before it handles the reply',
     design: 'short-lock',
     edits: [
       {
         find: `    await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
-    advance(state, ctx, parts);
+    advanceCommit(state, ctx, parts);
   });`,
         replace: `    const next = parts.commitment.nextCommitIndex(commitView(state, ctx));
     await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
@@ -845,7 +846,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'the new commitIndex is worked out before the write and set after it',
+    about: 'computes commitIndex before the write, and stores it afterwards',
     edits: [
       {
         find: `  await entryPersisted;
@@ -857,7 +858,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'the channel is told before commitIndex has moved',
+    about: 'notifies the apply channel before it updates commitIndex',
     edits: [
       {
         find: `  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
@@ -868,7 +869,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'nobody waits until the answer has been taken in',
+    about: 'doesn’t await takeReply',
     edits: [
       {
         find: '  await takeReply(state, answer, ctx, parts);',
@@ -886,13 +887,13 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'the index is read before the wait for the mutex',
+    about: 'reads the entry’s index before it acquires the mutex',
     design: 'short-lock',
     edits: [
       {
-        find: '  const refusal = await ctx.runExclusive(() => {',
+        find: '  const rejection = await ctx.runExclusive(() => {',
         replace:
-          '  const index = ctx.log.lastIndex(state) + 1;\n  const refusal = await ctx.runExclusive(async () => {',
+          '  const index = ctx.log.lastIndex(state) + 1;\n  const rejection = await ctx.runExclusive(async () => {',
       },
       {
         find: 'index: ctx.log.lastIndex(state), term, request: ctx.request });',
@@ -901,7 +902,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'index and term are read in time, but the client enters the list after the write',
+    about: 'reads the index and term in time, but adds the waiter only after the write',
     edits: [
       {
         find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
@@ -911,7 +912,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'drops every answer of another term, a later one too',
+    about: 'drops every reply from another term, even a higher one',
     design: 'self-handling-branches',
     edits: [
       {
@@ -921,7 +922,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'hands on no refusal of its own term',
+    about: 'drops rejections from its own term',
     edits: [
       {
         find: '  const { from } = answer;',
@@ -931,7 +932,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'waits five seconds for a reply, and then nobody catches the timeout',
+    about: 'waits five seconds for a reply, and doesn’t catch the timeout',
     design: 'quorum-helper',
     edits: [
       {
@@ -941,7 +942,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'drops a confirmation when the log has grown since it was asked for',
+    about: 'drops a success if the log has grown since the request',
     edits: [
       {
         find: '  const { from } = answer;\n',
@@ -951,7 +952,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'sends nothing more to a peer that owes it a hundred answers',
+    about: 'stops sending to a follower after 100 messages without a reply',
     edits: [
       {
         find: '  ctx.send(peer, nextMessageFor(',
@@ -962,7 +963,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'lets a retry take the place of the request that waits',
+    about: 'lets a client’s retry replace its waiting request',
     edits: [
       {
         find: '  const entryPersisted =',
@@ -972,7 +973,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'doesn’t try to commit after an answer that leaves its peer behind',
+    about: 'doesn’t try to commit after a reply from a follower that is still behind',
     edits: [
       {
         find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
@@ -982,7 +983,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'tries to commit only where a peer passes a mark that outlives the leadership',
+    about: 'tries to commit only if matchIndex exceeds a value that it keeps across terms',
     edits: [
       {
         find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
@@ -992,7 +993,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'leaves out a heartbeat for all when it has just sent something to one',
+    about: 'skips the heartbeat to all followers after a recent retry to one of them',
     edits: [
       {
         find: '  for (const peer of ctx.peers) sendNext(',
@@ -1007,7 +1008,7 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'replaces a falsy value in a result by null',
+    about: 'replaces a falsy value in a result with null',
     edits: [
       {
         find: 'term === entry.term ? result :',
@@ -1025,11 +1026,11 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'replicates to four peers at most',
+    about: 'replicates to at most four followers',
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 4))' }],
   },
   {
-    about: 'takes half of two servers for a majority',
+    about: 'treats one of two servers as a majority',
     edits: [
       {
         find: 'state.commitIndex = parts',
@@ -1053,9 +1054,9 @@ export function onReplicated(): void {`,
     second: true,
     edits: [
       {
-        find: '  const taken = takeReply(state, answer, ctx, parts);',
+        find: '  const replyHandled = takeReply(state, answer, ctx, parts);',
         replace:
-          "  const isHeartbeat = answer.request.type === 'AppendEntries' && !answer.request.entries[0];\n  const taken = isHeartbeat && answer.reply.term <= state.currentTerm ? undefined : takeReply(state, answer, ctx, parts);",
+          "  const isHeartbeat = answer.request.type === 'AppendEntries' && !answer.request.entries[0];\n  const replyHandled = isHeartbeat && answer.reply.term <= state.currentTerm ? undefined : takeReply(state, answer, ctx, parts);",
       },
     ],
   },

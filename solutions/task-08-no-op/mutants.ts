@@ -1,9 +1,9 @@
-/** Each common mistake of the task, planted in the reference and in the accepted designs. */
 const guard = '  if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;\n';
 const append = "  ctx.log.append(state, { term: state.currentTerm, command: { op: 'noop' } });\n";
 const persist = '  void ctx.persist();\n';
 const read = "return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;";
 
+/** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   { mistake: 'L8-NONE', edits: [{ find: `${append}${persist}`, replace: '' }] },
   {
@@ -323,8 +323,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: '/** Another correct design: it keeps',
-        replace: 'const records = new Map<string, Record>();\n\n/** Another correct design: it keeps',
+        find: 'export function onElected(',
+        replace: 'const records = new Map<string, NoOpRecord>();\n\nexport function onElected(',
       },
       {
         find: '  const { currentTerm: term } = state;\n',
@@ -335,7 +335,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'after the write it notes a no-op for whatever term it is in by then',
+    about: 'records the no-op after the write, under a term that may have changed',
     design: 'own-record',
     edits: [
       {
@@ -345,7 +345,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'appends after a wait of no time, whoever leads by then',
+    about: 'appends after a zero delay without checking that it is still the leader',
     design: 'zero-delay',
     edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
   },
@@ -359,7 +359,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'goes by its note of an earlier leadership until it has appended the new no-op',
+    about: 'uses the no-op index from an earlier term until it has appended the new no-op',
     design: 'zero-delay',
     edits: [
       {
@@ -375,7 +375,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a flag stays set where it is deposed while it waits',
+    about: 'leaves a flag set if it steps down while it waits',
     edits: [
       {
         find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
@@ -385,7 +385,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'a single server serves reads before its no-op is committed',
+    about: 'serves reads before its no-op is committed if it has no peers',
     edits: [
       {
         find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',

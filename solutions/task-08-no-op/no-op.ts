@@ -1,3 +1,10 @@
+// Reference solution for task 8: No-op on election.
+//
+// A new leader doesn't know which of its entries are committed. It appends a no-op in its own term, because committing
+// that entry commits all earlier entries too. Until then, the leader serves no reads.
+//
+// Lesson steps: 1 and 2 onElected; 3 canServeRead.
+
 import type { RaftContext, RaftState } from '#harness';
 
 /**
@@ -6,9 +13,13 @@ import type { RaftContext, RaftState } from '#harness';
  * replicates it. Raft §5.4.2, §8.
  */
 export function onElected(state: RaftState, ctx: RaftContext): void {
-  // Only this leader makes entries of this term: if the log ends with one, it is there.
+  // Late and duplicate votes call this function again. Only this leader creates entries in this term, and its first
+  // entry is the no-op. So if the last entry is from this term, the log already has the no-op.
   if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;
+  // The commit rule counts copies only for entries from the current term (Raft §5.4.2).
   ctx.log.append(state, { term: state.currentTerm, command: { op: 'noop' } });
+  // The leader's own copy counts only when it is on disk. No await is needed: this runtime holds the handler's later
+  // messages and replies until the write finishes. In other runtimes, not awaiting a write loses data.
   void ctx.persist();
 }
 
@@ -17,5 +28,7 @@ export function onElected(state: RaftState, ctx: RaftContext): void {
  * Only a leader can, and only once it has committed an entry of its own term. Raft §8, thesis §6.4.
  */
 export function canServeRead(state: RaftState, ctx: RaftContext): boolean {
+  // A follower's commitIndex may be behind, and so may a leader's until its no-op is committed. A read could then miss
+  // a completed write (Raft §8).
   return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;
 }

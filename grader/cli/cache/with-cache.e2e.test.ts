@@ -15,7 +15,7 @@ const reference = read(`solutions/${task}/commitment.ts`);
 const gradeTask = (...flags: string[]) => grade('3', '--seeds', '1', ...flags);
 
 test('a cached failure has the same result, progress and follow-up commands', async () => {
-  book.write(`tasks/${task}/commitment.ts`, reference.replace(' && termAt(candidate) === currentTerm', ''));
+  book.write(`tasks/${task}/commitment.ts`, reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
   const first = JSON.parse((await gradeTask('--json')).out) as RunResult;
   const files = ['.grade/progress.json', `.grade/last/${task}.json`];
   const saved = files.map(read);

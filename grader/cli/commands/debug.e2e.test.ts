@@ -25,9 +25,8 @@ const { grade, start, finish } = gradeIn(book);
 copyTask(book, task, /Figure 8|by counting its copies|no sooner and no later/);
 const starter = readFileSync(join(book.root, file), 'utf8');
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
-const condition = ' && termAt(candidate) === currentTerm';
 /** A faulty solution that commits entries of earlier terms by counting replicas. */
-const wrong = reference.replace(condition, '');
+const wrong = reference.replace('termAt(quorumIndex) !== currentTerm', 'false');
 const lineOf = (text: string, part: string): number => text.slice(0, text.indexOf(part)).split('\n').length;
 
 const running: ChildProcess[] = [];
@@ -132,10 +131,7 @@ test("defaults to the last failure, here a unit test's call with its arguments",
 test('pauses an exploration at the last step of its counterexample', async () => {
   book.write(
     file,
-    reference.replace(
-      `candidate > commitIndex${condition} ? candidate : commitIndex`,
-      'Math.max(commitIndex, view.lastDurableSelf)',
-    ),
+    reference.replace('const quorumIndex =', 'return Math.max(commitIndex, view.lastDurableSelf);\n  $&'),
   );
   const { client, out } = await debug('--test', 'no sooner and no later');
   expect(out).toContain('found after');
@@ -149,7 +145,7 @@ test('pauses an exploration at the last step of its counterexample', async () =>
 });
 
 test('pauses before a call that never returns', async () => {
-  book.write(file, reference.replace('const candidate =', 'while (currentTerm > 3);\n  const candidate ='));
+  book.write(file, reference.replace('const quorumIndex =', 'while (currentTerm > 3);\n  $&'));
   const [found] = (await discover(book.root)).tasks;
   const hanging = found?.manifest.tests.find(({ name }) => name.includes('when the new entry'));
   if (!found || !hanging) throw new Error('There is no such test.');

@@ -21,7 +21,7 @@ const page = join(book.root, '.grade/play.html');
 const reference = readFileSync(join(book.root, 'solutions', task, 'election.ts'), 'utf8');
 const write = (text: string): void => book.write(`tasks/${task}/election.ts`, text);
 /** A faulty solution that ignores its earlier vote. */
-const forgetful = reference.replace(/const isFree = .*;/, 'const isFree = true;');
+const forgetful = reference.replace(/const canVote = .*;/, 'const canVote = true;');
 
 /** Clicks a choice. A leading dot, as in `.S1 drop`, first presses the `.` key, which shows the fault choices. */
 function choose(tab: Page, choice: string): Promise<void> {
@@ -122,7 +122,7 @@ describe.runIf(hasBrowser())('the play page', () => {
   test("stays usable when the learner's code hangs", async () => {
     write(
       reference.replace(
-        /const isFree = .*;/,
+        /const canVote = .*;/,
         'const spin = (n: number): number => n && spin(n - 1) + spin(n - 1);\nspin(99);\n$&',
       ),
     );

@@ -15,7 +15,7 @@ const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts
 const write = (isCorrect: boolean): void =>
   book.write(
     `tasks/${task}/commitment.ts`,
-    isCorrect ? reference : reference.replace(' && termAt(candidate) === currentTerm', ''),
+    isCorrect ? reference : reference.replace('termAt(quorumIndex) !== currentTerm', 'false'),
   );
 
 const figure8 = ['replay', '3', '--test', 'when the old entry'];

@@ -11,7 +11,7 @@ const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
 copyTask(book, task);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
-const learnerCode = reference.replace(' && termAt(candidate) === currentTerm', ' && termAt(candidate) == currentTerm');
+const learnerCode = reference.replace('termAt(quorumIndex) !== currentTerm', 'termAt(quorumIndex) != currentTerm');
 book.write(file, learnerCode);
 
 const saveBestScore = (best: number): void =>
@@ -41,7 +41,7 @@ test('prints the reference and a diff once the task is solved', async () => {
   expect(compared).toContain('1 line of yours (-) against 1 of the reference (+):');
   expect(compared).toMatch(/\n {2}line (\d+) of yours, line \1 of the reference\n/);
   expect(compared).toMatch(
-    /\n {2}- .*termAt\(candidate\) == currentTerm.*\n {2}\+ .*termAt\(candidate\) === currentTerm/,
+    /\n {2}- .*termAt\(quorumIndex\) != currentTerm.*\n {2}\+ .*termAt\(quorumIndex\) !== currentTerm/,
   );
   expect(compared).toMatch(/\nOther correct solutions:\n {2}npx grade solution task-03 --design ascending-scan\n/);
   expect(readFileSync(join(book.root, file), 'utf8')).toBe(learnerCode);

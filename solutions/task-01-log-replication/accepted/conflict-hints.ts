@@ -1,3 +1,5 @@
+// Another correct design: the leader uses the hints in a rejection to skip a whole term at once (Raft §5.3).
+
 import type {
   Answer,
   AppendEntries,
@@ -10,7 +12,6 @@ import type {
   Term,
 } from '#harness';
 
-/** Another correct design: the hints of a refusal skip a whole term at once (Raft §5.3, end). */
 export function becomeLeader(state: RaftState, ctx: RaftContext): void {
   state.nextIndex = {};
   state.matchIndex = {};
@@ -50,27 +51,36 @@ export function onAppendEntriesReply(
     state.votedFor = null;
     void ctx.persist();
   } else if (state.role === 'leader' && request.term === state.currentTerm) {
-    const known = state.matchIndex[from] ?? 0;
+    const matchIndex = state.matchIndex[from] ?? 0;
     if (reply.success) {
-      const held = request.prevLogIndex + request.entries.length;
-      if (held > known) state.matchIndex[from] = held;
-      if (held >= (state.nextIndex[from] ?? 1)) state.nextIndex[from] = held + 1;
-    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > known) {
-      const hinted = afterHint(state, request.prevLogIndex, reply, ctx);
-      state.nextIndex[from] = Math.min(request.prevLogIndex, Math.max(known + 1, hinted));
+      const confirmedIndex = request.prevLogIndex + request.entries.length;
+      if (confirmedIndex > matchIndex) state.matchIndex[from] = confirmedIndex;
+      if (confirmedIndex >= (state.nextIndex[from] ?? 1)) state.nextIndex[from] = confirmedIndex + 1;
+    } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1 && request.prevLogIndex > matchIndex) {
+      const hintedIndex = nextIndexFromHints(state, request.prevLogIndex, reply, ctx);
+      state.nextIndex[from] = Math.min(request.prevLogIndex, Math.max(matchIndex + 1, hintedIndex));
       ctx.send(from, makeAppendEntries(state, from, ctx));
     }
   }
 }
 
-/** After this leader's own last entry of the conflicting term, if it has one; else where the follower's begin. */
-function afterHint(state: RaftState, refused: Index, reply: AppendEntriesReply, ctx: RaftContext): Index {
-  if (reply.conflictIndex === undefined) return refused;
-  const last = reply.conflictTerm === undefined ? undefined : lastOfTerm(state, reply.conflictTerm, refused, ctx);
+/**
+ * Returns the nextIndex that the hints suggest: just after the leader's last entry of the conflicting term, or
+ * `conflictIndex` if the leader has no such entry.
+ */
+function nextIndexFromHints(
+  state: RaftState,
+  rejectedIndex: Index,
+  reply: AppendEntriesReply,
+  ctx: RaftContext,
+): Index {
+  if (reply.conflictIndex === undefined) return rejectedIndex;
+  const last =
+    reply.conflictTerm === undefined ? undefined : lastIndexOfTerm(state, reply.conflictTerm, rejectedIndex, ctx);
   return last === undefined ? reply.conflictIndex : last + 1;
 }
 
-function lastOfTerm(state: RaftState, term: Term, upTo: Index, ctx: RaftContext): Index | undefined {
+function lastIndexOfTerm(state: RaftState, term: Term, upTo: Index, ctx: RaftContext): Index | undefined {
   for (let index = upTo; index > 0; index--) if (ctx.log.termAt(state, index) === term) return index;
   return undefined;
 }

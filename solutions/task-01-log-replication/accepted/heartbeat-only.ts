@@ -1,3 +1,6 @@
+// Another correct design: the leader sends entries only with heartbeats, and `onClientCommand` awaits its write. A
+// rejection halves the distance from nextIndex to matchIndex.
+
 import type {
   Answer,
   AppendEntries,
@@ -8,10 +11,6 @@ import type {
   RaftState,
 } from '#harness';
 
-/**
- * Another correct design: nothing is sent but what the assembly asks for at each heartbeat, the
- * handler of a command waits for its write, and a refusal halves the distance to what is known.
- */
 export function becomeLeader(state: RaftState, ctx: RaftContext): void {
   for (const peer of ctx.peers) {
     state.nextIndex[peer] = ctx.log.lastIndex(state) + 1;
@@ -25,14 +24,14 @@ export async function onClientCommand(state: RaftState, message: ClientCommand, 
 }
 
 export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {
-  const from = state.nextIndex[peer] ?? 1;
+  const nextIndex = state.nextIndex[peer] ?? 1;
   return {
     type: 'AppendEntries',
     term: state.currentTerm,
     leaderId: ctx.id,
-    prevLogIndex: from - 1,
-    prevLogTerm: state.log[from - 2]?.term ?? 0,
-    entries: state.log.slice(from - 1),
+    prevLogIndex: nextIndex - 1,
+    prevLogTerm: state.log[nextIndex - 2]?.term ?? 0,
+    entries: state.log.slice(nextIndex - 1),
     leaderCommit: state.commitIndex,
   };
 }
@@ -49,16 +48,16 @@ export function onAppendEntriesReply(
     return ctx.persist();
   }
   if (state.role !== 'leader' || reply.term !== state.currentTerm || request.term !== reply.term) return;
-  const known = state.matchIndex[from] ?? 0;
-  const confirmed = reply.success ? request.prevLogIndex + request.entries.length : known;
-  if (confirmed > known) {
-    state.matchIndex[from] = confirmed;
-    state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, confirmed + 1);
+  const matchIndex = state.matchIndex[from] ?? 0;
+  const confirmedIndex = reply.success ? request.prevLogIndex + request.entries.length : matchIndex;
+  if (confirmedIndex > matchIndex) {
+    state.matchIndex[from] = confirmedIndex;
+    state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, confirmedIndex + 1);
   } else if (
     !reply.success &&
-    request.prevLogIndex > known &&
+    request.prevLogIndex > matchIndex &&
     request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1
   ) {
-    state.nextIndex[from] = known + 1 + Math.floor((request.prevLogIndex - known) / 2);
+    state.nextIndex[from] = matchIndex + 1 + Math.floor((request.prevLogIndex - matchIndex) / 2);
   }
 }

@@ -1,3 +1,6 @@
+// Another correct design: after a follower's first success, nextIndex advances with each message sent, without waiting
+// for the reply (thesis §10.2.2). A rejection resets nextIndex to matchIndex + 1 and turns pipelining off.
+
 import type {
   Answer,
   AppendEntries,
@@ -8,36 +11,31 @@ import type {
   RaftState,
 } from '#harness';
 
-/**
- * Another correct design: once a peer has confirmed something, nextIndex moves on with each
- * message that is sent, without waiting for the answer (thesis §10.2.2). A refusal falls back
- * to what is known to match, and to one probe at a time.
- */
 export function becomeLeader(state: RaftState, ctx: RaftContext): void {
-  const next = ctx.log.lastIndex(state) + 1;
-  state.nextIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, next]));
+  const nextIndex = ctx.log.lastIndex(state) + 1;
+  state.nextIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, nextIndex]));
   state.matchIndex = Object.fromEntries(ctx.peers.map((peer) => [peer, 0]));
   state.own['streaming'] = [];
 }
 
-/** The peers that are sent to ahead of their answers. */
-const streaming = (state: RaftState): readonly NodeId[] => state.own['streaming'] as NodeId[];
+/** Returns the followers that get new entries before they have replied to earlier ones. */
+const streamingPeers = (state: RaftState): readonly NodeId[] => state.own['streaming'] as NodeId[];
 
 function setStreaming(state: RaftState, peer: NodeId, isStreaming: boolean): void {
-  const others = streaming(state).filter((other) => other !== peer);
+  const others = streamingPeers(state).filter((other) => other !== peer);
   state.own['streaming'] = isStreaming ? [...others, peer] : others;
 }
 
 export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {
   ctx.log.append(state, { term: state.currentTerm, command: message.command });
-  for (const peer of streaming(state)) ctx.send(peer, makeAppendEntries(state, peer, ctx));
+  for (const peer of streamingPeers(state)) ctx.send(peer, makeAppendEntries(state, peer, ctx));
   void ctx.persist();
 }
 
 export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {
-  const last = ctx.log.lastIndex(state);
-  const nextIndex = state.nextIndex[peer] ?? last + 1;
-  if (streaming(state).includes(peer)) state.nextIndex[peer] = last + 1;
+  const lastIndex = ctx.log.lastIndex(state);
+  const nextIndex = state.nextIndex[peer] ?? lastIndex + 1;
+  if (streamingPeers(state).includes(peer)) state.nextIndex[peer] = lastIndex + 1;
   return {
     type: 'AppendEntries',
     term: state.currentTerm,
@@ -68,7 +66,7 @@ export function onAppendEntriesReply(
     return;
   }
   if (request.prevLogIndex <= matchIndex) return;
-  if (streaming(state).includes(from)) {
+  if (streamingPeers(state).includes(from)) {
     setStreaming(state, from, false);
     state.nextIndex[from] = matchIndex + 1;
   } else if (request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {

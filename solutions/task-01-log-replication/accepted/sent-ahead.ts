@@ -1,3 +1,6 @@
+// Another correct design: nextIndex is the first entry that has not been sent yet. It advances with every message, even
+// a retry. The leader detects a lost message when the follower rejects the next heartbeat.
+
 import type {
   Answer,
   AppendEntries,
@@ -8,10 +11,6 @@ import type {
   RaftState,
 } from '#harness';
 
-/**
- * Another correct design: nextIndex says what has not been sent yet. It moves on with every message, even with the attempt that
- * answers a refusal. What is lost shows when the next heartbeat is refused.
- */
 export function becomeLeader(state: RaftState, ctx: RaftContext): void {
   for (const peer of ctx.peers) {
     state.matchIndex[peer] = 0;
@@ -26,15 +25,15 @@ export function onClientCommand(state: RaftState, { command }: ClientCommand, ct
 }
 
 export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {
-  const first = state.nextIndex[peer] as number;
+  const nextIndex = state.nextIndex[peer] as number;
   state.nextIndex[peer] = ctx.log.lastIndex(state) + 1;
   return {
     type: 'AppendEntries',
     term: state.currentTerm,
     leaderId: ctx.id,
-    prevLogIndex: first - 1,
-    prevLogTerm: ctx.log.termAt(state, first - 1) as number,
-    entries: ctx.log.entriesFrom(state, first),
+    prevLogIndex: nextIndex - 1,
+    prevLogTerm: ctx.log.termAt(state, nextIndex - 1) as number,
+    entries: ctx.log.entriesFrom(state, nextIndex),
     leaderCommit: state.commitIndex,
   };
 }
@@ -51,10 +50,10 @@ export function onAppendEntriesReply(
     void ctx.persist();
   }
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
-  const known = state.matchIndex[from] as number;
+  const matchIndex = state.matchIndex[from] as number;
   if (reply.success) {
-    state.matchIndex[from] = Math.max(known, request.prevLogIndex + request.entries.length);
-  } else if (request.prevLogIndex > known) {
+    state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);
+  } else if (request.prevLogIndex > matchIndex) {
     state.nextIndex[from] = request.prevLogIndex;
     ctx.send(from, makeAppendEntries(state, from, ctx));
   }

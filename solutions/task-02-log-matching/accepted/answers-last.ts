@@ -1,24 +1,23 @@
+// Another correct design: every path awaits one write and builds the reply afterwards. By then this server may be in a
+// higher term. The reply carries that term, so the old leader steps down.
+
 import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
 
-/**
- * Another correct design: one write on every path, and the answer is made when it is done. By then
- * this server may be in a later term, and says so: a leader that hears it steps down.
- */
 export async function onAppendEntries(
   state: RaftState,
   message: AppendEntries,
   ctx: RaftContext,
 ): Promise<AppendEntriesReply> {
-  const success = takeOver(state, message, ctx);
+  const success = tryAppend(state, message, ctx);
   await ctx.persist();
   if (success) {
-    const verified = message.prevLogIndex + message.entries.length;
-    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, verified));
+    const lastVerified = message.prevLogIndex + message.entries.length;
+    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
   }
   return { term: state.currentTerm, success };
 }
 
-function takeOver(
+function tryAppend(
   state: RaftState,
   { term, prevLogIndex, prevLogTerm, entries }: AppendEntries,
   ctx: RaftContext,

@@ -1,26 +1,28 @@
+// Another correct design: both functions scan the log upwards instead of sorting.
+
 import type { CommitView, Index, NodeId, QuorumView } from '#harness';
 
-/** Every voter's last entry, the leader's from its own disk. */
-function tails(view: QuorumView): Map<NodeId, Index> {
-  const all = new Map(Object.entries(view.matchIndex).filter(([peer]) => view.voters.includes(peer)));
-  if (view.voters.includes(view.self)) all.set(view.self, view.lastDurableSelf);
-  return all;
+/** Returns the last index on each voter's disk. */
+function lastIndexByVoter(view: QuorumView): Map<NodeId, Index> {
+  const byVoter = new Map(Object.entries(view.matchIndex).filter(([peer]) => view.voters.includes(peer)));
+  if (view.voters.includes(view.self)) byVoter.set(view.self, view.lastDurableSelf);
+  return byVoter;
 }
 
-/** Climbs for as long as a majority follow. */
+/** Raises the index for as long as a majority has the next entry. */
 export function quorumMatch(view: QuorumView): Index {
-  const held = [...tails(view).values()];
+  const indices = [...lastIndexByVoter(view).values()];
   let index = 0;
-  while (held.filter((tail) => tail > index).length > view.voters.length / 2) index++;
+  while (indices.filter((lastIndex) => lastIndex > index).length > view.voters.length / 2) index++;
   return index;
 }
 
-/** Climbs likewise, and remembers the last entry of the current term that it passed. */
+/** Returns the last entry from the current term that a majority has, or the old commitIndex. */
 export function nextCommitIndex(view: CommitView): Index {
-  const top = quorumMatch(view);
+  const quorumIndex = quorumMatch(view);
   let committed = view.commitIndex;
-  for (let index = view.commitIndex + 1; index <= top; index++) {
-    // An entry of an earlier term is passed over, not stopped at: one of this term may follow.
+  for (let index = view.commitIndex + 1; index <= quorumIndex; index++) {
+    // Don't stop at an entry from an earlier term: an entry from the current term may follow.
     if (view.termAt(index) === view.currentTerm) committed = index;
   }
   return committed;

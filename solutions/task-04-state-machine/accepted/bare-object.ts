@@ -1,17 +1,16 @@
+// Another correct design: the store is an object without a prototype, so it inherits no keys. Values are compared field
+// by field, and copied both when they are stored and when they are returned.
+
 import type { ApplyResult, Command, Index, Machine, Plain, RaftContext, RaftState } from '#harness';
 
-/**
- * Another correct design: an object without a prototype, in which no key is known that nobody
- * has put there. Values are compared field by field, copied when they come in and when they go out.
- */
-interface Contents {
+interface Store {
   at: Index;
   readonly cells: Record<string, Plain>;
 }
 
 const copy = <T>(value: T): T => structuredClone(value);
 
-const known: readonly string[] = ['put', 'get', 'delete', 'cas', 'noop'];
+const OPERATIONS: readonly string[] = ['put', 'get', 'delete', 'cas', 'noop'];
 
 export function newMachine(): Machine {
   return { at: 0, cells: Object.create(null) as Record<string, Plain> };
@@ -21,11 +20,11 @@ export function applyCommand(
   machine: Machine,
   { index, command }: { readonly index: Index; readonly command: Command },
 ): ApplyResult {
-  const contents = machine as unknown as Contents;
-  if (index !== contents.at + 1) throw new Error(`not due: ${index}`);
-  contents.at += 1;
-  const { cells } = contents;
-  if (!known.includes(command.op)) return { ok: false, error: 'what is that?' };
+  const store = machine as unknown as Store;
+  if (index !== store.at + 1) throw new Error(`not due: ${index}`);
+  store.at += 1;
+  const { cells } = store;
+  if (!OPERATIONS.includes(command.op)) return { ok: false, error: 'what is that?' };
   if (command.op === 'noop') return { ok: true, value: null };
   if (command.op === 'get') return { ok: true, value: command.key in cells ? copy(cells[command.key]) : null };
   if (command.op === 'put') cells[command.key] = copy(command.value);
@@ -33,14 +32,14 @@ export function applyCommand(
   else {
     if (!(command.key in cells)) return { ok: false, error: `${command.key} is not there` };
     const current = cells[command.key];
-    if (!isSame(current, command.expected))
+    if (!isDeepEqual(current, command.expected))
       return { ok: false, error: `${command.key} holds ${JSON.stringify(current)}` };
     cells[command.key] = copy(command.value);
   }
   return { ok: true, value: null };
 }
 
-function isSame(a: Plain, b: Plain): boolean {
+function isDeepEqual(a: Plain, b: Plain): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
@@ -48,19 +47,19 @@ function isSame(a: Plain, b: Plain): boolean {
   const others = new Map<string, Plain>(right as [string, Plain][]);
   return (
     left.length === right.length &&
-    left.every(([key, value]) => others.has(key) && isSame(value as Plain, others.get(key)))
+    left.every(([key, value]) => others.has(key) && isDeepEqual(value as Plain, others.get(key)))
   );
 }
 
 export function digest(machine: Machine): string {
-  return JSON.stringify(inOrder((machine as unknown as Contents).cells));
+  return JSON.stringify(canonicalForm((machine as unknown as Store).cells));
 }
 
-/** Objects become lists of their fields, sorted by name. */
-function inOrder(value: Plain): unknown {
-  if (Array.isArray(value)) return { list: value.map(inOrder) };
+/** Converts each object to a list of its fields, sorted by name. */
+function canonicalForm(value: Plain): unknown {
+  if (Array.isArray(value)) return { list: value.map(canonicalForm) };
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([key, item]) => [key, inOrder(item as Plain)] as const);
+  const fields = Object.entries(value).map(([key, item]) => [key, canonicalForm(item as Plain)] as const);
   return fields.sort(([a], [b]) => (a < b ? -1 : 1));
 }
 

@@ -1,56 +1,55 @@
+// Another correct design: `applyCommitted` awaits a slow state machine. Only one call runs the loop at a time. Other
+// calls return at once, because the loop reads commitIndex again after every entry.
+
 import type { ApplyResult, Command, Index, Machine, Plain, RaftContext, RaftState } from '#harness';
 
-/**
- * Another correct design: the machine may take its time. One drain runs at a time; whoever comes
- * meanwhile leaves, since the drain looks at commitIndex again after every entry.
- */
-interface Contents {
+interface Store {
   next: Index;
   readonly table: Map<string, string>;
 }
 
 export function newMachine(): Machine {
-  const contents: Contents = { next: 1, table: new Map() };
-  return contents as unknown as Machine;
+  const store: Store = { next: 1, table: new Map() };
+  return store as unknown as Machine;
 }
 
-const nothing: ApplyResult = { ok: true, value: null };
+const OK: ApplyResult = { ok: true, value: null };
 
-/** Values lie in the table as texts, so they are compared as texts, and every get makes its own copy. */
+/** The table stores values as JSON strings, so `cas` compares strings and `get` returns a new copy. */
 const operations: Record<string, (table: Map<string, string>, command: never) => ApplyResult> = {
   put: (table, { key, value }: { key: string; value: Plain }) => {
-    table.set(key, written(value));
-    return nothing;
+    table.set(key, canonicalJson(value));
+    return OK;
   },
   get: (table, { key }: { key: string }) => {
     const text = table.get(key);
-    return text === undefined ? nothing : { ok: true, value: JSON.parse(text) as Plain };
+    return text === undefined ? OK : { ok: true, value: JSON.parse(text) as Plain };
   },
   delete: (table, { key }: { key: string }) => {
     table.delete(key);
-    return nothing;
+    return OK;
   },
   cas: (table, { key, expected, value }: { key: string; expected: Plain; value: Plain }) => {
-    if (table.get(key) !== written(expected)) return { ok: false, error: 'not as expected' };
-    table.set(key, written(value));
-    return nothing;
+    if (table.get(key) !== canonicalJson(expected)) return { ok: false, error: 'not as expected' };
+    table.set(key, canonicalJson(value));
+    return OK;
   },
-  noop: () => nothing,
+  noop: () => OK,
 };
 
 export function applyCommand(
   machine: Machine,
   { index, command }: { readonly index: Index; readonly command: Command },
 ): ApplyResult {
-  const contents = machine as unknown as Contents;
-  if (index !== contents.next) throw new Error(`entry ${contents.next} is due, not ${index}`);
-  contents.next++;
+  const store = machine as unknown as Store;
+  if (index !== store.next) throw new Error(`entry ${store.next} is due, not ${index}`);
+  store.next++;
   const operation = Object.hasOwn(operations, command.op) ? operations[command.op] : undefined;
-  return operation?.(contents.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };
+  return operation?.(store.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };
 }
 
-/** JSON with the fields of objects in order. */
-function written(value: Plain): string {
+/** Returns JSON in which the order of an object's fields doesn't depend on the input. */
+function canonicalJson(value: Plain): string {
   return JSON.stringify(value, (_key, item: unknown) => {
     if (typeof item !== 'object' || item === null || Array.isArray(item)) return item;
     return Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
@@ -58,7 +57,7 @@ function written(value: Plain): string {
 }
 
 export function digest(machine: Machine): string {
-  const { table } = machine as unknown as Contents;
+  const { table } = machine as unknown as Store;
   const keys = [...table.keys()].sort();
   return JSON.stringify(keys.map((key) => [key, table.get(key)]));
 }

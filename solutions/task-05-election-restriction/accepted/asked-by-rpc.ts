@@ -1,3 +1,6 @@
+// Another correct design: the candidate requests votes by RPC, with one promise per peer, and never waits for all of
+// them. Each promise passes its reply to `onVoteReply`.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -8,12 +11,8 @@ import {
   type RequestVoteReply,
 } from '#harness';
 
-/**
- * Another correct design: votes are asked for by RPC, one promise a peer, and nobody waits for all of
- * them. Each answer goes where others' answers go.
- */
 export function startElection(state: RaftState, ctx: RaftContext): void {
-  leaveTerm(state, state.currentTerm + 1);
+  adoptTerm(state, state.currentTerm + 1);
   state.role = 'candidate';
   state.votedFor = ctx.id;
   state.votesGranted = [ctx.id];
@@ -22,7 +21,7 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
     type: 'RequestVote',
     term: state.currentTerm,
     candidateId: ctx.id,
-    ...ends(state, ctx),
+    ...logEnd(state, ctx),
   };
   for (const from of ctx.peers) {
     void ctx.rpc(from, request, 150).then(
@@ -36,7 +35,7 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
 export function onVoteReply(state: RaftState, answer: Answer<RequestVote, RequestVoteReply>, ctx: RaftContext): void {
   const { from, request, reply } = answer;
   if (reply.term > state.currentTerm) {
-    leaveTerm(state, reply.term);
+    adoptTerm(state, reply.term);
     void ctx.persist();
     return;
   }
@@ -50,10 +49,10 @@ export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftC
   if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
   let mustPersist = false;
   if (message.term > state.currentTerm) {
-    leaveTerm(state, message.term);
+    adoptTerm(state, message.term);
     mustPersist = true;
   }
-  const voteGranted = [null, message.candidateId].includes(state.votedFor) && isUpToDate(message, ends(state, ctx));
+  const voteGranted = [null, message.candidateId].includes(state.votedFor) && isUpToDate(message, logEnd(state, ctx));
   if (voteGranted && state.votedFor === null) {
     state.votedFor = message.candidateId;
     mustPersist = true;
@@ -68,14 +67,14 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
   return candidate.lastLogTerm > voter.lastLogTerm;
 }
 
-function leaveTerm(state: RaftState, term: number): void {
+function adoptTerm(state: RaftState, term: number): void {
   state.currentTerm = term;
   state.votedFor = null;
   state.role = 'follower';
   state.leaderId = null;
 }
 
-function ends(state: RaftState, { log }: RaftContext): LogEnd {
+function logEnd(state: RaftState, { log }: RaftContext): LogEnd {
   const lastLogIndex = log.lastIndex(state);
   return { lastLogIndex, lastLogTerm: log.termAt(state, lastLogIndex) ?? 0 };
 }

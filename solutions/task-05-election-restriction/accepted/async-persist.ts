@@ -1,3 +1,6 @@
+// Another correct design: the handlers await their writes. The voter checks and records a vote with no `await` in
+// between. After its write, the candidate checks its term and role again.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -8,25 +11,21 @@ import {
   type RequestVoteReply,
 } from '#harness';
 
-/**
- * Another correct design: the handlers wait for their writes. A vote is recorded together with the
- * check that allows it, and what happens after an `await` is done only if it still fits.
- */
 export async function onRequestVote(
   state: RaftState,
   message: RequestVote,
   ctx: RaftContext,
 ): Promise<RequestVoteReply> {
-  const voteGranted = judge(state, message, ctx);
+  const voteGranted = tryGrantVote(state, message, ctx);
   const { currentTerm } = state;
   if (currentTerm !== ctx.disk['currentTerm'] || voteGranted) await ctx.persist();
   return { term: currentTerm, voteGranted };
 }
 
 export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
-  const isLonger = candidate.lastLogIndex - voter.lastLogIndex;
-  const isLater = candidate.lastLogTerm - voter.lastLogTerm;
-  return isLater > 0 || (isLater === 0 && isLonger >= 0);
+  const indexDifference = candidate.lastLogIndex - voter.lastLogIndex;
+  const termDifference = candidate.lastLogTerm - voter.lastLogTerm;
+  return termDifference > 0 || (termDifference === 0 && indexDifference >= 0);
 }
 
 export async function startElection(state: RaftState, ctx: RaftContext): Promise<void> {
@@ -38,7 +37,7 @@ export async function startElection(state: RaftState, ctx: RaftContext): Promise
     votedFor: ctx.id,
     votesGranted: [ctx.id],
   });
-  const end = ownEnd(state, ctx);
+  const end = logEnd(state, ctx);
   await ctx.persist();
   if (state.currentTerm !== term || state.role !== 'candidate') return;
   if (ctx.peers.length === 0) state.role = 'leader';
@@ -51,7 +50,7 @@ export async function onVoteReply(
   ctx: RaftContext,
 ): Promise<void> {
   if (reply.term > state.currentTerm) {
-    adopt(state, reply.term);
+    adoptTerm(state, reply.term);
     await ctx.persist();
     return;
   }
@@ -61,25 +60,25 @@ export async function onVoteReply(
   if (state.votesGranted.length > (ctx.peers.length + 1) / 2) state.role = 'leader';
 }
 
-/** Decides and records in one go; nothing is waited for here. */
-function judge(state: RaftState, message: RequestVote, ctx: RaftContext): boolean {
+/** Decides whether to grant the vote, and records it. Never awaits, so no other request can interleave. */
+function tryGrantVote(state: RaftState, message: RequestVote, ctx: RaftContext): boolean {
   if (message.term < state.currentTerm) return false;
-  if (message.term > state.currentTerm) adopt(state, message.term);
+  if (message.term > state.currentTerm) adoptTerm(state, message.term);
   if ((state.votedFor ?? message.candidateId) !== message.candidateId) return false;
-  if (!isUpToDate(message, ownEnd(state, ctx))) return false;
+  if (!isUpToDate(message, logEnd(state, ctx))) return false;
   state.votedFor = message.candidateId;
   resetElectionTimer(ctx);
   return true;
 }
 
-function adopt(state: RaftState, term: number): void {
+function adoptTerm(state: RaftState, term: number): void {
   state.currentTerm = term;
   state.votedFor = null;
   state.role = 'follower';
   state.leaderId = null;
 }
 
-function ownEnd(state: RaftState, ctx: RaftContext): LogEnd {
+function logEnd(state: RaftState, ctx: RaftContext): LogEnd {
   const last = state.log.at(-1);
   return { lastLogIndex: ctx.log.lastIndex(state), lastLogTerm: last?.term ?? 0 };
 }

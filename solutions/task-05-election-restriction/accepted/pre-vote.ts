@@ -1,3 +1,6 @@
+// Another correct design: PreVote (thesis §9.6). A server first asks whether it could win, and starts a new term only
+// if a majority agrees. A PreVote request changes nothing at the voter.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -10,11 +13,11 @@ import {
   type Term,
 } from '#harness';
 
-/** How long a server that hears a leader is sure that there is one, in virtual milliseconds. */
-const QUIET_MS = 150;
+/** How long after the leader's last message a follower still considers that leader alive. */
+const LEADER_TIMEOUT_MS = 150;
 
-/** The term that this server would run in, and who would vote for it. */
-interface Canvass {
+/** The term that this server would start, and the servers that would vote for it. */
+interface PreVoteRound {
   readonly term: Term;
   readonly voters: readonly NodeId[];
 }
@@ -23,26 +26,22 @@ export const isUpToDate = (candidate: LogEnd, voter: LogEnd): boolean =>
   candidate.lastLogTerm > voter.lastLogTerm ||
   (candidate.lastLogTerm === voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex);
 
-/**
- * Another correct design: PreVote (thesis §9.6). A server first asks whether it would be elected; only
- * when a majority says so does it begin a new term. What is asked like that changes nothing at the voter.
- */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   if (message.preVote === true) {
     const voteGranted =
-      message.term > state.currentTerm && !hasLeader(state, ctx) && isUpToDate(message, endOf(state, ctx));
+      message.term > state.currentTerm && !hasLeader(state, ctx) && isUpToDate(message, logEnd(state, ctx));
     return { term: state.currentTerm, voteGranted };
   }
   if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
-  const isLater = message.term > state.currentTerm;
-  if (isLater) beginTerm(state, message.term);
-  const isFree = state.votedFor === null || state.votedFor === message.candidateId;
-  const voteGranted = isFree && isUpToDate(message, endOf(state, ctx));
+  const isHigherTerm = message.term > state.currentTerm;
+  if (isHigherTerm) adoptTerm(state, message.term);
+  const canVote = state.votedFor === null || state.votedFor === message.candidateId;
+  const voteGranted = canVote && isUpToDate(message, logEnd(state, ctx));
   if (voteGranted) {
     state.votedFor = message.candidateId;
     resetElectionTimer(ctx);
   }
-  if (isLater || voteGranted) void ctx.persist();
+  if (isHigherTerm || voteGranted) void ctx.persist();
   return { term: state.currentTerm, voteGranted };
 }
 
@@ -51,17 +50,17 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.leaderId = null;
   const term = state.currentTerm + 1;
   if (isMajority([ctx.id], ctx)) {
-    run(state, term, ctx);
+    becomeCandidate(state, term, ctx);
     return;
   }
-  state.own['canvass'] = { term, voters: [ctx.id] } satisfies Canvass;
-  askAll(state, { term, preVote: true }, ctx);
+  state.own['canvass'] = { term, voters: [ctx.id] } satisfies PreVoteRound;
+  requestVotes(state, { term, preVote: true }, ctx);
 }
 
 export function onVoteReply(state: RaftState, answer: Answer<RequestVote, RequestVoteReply>, ctx: RaftContext): void {
   const { from, request, reply } = answer;
   if (reply.term > state.currentTerm) {
-    beginTerm(state, reply.term);
+    adoptTerm(state, reply.term);
     void ctx.persist();
     return;
   }
@@ -71,25 +70,25 @@ export function onVoteReply(state: RaftState, answer: Answer<RequestVote, Reques
 }
 
 function countPreVote(state: RaftState, from: NodeId, term: Term, ctx: RaftContext): void {
-  const canvass = state.own['canvass'] as Canvass | undefined;
-  if (canvass?.term !== term || term !== state.currentTerm + 1 || hasLeader(state, ctx)) return;
-  const voters = [...new Set([...canvass.voters, from])];
+  const round = state.own['canvass'] as PreVoteRound | undefined;
+  if (round?.term !== term || term !== state.currentTerm + 1 || hasLeader(state, ctx)) return;
+  const voters = [...new Set([...round.voters, from])];
   if (!isMajority(voters, ctx)) {
-    state.own['canvass'] = { term, voters } satisfies Canvass;
+    state.own['canvass'] = { term, voters } satisfies PreVoteRound;
     return;
   }
   delete state.own['canvass'];
-  run(state, term, ctx);
+  becomeCandidate(state, term, ctx);
 }
 
-/** A real candidacy: with its own vote, a server that is alone has won. */
-function run(state: RaftState, term: Term, ctx: RaftContext): void {
-  beginTerm(state, term);
+/** Starts the real election. In a cluster of one server, the candidate wins at once. */
+function becomeCandidate(state: RaftState, term: Term, ctx: RaftContext): void {
+  adoptTerm(state, term);
   state.role = 'candidate';
   state.votedFor = ctx.id;
   state.votesGranted = [ctx.id];
   void ctx.persist();
-  askAll(state, { term }, ctx);
+  requestVotes(state, { term }, ctx);
   if (isMajority(state.votesGranted, ctx)) state.role = 'leader';
 }
 
@@ -98,26 +97,26 @@ function countVote(state: RaftState, from: NodeId, ctx: RaftContext): void {
   if (isMajority(state.votesGranted, ctx)) state.role = 'leader';
 }
 
-function askAll(state: RaftState, about: Pick<RequestVote, 'term' | 'preVote'>, ctx: RaftContext): void {
-  const message: RequestVote = { type: 'RequestVote', candidateId: ctx.id, ...endOf(state, ctx), ...about };
+function requestVotes(state: RaftState, fields: Pick<RequestVote, 'term' | 'preVote'>, ctx: RaftContext): void {
+  const message: RequestVote = { type: 'RequestVote', candidateId: ctx.id, ...logEnd(state, ctx), ...fields };
   for (const peer of ctx.peers) ctx.send(peer, message);
 }
 
 const isMajority = (voters: readonly NodeId[], ctx: RaftContext): boolean => 2 * voters.length > ctx.peers.length + 1;
 
-/** A leader has itself; a follower, whoever has spoken to it lately. */
+/** Whether this server is the leader, or has heard from the leader recently. */
 function hasLeader(state: RaftState, ctx: RaftContext): boolean {
-  return state.role === 'leader' || (state.leaderId !== null && ctx.now() - state.heardAtMs < QUIET_MS);
+  return state.role === 'leader' || (state.leaderId !== null && ctx.now() - state.heardAtMs < LEADER_TIMEOUT_MS);
 }
 
-function beginTerm(state: RaftState, term: Term): void {
+function adoptTerm(state: RaftState, term: Term): void {
   state.currentTerm = term;
   state.votedFor = null;
   state.leaderId = null;
   state.role = 'follower';
 }
 
-function endOf(state: RaftState, ctx: RaftContext): LogEnd {
+function logEnd(state: RaftState, ctx: RaftContext): LogEnd {
   const lastLogIndex = ctx.log.lastIndex(state);
   return { lastLogIndex, lastLogTerm: ctx.log.termAt(state, lastLogIndex) ?? 0 };
 }

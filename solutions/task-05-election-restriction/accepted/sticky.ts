@@ -1,3 +1,7 @@
+// Another correct design: leader stickiness (thesis §4.2.3). A server that has just heard from a leader rejects a
+// RequestVote, and doesn't adopt its term. The leader does the same, and learns of higher terms from replies. Votes are
+// counted in a set that only `startElection` creates.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -10,7 +14,7 @@ import {
   type Term,
 } from '#harness';
 
-/** Nobody's election timer fires sooner than this after a message of the leader. */
+/** No election timer fires sooner than this after a message from the leader. */
 const ELECTION_TIMEOUT_MS_MIN = 150;
 
 export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
@@ -19,21 +23,16 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
   return candidate.lastLogIndex >= voter.lastLogIndex;
 }
 
-/**
- * Another correct design: a server that has just heard from a leader doesn't let others disturb it
- * (thesis §4.2.3), and such a request leaves no trace, not even its term. The leader refuses too, and
- * learns of later terms from answers. Votes are counted in a set that only `startElection` makes.
- */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
-  const refused: RequestVoteReply = { term: state.currentTerm, voteGranted: false };
+  const rejection: RequestVoteReply = { term: state.currentTerm, voteGranted: false };
   const { term, candidateId } = message;
-  if (term < state.currentTerm || hearsLeader(state, ctx)) return refused;
+  if (term < state.currentTerm || hasLiveLeader(state, ctx)) return rejection;
   if (term > state.currentTerm) {
     stepDown(state, term);
     void ctx.persist();
   }
   if (state.votedFor !== null && state.votedFor !== candidateId) return { term, voteGranted: false };
-  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };
+  if (!isUpToDate(message, logEnd(state, ctx))) return { term, voteGranted: false };
   if (state.votedFor === null) {
     state.votedFor = candidateId;
     void ctx.persist();
@@ -54,7 +53,7 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
     type: 'RequestVote',
     term: state.currentTerm,
     candidateId: ctx.id,
-    ...ownEnd(state, ctx),
+    ...logEnd(state, ctx),
   };
   ctx.peers.forEach((peer) => ctx.send(peer, message));
 }
@@ -70,7 +69,7 @@ export function onVoteReply(state: RaftState, answer: Answer<RequestVote, Reques
   }
 }
 
-function hearsLeader(state: RaftState, ctx: RaftContext): boolean {
+function hasLiveLeader(state: RaftState, ctx: RaftContext): boolean {
   if (state.role === 'leader') return true;
   if (state.leaderId === null) return false;
   return ctx.now() - state.heardAtMs < ELECTION_TIMEOUT_MS_MIN;
@@ -80,7 +79,7 @@ function stepDown(state: RaftState, term: Term): void {
   Object.assign(state, { currentTerm: term, role: 'follower', votedFor: null, leaderId: null });
 }
 
-function ownEnd(state: RaftState, { log }: RaftContext): LogEnd {
+function logEnd(state: RaftState, { log }: RaftContext): LogEnd {
   const lastLogIndex = log.lastIndex(state);
   return { lastLogIndex, lastLogTerm: log.termAt(state, lastLogIndex) ?? 0 };
 }

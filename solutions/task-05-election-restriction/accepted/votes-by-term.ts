@@ -1,3 +1,6 @@
+// Another correct design: votes are stored by term in `state.own`, and log ends are compared as tuples. The voter
+// always persists and then replies with `ctx.reply`. One helper makes all term changes.
+
 import {
   resetElectionTimer,
   type Answer,
@@ -10,20 +13,16 @@ import {
   type Term,
 } from '#harness';
 
-/** Who voted for this server, by term. */
-type Ballots = Record<Term, Record<NodeId, true>>;
+/** The servers that voted for this server, by term. */
+type VotesByTerm = Record<Term, Record<NodeId, true>>;
 
-/**
- * Another correct design: votes are kept by term in a field of its own, log ends are compared as
- * tuples, every answer is made by `ctx.reply` after a write, and terms are dealt with in one place.
- */
 export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
   const [a, b] = [candidate, voter].map(({ lastLogTerm, lastLogIndex }) => [lastLogTerm, lastLogIndex] as const);
   return a === undefined || b === undefined || !isSmaller(a, b);
 }
 
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): undefined {
-  heardOf(state, message.term);
+  adoptTermIfHigher(state, message.term);
   const voteGranted = mayVote(state, message, ctx);
   if (voteGranted) {
     state.votedFor = message.candidateId;
@@ -34,31 +33,31 @@ export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftC
 }
 
 export function startElection(state: RaftState, ctx: RaftContext): void {
-  heardOf(state, state.currentTerm + 1);
+  adoptTermIfHigher(state, state.currentTerm + 1);
   state.role = 'candidate';
   state.votedFor = ctx.id;
   void ctx.persist();
-  const end = lastOf(state, ctx);
+  const end = logEnd(state, ctx);
   for (const peer of ctx.peers)
     ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...end });
-  count(state, ctx.id, state.currentTerm, ctx);
+  countVote(state, ctx.id, state.currentTerm, ctx);
 }
 
 export function onVoteReply(state: RaftState, answer: Answer<RequestVote, RequestVoteReply>, ctx: RaftContext): void {
-  if (heardOf(state, answer.reply.term)) void ctx.persist();
-  if (answer.reply.voteGranted) count(state, answer.from, answer.request.term, ctx);
+  if (adoptTermIfHigher(state, answer.reply.term)) void ctx.persist();
+  if (answer.reply.voteGranted) countVote(state, answer.from, answer.request.term, ctx);
 }
 
-function count(state: RaftState, voter: NodeId, term: Term, ctx: RaftContext): void {
-  const ballots = (state.own['ballots'] ??= {}) as Ballots;
-  const voters = (ballots[term] ??= {});
+function countVote(state: RaftState, voter: NodeId, term: Term, ctx: RaftContext): void {
+  const votesByTerm = (state.own['ballots'] ??= {}) as VotesByTerm;
+  const voters = (votesByTerm[term] ??= {});
   voters[voter] = true;
-  const isMine = term === state.currentTerm && state.role === 'candidate' && state.votedFor === ctx.id;
-  if (isMine && 2 * Object.keys(voters).length > ctx.peers.length + 1) state.role = 'leader';
+  const isCandidateInTerm = term === state.currentTerm && state.role === 'candidate' && state.votedFor === ctx.id;
+  if (isCandidateInTerm && 2 * Object.keys(voters).length > ctx.peers.length + 1) state.role = 'leader';
 }
 
-/** True if the term is a later one: it is current from now on. */
-function heardOf(state: RaftState, term: Term): boolean {
+/** Adopts `term` if it is higher than currentTerm, and returns whether it was. */
+function adoptTermIfHigher(state: RaftState, term: Term): boolean {
   if (term <= state.currentTerm) return false;
   Object.assign(state, { currentTerm: term, votedFor: null, role: 'follower', leaderId: null });
   return true;
@@ -69,7 +68,7 @@ function mayVote(state: RaftState, message: RequestVote, ctx: RaftContext): bool
   switch (state.votedFor) {
     case null:
     case message.candidateId:
-      return isUpToDate(message, lastOf(state, ctx));
+      return isUpToDate(message, logEnd(state, ctx));
     default:
       return false;
   }
@@ -79,7 +78,7 @@ function isSmaller(a: readonly [Term, number], b: readonly [Term, number]): bool
   return a[0] === b[0] ? a[1] < b[1] : a[0] < b[0];
 }
 
-function lastOf(state: RaftState, ctx: RaftContext): LogEnd {
+function logEnd(state: RaftState, ctx: RaftContext): LogEnd {
   const lastLogIndex = ctx.log.lastIndex(state);
   const lastLogTerm = ctx.log.termAt(state, lastLogIndex) ?? 0;
   return { lastLogTerm, lastLogIndex };

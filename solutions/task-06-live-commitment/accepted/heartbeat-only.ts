@@ -1,3 +1,6 @@
+// Another correct design: the leader sends only heartbeats, which carry the new entries and leaderCommit. Each takes up
+// to one heartbeat interval longer to arrive, but there are far fewer messages.
+
 import { commitView, nextMessageFor, takeReply } from '#harness';
 import type {
   Applied,
@@ -9,20 +12,16 @@ import type {
   WholeParts,
 } from '#harness';
 
-/**
- * Another correct design: nothing leaves but at a heartbeat, new entries and news of commitment
- * included. Slower by up to one heartbeat, and hardly any messages.
- */
 export function propose(
   state: RaftState,
   message: ClientCommand,
   ctx: RaftContext,
   parts: WholeParts,
 ): Eventually<void> {
-  const appended = parts.leader.onClientCommand(state, message, ctx);
+  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return appended;
+  return entryPersisted;
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
@@ -35,8 +34,8 @@ export function onReplicated(
   ctx: RaftContext,
   parts: WholeParts,
 ): Eventually<void> {
-  const taken = takeReply(state, answer, ctx, parts);
-  if (taken instanceof Promise) return taken.then(() => onDurable(state, ctx, parts));
+  const replyHandled = takeReply(state, answer, ctx, parts);
+  if (replyHandled instanceof Promise) return replyHandled.then(() => onDurable(state, ctx, parts));
   onDurable(state, ctx, parts);
 }
 
@@ -49,12 +48,12 @@ export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts)
 
 export function onApplied(state: RaftState, applied: Applied, ctx: RaftContext): void {
   const { index, entry, result } = applied;
-  const isOver = (waiter: { readonly index: number }): boolean => waiter.index <= index;
-  for (const { term, index: at, request } of state.waiting.filter(isOver)) {
-    const isItsOwn = at === index && term === entry.term;
-    ctx.reply(isItsOwn ? result : { ok: false, error: 'unknown' }, request);
+  const isApplied = (waiter: { readonly index: number }): boolean => waiter.index <= index;
+  for (const { term, index: waiterIndex, request } of state.waiting.filter(isApplied)) {
+    const isSameEntry = waiterIndex === index && term === entry.term;
+    ctx.reply(isSameEntry ? result : { ok: false, error: 'unknown' }, request);
   }
-  state.waiting = state.waiting.filter((waiter) => !isOver(waiter));
+  state.waiting = state.waiting.filter((waiter) => !isApplied(waiter));
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {

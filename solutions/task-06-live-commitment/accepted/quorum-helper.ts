@@ -1,3 +1,6 @@
+// Another correct design: each round sends to all followers and waits only for a majority. Later replies still count,
+// because each RPC handles its own reply.
+
 import {
   commitView,
   nextMessageFor,
@@ -11,51 +14,52 @@ import {
   type WholeParts,
 } from '#harness';
 
-/**
- * Another correct design: whoever asks all peers waits until a majority has confirmed, and not for the
- * rest. Answers that come later still count, since each is taken where it arrives.
- */
 export async function propose(
   state: RaftState,
   message: ClientCommand,
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  const written = Promise.resolve(parts.leader.onClientCommand(state, message, ctx)).then(() => true);
+  const entryPersisted = Promise.resolve(parts.leader.onClientCommand(state, message, ctx)).then(() => true);
   const { currentTerm: term } = state;
   if (ctx.request !== undefined)
     state.waiting = [...state.waiting, { index: ctx.log.lastIndex(state), term, request: ctx.request }];
-  await round(state, written, ctx, parts);
+  await replicateRound(state, entryPersisted, ctx, parts);
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  return round(state, Promise.resolve(true), ctx, parts);
+  return replicateRound(state, Promise.resolve(true), ctx, parts);
 }
 
-/** One message to every peer; what a majority has confirmed afterwards is committed. */
-async function round(state: RaftState, self: Promise<boolean>, ctx: RaftContext, parts: WholeParts): Promise<void> {
+/** Sends one message to every follower, waits for a majority, and then tries to commit. */
+async function replicateRound(
+  state: RaftState,
+  ownAck: Promise<boolean>,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   const term = state.currentTerm;
-  await majorityOf([self, ...ctx.peers.map((peer) => confirmedBy(peer, state, ctx, parts))]);
-  if (state.currentTerm === term) advance(state, ctx, parts);
+  await waitForMajority([ownAck, ...ctx.peers.map((peer) => replicateTo(peer, state, ctx, parts))]);
+  if (state.currentTerm === term) advanceCommit(state, ctx, parts);
 }
 
-/** Resolves when more than half have said yes, or when all have spoken. */
-function majorityOf(voices: readonly Promise<boolean>[]): Promise<void> {
+/** Resolves when more than half of the promises have resolved to true, or when all have resolved. */
+function waitForMajority(acks: readonly Promise<boolean>[]): Promise<void> {
   return new Promise((resolve) => {
-    let yes = 0;
-    let heard = 0;
-    for (const voice of voices) {
-      void voice.then((isYes) => {
-        heard++;
-        if (isYes) yes++;
-        if (2 * yes > voices.length || heard === voices.length) resolve();
+    let successCount = 0;
+    let resolvedCount = 0;
+    for (const ack of acks) {
+      void ack.then((isSuccess) => {
+        resolvedCount++;
+        if (isSuccess) successCount++;
+        if (2 * successCount > acks.length || resolvedCount === acks.length) resolve();
       });
     }
   });
 }
 
-/** Whether the peer has confirmed what it was sent; false where it said nothing in time. */
-async function confirmedBy(peer: NodeId, state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<boolean> {
+/** Sends the follower its next message. Resolves to false on a rejection or a timeout. */
+async function replicateTo(peer: NodeId, state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<boolean> {
   const request = nextMessageFor(state, peer, ctx, parts);
   const reply = await ctx.rpc(peer, request, 400).catch(() => undefined);
   if (reply === undefined) return false;
@@ -69,14 +73,14 @@ export function onReplicated(
   _ctx: RaftContext,
   _parts: WholeParts,
 ): void {
-  // Every reply is awaited.
+  // All replies arrive through `ctx.rpc`.
 }
 
 export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
-function advance(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.role !== 'leader') return;
   const commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   if (commitIndex === state.commitIndex) return;
@@ -85,10 +89,11 @@ function advance(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
 }
 
 export function onApplied(state: RaftState, { index, entry, result }: Applied, ctx: RaftContext): void {
-  const isDue = (one: { index: number; term: number }): boolean => one.index === index && one.term === entry.term;
-  const due = state.waiting.filter(isDue);
-  state.waiting = state.waiting.filter((one) => !isDue(one));
-  due.forEach(({ request }) => ctx.reply(result, request));
+  const isForEntry = (waiter: { index: number; term: number }): boolean =>
+    waiter.index === index && waiter.term === entry.term;
+  const waiters = state.waiting.filter(isForEntry);
+  state.waiting = state.waiting.filter((waiter) => !isForEntry(waiter));
+  waiters.forEach(({ request }) => ctx.reply(result, request));
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {

@@ -1,3 +1,6 @@
+// Another correct design: `Promise.all` over one RPC per follower. Each branch handles its own reply and tries to
+// commit, so nothing has to wait for the slowest follower.
+
 import {
   commitView,
   nextMessageFor,
@@ -12,20 +15,16 @@ import {
   type WholeParts,
 } from '#harness';
 
-/**
- * Another correct design: `Promise.all` over branches each of which does with its reply whatever is to
- * be done. The sum of them is awaited, but nothing comes after it.
- */
 export async function propose(
   state: RaftState,
   message: ClientCommand,
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  const written = parts.leader.onClientCommand(state, message, ctx);
+  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
-  await Promise.all([written, replicate(state, ctx, parts)]);
+  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);
 }
 
 export async function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
@@ -44,29 +43,29 @@ async function replicateTo(peer: NodeId, state: RaftState, ctx: RaftContext, par
     if (error instanceof RpcTimeout) return;
     throw error;
   }
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
 export const onReplicated = (): void => undefined;
 
 export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
-function advance(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.role !== 'leader') return;
   state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   void parts.channel.onCommitAdvanced(state, ctx, parts);
 }
 
 export function onApplied(state: RaftState, { index, entry, result }: Applied, ctx: RaftContext): void {
-  const left = [];
+  const remaining = [];
   for (const waiter of state.waiting) {
-    if (waiter.index !== index) left.push(waiter);
+    if (waiter.index !== index) remaining.push(waiter);
     else if (waiter.term === entry.term) ctx.reply(result, waiter.request);
     else ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
   }
-  state.waiting = left;
+  state.waiting = remaining;
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {

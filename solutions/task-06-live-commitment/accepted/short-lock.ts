@@ -1,3 +1,6 @@
+// Another correct design: a mutex guards the replication state, but is never held during an RPC. When a reply arrives,
+// the leader checks its role and term again.
+
 import {
   commitView,
   nextMessageFor,
@@ -11,33 +14,29 @@ import {
   type WholeParts,
 } from '#harness';
 
-/**
- * Another correct design: a mutex around whatever reads and writes the state, and never around an RPC.
- * What was true when the request was made is looked at again when the reply is here.
- */
 export async function propose(
   state: RaftState,
   message: ClientCommand,
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<unknown> {
-  const refusal = await ctx.runExclusive(() => {
+  const rejection = await ctx.runExclusive(() => {
     if (state.role !== 'leader') return { ok: false, error: 'not-leader', leaderId: state.leaderId };
     void parts.leader.onClientCommand(state, message, ctx);
     const { currentTerm: term, waiting } = state;
     if (ctx.request !== undefined) waiting.push({ index: ctx.log.lastIndex(state), term, request: ctx.request });
     return undefined;
   });
-  if (refusal) return refusal;
+  if (rejection) return rejection;
   replicate(state, ctx, parts);
   return undefined;
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  for (const peer of ctx.peers) void exchange(state, peer, ctx, parts);
+  for (const peer of ctx.peers) void replicateTo(state, peer, ctx, parts);
 }
 
-async function exchange(state: RaftState, peer: NodeId, ctx: RaftContext, parts: WholeParts): Promise<void> {
+async function replicateTo(state: RaftState, peer: NodeId, ctx: RaftContext, parts: WholeParts): Promise<void> {
   const request = await ctx.runExclusive(() =>
     state.role === 'leader' ? nextMessageFor(state, peer, ctx, parts) : undefined,
   );
@@ -47,29 +46,29 @@ async function exchange(state: RaftState, peer: NodeId, ctx: RaftContext, parts:
   await ctx.runExclusive(async () => {
     if (state.role !== 'leader' || state.currentTerm !== request.term) return;
     await takeReply(state, { from: peer, request, reply } as ReplicationAnswer, ctx, parts);
-    advance(state, ctx, parts);
+    advanceCommit(state, ctx, parts);
   });
 }
 
 export function onReplicated(): void {
-  // Replies come to `exchange`.
+  // All replies arrive through `ctx.rpc`.
 }
 
 export async function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  await ctx.runExclusive(() => advance(state, ctx, parts));
+  await ctx.runExclusive(() => advanceCommit(state, ctx, parts));
 }
 
-function advance(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.role !== 'leader') return;
   state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   void parts.channel.onCommitAdvanced(state, ctx, parts);
 }
 
 export function onApplied(state: RaftState, { index, entry, result }: Applied, ctx: RaftContext): void {
-  const mine = state.waiting.find((waiter) => waiter.index === index && waiter.term === entry.term);
-  if (!mine) return;
-  state.waiting = state.waiting.filter((waiter) => waiter !== mine);
-  ctx.reply(result, mine.request);
+  const match = state.waiting.find((waiter) => waiter.index === index && waiter.term === entry.term);
+  if (!match) return;
+  state.waiting = state.waiting.filter((waiter) => waiter !== match);
+  ctx.reply(result, match.request);
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {

@@ -1,10 +1,9 @@
+// Another correct design: the leader sends new entries before its own write, so that all disks write at the same time
+// (thesis §10.2.1). It also sends a new commitIndex to the followers at once.
+
 import { commitView, nextMessageFor, takeReply } from '#harness';
 import type { Applied, ClientCommand, NodeId, RaftContext, RaftState, ReplicationAnswer, WholeParts } from '#harness';
 
-/**
- * Another correct design: events alone. New entries go out before the leader's own write, so that all
- * disks write at the same time (thesis §10.2.1), and followers hear of a commitment at once.
- */
 export function propose(state: RaftState, { command }: ClientCommand, ctx: RaftContext, parts: WholeParts): void {
   ctx.log.append(state, { term: state.currentTerm, command });
   if (ctx.request !== undefined) {
@@ -15,10 +14,10 @@ export function propose(state: RaftState, { command }: ClientCommand, ctx: RaftC
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  for (const peer of ctx.peers) send(peer, state, ctx, parts);
+  for (const peer of ctx.peers) sendNext(peer, state, ctx, parts);
 }
 
-function send(peer: NodeId, state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+function sendNext(peer: NodeId, state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   ctx.send(peer, nextMessageFor(state, peer, ctx, parts));
 }
 
@@ -30,30 +29,30 @@ export async function onReplicated(
 ): Promise<void> {
   await takeReply(state, answer, ctx, parts);
   if (state.role !== 'leader') return;
-  const isRefused = 'success' in answer.reply && !answer.reply.success;
-  // The probe that was refused, and not one that has been answered before.
-  const isNews =
+  const isRejected = 'success' in answer.reply && !answer.reply.success;
+  // nextIndex equals the request's prevLogIndex if this reply has just lowered nextIndex.
+  const isLatestProbe =
     answer.request.type === 'AppendEntries' && answer.request.prevLogIndex === (state.nextIndex[answer.from] ?? 0);
-  if (isRefused && isNews) send(answer.from, state, ctx, parts);
-  advance(state, ctx, parts);
+  if (isRejected && isLatestProbe) sendNext(answer.from, state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
 export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
-function advance(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+function advanceCommit(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.role !== 'leader') return;
-  const before = state.commitIndex;
+  const previousCommitIndex = state.commitIndex;
   state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   void parts.channel.onCommitAdvanced(state, ctx, parts);
-  if (state.commitIndex > before) replicate(state, ctx, parts);
+  if (state.commitIndex > previousCommitIndex) replicate(state, ctx, parts);
 }
 
 export function onApplied(state: RaftState, { index, entry, result }: Applied, ctx: RaftContext): void {
-  for (const [at, waiter] of [...state.waiting].entries()) {
+  for (const [position, waiter] of [...state.waiting].entries()) {
     if (waiter.index !== index) continue;
-    state.waiting.splice(at, 1);
+    state.waiting.splice(position, 1);
     ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);
     return;
   }

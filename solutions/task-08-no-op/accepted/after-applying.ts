@@ -1,9 +1,8 @@
+// Another correct design: the leader uses the log array directly, and is more careful than necessary. It serves reads
+// only after it has applied an entry from the current term.
+
 import type { LogEntry, RaftContext, RaftState } from '#harness';
 
-/**
- * Another correct design: it works on the array, and is more careful than it need be. A read has to
- * wait until the machine has applied an entry of this term.
- */
 export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {
   if (firstOfTerm(state) !== undefined) return;
   const entry: LogEntry = { term: state.currentTerm, command: { op: 'noop' } };
@@ -17,8 +16,8 @@ export function canServeRead(state: RaftState): boolean {
   return first !== undefined && first < state.lastApplied;
 }
 
-/** Position in the array of the first entry of the current term. */
+/** Returns the array position of the first entry from the current term, if there is one. */
 function firstOfTerm({ log, currentTerm }: RaftState): number | undefined {
-  const at = log.findIndex(({ term }) => term >= currentTerm);
-  return at < 0 ? undefined : at;
+  const position = log.findIndex(({ term }) => term >= currentTerm);
+  return position < 0 ? undefined : position;
 }

@@ -1,9 +1,8 @@
+// Another correct design: `onElected` awaits a zero delay before it appends. By then another server may be the leader,
+// or another call may have appended the no-op.
+
 import type { RaftContext, RaftState } from '#harness';
 
-/**
- * Another correct design: winning only sets an event of no delay, and the entry is made when that
- * comes. By then another server may lead, or another vote may have set the same event.
- */
 export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {
   const term = state.currentTerm;
   await ctx.after(0);
@@ -13,7 +12,7 @@ export async function onElected(state: RaftState, ctx: RaftContext): Promise<voi
   await ctx.persist();
 }
 
-/** The commitIndex of a leader is the end of what it can vouch for when an entry of its term lies at or below it. */
+/** A leader can serve reads once any committed entry is from its own term. */
 export function canServeRead({ role, log, commitIndex, currentTerm }: RaftState): boolean {
   const committed = log.slice(0, commitIndex);
   return role === 'leader' && committed.some(({ term }) => term === currentTerm);
