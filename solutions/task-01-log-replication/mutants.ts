@@ -885,7 +885,7 @@ export function makeAppendEntries(`,
       {
         find: '    state.nextIndex[from] = nextIndex - 1;\n',
         replace:
-          '    if (state.own[`${from} rejected ${request.prevLogIndex}`]) return;\n    state.own[`${from} rejected ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
+          '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
       },
     ],
   },

@@ -1062,7 +1062,7 @@ export const mutants = [
       {
         find: "  if (state.role !== 'candidate'",
         replace:
-          "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `rejections ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  if (state.role !== 'candidate'",
+          "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `refusals ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  if (state.role !== 'candidate'",
       },
     ],
   },
