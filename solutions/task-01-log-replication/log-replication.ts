@@ -36,8 +36,8 @@ export function onClientCommand(state: RaftState, message: ClientCommand, ctx: R
   // Send before persisting, so that all servers write at the same time. This is safe because the leader's own copy
   // counts towards a majority only when it is on disk (thesis §10.2.1).
   for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));
-  // No await is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write loses data.
+  // No await is needed: the node counts the leader's own copy only when the write is done. Outside this workbook, wait
+  // for the write yourself, or a crash can lose an entry that you have counted.
   void ctx.persist();
 }
 
@@ -46,7 +46,8 @@ export function onClientCommand(state: RaftState, message: ClientCommand, ctx: R
  * term of the entry immediately before them. Raft Fig. 2 (AppendEntries RPC, arguments).
  */
 export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries {
-  // becomeLeader sets an index for every peer, so the `??` defaults in this file only satisfy the types.
+  // The `??` defaults in this file are only for the type checker: becomeLeader sets both indices for every peer, and
+  // the leader always knows the term at prevLogIndex.
   const nextIndex = state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1;
   const prevLogIndex = nextIndex - 1;
   return {
@@ -78,8 +79,8 @@ export function onAppendEntriesReply(
     void ctx.persist();
     return;
   }
-  // Ignore a reply to a request from an earlier term. Another leader may have changed either log since then, so the
-  // reply no longer proves that the logs match (Raft §5.1, §5.3).
+  // Ignore the reply if this server is no longer the leader, or if the request is from an earlier term. Another leader
+  // may have changed either log since then, so the reply no longer proves that the logs match (Raft §5.1, §5.3).
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
 
   const matchIndex = state.matchIndex[from] ?? 0;

@@ -29,8 +29,9 @@ export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: R
   // The consistency check. Without it, two logs could share an entry but differ before that entry (Raft §5.3).
   const { prevLogIndex, prevLogTerm, entries } = message;
   if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {
-    // A new term must survive a crash, even after a rejection. No await is needed: this runtime holds the handler's
-    // later messages and replies until the write finishes. In other runtimes, not awaiting a write loses data.
+    // A new term must survive a crash, even after a rejection.
+    // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is
+    // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
     if (mustPersist) void ctx.persist();
     return { term: state.currentTerm, success: false, ...conflictHints(state, prevLogIndex, ctx) };
   }
@@ -40,18 +41,20 @@ export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: R
   const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
   if (firstNew >= 0) {
     const index = prevLogIndex + 1 + firstNew;
-    // Step 3. An existing entry at this index conflicts with the leader's. Delete it and all later entries (Raft §5.3).
+    // Step 3. If the log has an entry at this index, that entry conflicts with the leader's. Delete it and all later
+    // entries (Raft §5.3). In either case, append the new entries, as in step 2.
     if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
     ctx.log.append(state, ...entries.slice(firstNew));
     mustPersist = true;
   }
 
-  // Step 4. Entries after lastVerified may differ from the leader's, so don't commit them (Raft Fig. 2, receiver 5).
-  // Math.max keeps a late message from lowering commitIndex.
+  // Step 4. Entries after lastVerified may differ from the leader's, so don't commit them (Raft Fig. 2, rule 5 for the
+  // receiver). Math.max keeps a late message from lowering commitIndex.
   const lastVerified = prevLogIndex + entries.length;
   state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
 
   // Step 5. After this reply the leader may commit the entries, so they must survive a crash (Raft Fig. 2).
+  // A duplicate message needs no second write: its reply also waits for any write that is still running.
   if (mustPersist) void ctx.persist();
   return { term: state.currentTerm, success: true };
 }

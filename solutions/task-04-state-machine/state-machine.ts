@@ -11,6 +11,7 @@ import type { ApplyResult, Command, Index, Machine, Plain, RaftContext, RaftStat
 interface Store {
   /** A Map, because an ordinary object would mishandle keys such as `__proto__`. */
   readonly values: Map<string, Plain>;
+  /** The machine's own copy of state.lastApplied. applyCommand uses it to detect a skipped or repeated entry. */
   lastApplied: Index;
 }
 
@@ -48,6 +49,7 @@ function runCommand(values: Map<string, Plain>, command: Command): ApplyResult {
       return OK;
     case 'get':
       // Return a copy. Otherwise a caller that modifies the result would change this server's store and log.
+      // A missing key reads as null, which is the value in OK.
       return values.has(command.key) ? { ok: true, value: structuredClone(values.get(command.key)) } : OK;
     case 'delete':
       values.delete(command.key);
@@ -83,7 +85,7 @@ export function digest(machine: Machine): string {
 function canonicalString(value: Plain): string {
   // The quotes keep '1' different from 1.
   if (typeof value === 'string') return JSON.stringify(value);
-  // String(-0) is '0', so -0 needs its own case.
+  // Unlike the lesson, this code treats -0 and 0 as different values. That is optional.
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
   if (Array.isArray(value)) return `[${value.map(canonicalString).join(',')}]`;
   const record = value as Readonly<Record<string, Plain>>;
@@ -104,7 +106,7 @@ export function applyCommitted(state: RaftState, ctx: RaftContext): void {
   while (state.lastApplied < state.commitIndex) {
     const index = state.lastApplied + 1;
     const entry = ctx.log.entriesFrom(state, index)[0];
-    // Only for the types: a committed entry is always in the log.
+    // Only for the type checker: a committed entry stays in the log at least until it is applied.
     if (!entry) return;
     const result = applyCommand(state.machine, { index, command: entry.command });
     state.lastApplied = index;

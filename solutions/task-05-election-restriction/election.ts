@@ -21,6 +21,7 @@ import {
  * pure function; an empty log ends at index 0 of term 0. Raft §5.4.1.
  */
 export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
+  // This checks only that the candidate's log is at least as up-to-date; onRequestVote has the other conditions.
   // Compare terms first. A longer log that ends in a lower term may lack committed entries (Raft §5.4.1).
   if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
   // Equal logs must pass. Otherwise a new cluster with empty logs could never elect a leader.
@@ -34,7 +35,8 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
  */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   const before = { term: state.currentTerm, vote: state.votedFor };
-  // Adopt a higher term even if the candidate is then rejected. A stale leader must step down (Raft §5.1).
+  // Adopt a higher term even if the candidate is then rejected. If this server is the leader, it steps down (Raft
+  // §5.1).
   if (message.term > state.currentTerm) adoptTerm(state, message.term);
 
   // A lower term means a stale request. A vote now would belong to the wrong election (Raft §5.1).
@@ -51,8 +53,8 @@ export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftC
   }
 
   // A voter that forgets its vote in a crash could vote again in the same term (Raft Fig. 2, persistent state).
-  // No await is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write loses data.
+  // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is done.
+  // Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();
   return { term: state.currentTerm, voteGranted };
 }
@@ -73,7 +75,7 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
     ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...logEnd(state, ctx) });
   }
   // In a cluster of one server, this server's own vote is enough, and no reply will come.
-  countVotes(state, ctx);
+  winIfMajority(state, ctx);
 }
 
 /**
@@ -85,23 +87,24 @@ export function onVoteReply(
   { from, request, reply }: Answer<RequestVote, RequestVoteReply>,
   ctx: RaftContext,
 ): void {
-  // A newer election has started. Step down, even if this server has already won its own (Raft §5.1).
+  // A newer election has started. Become a follower, even if this server is already the leader (Raft §5.1).
   if (reply.term > state.currentTerm) {
     adoptTerm(state, reply.term);
     void ctx.persist();
     return;
   }
-  // A vote counts only in its own term. The voter may have chosen another candidate in the current term (Raft §5.2).
+  // If this server is no longer a candidate, its election is over. A vote also counts only in its own term: the voter
+  // may have chosen another candidate in the current term (Raft §5.2).
   if (state.role !== 'candidate' || request.term !== state.currentTerm) return;
   // A rejection doesn't end the election: the other servers may still form a majority.
   if (!reply.voteGranted) return;
   // Count each voter once. Otherwise duplicate replies could elect a leader without a majority.
   if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];
-  countVotes(state, ctx);
+  winIfMajority(state, ctx);
 }
 
 /** Makes this candidate the leader if more than half of all servers have voted for it (Raft §5.2). */
-function countVotes(state: RaftState, ctx: RaftContext): void {
+function winIfMajority(state: RaftState, ctx: RaftContext): void {
   const clusterSize = ctx.peers.length + 1;
   if (state.votesGranted.length * 2 > clusterSize) state.role = 'leader';
 }

@@ -216,8 +216,8 @@ export const mutants = [
     edits: [
       { find: '  void ctx.persist();\n  for (const peer', replace: '  for (const peer' },
       {
-        find: '  }\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
-        replace: '  }\n  void ctx.persist();\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
+        find: '  }\n  winIfMajority(state, ctx);\n}\n\nexport function onVoteReply(',
+        replace: '  }\n  void ctx.persist();\n  winIfMajority(state, ctx);\n}\n\nexport function onVoteReply(',
       },
     ],
   },
@@ -409,7 +409,7 @@ export const mutants = [
     mistake: 'L5-COUNT-REPLIES',
     edits: [
       {
-        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];\n  countVotes(state, ctx);',
+        find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];\n  winIfMajority(state, ctx);',
         replace: `  const votes = ((state.own['votes'] as number | undefined) ?? 1) + 1;
   state.own['votes'] = votes;
   if (votes * 2 > ctx.peers.length + 1) state.role = 'leader';`,
@@ -688,8 +688,8 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       {
-        find: 'function countVotes(',
-        replace: 'const voters = new Set<string>();\n\nfunction countVotes(',
+        find: 'function winIfMajority(',
+        replace: 'const voters = new Set<string>();\n\nfunction winIfMajority(',
       },
       {
         find: '  state.votesGranted = [ctx.id];\n',
@@ -813,7 +813,7 @@ export const mutants = [
     mistake: 'L5-LONE',
     edits: [
       {
-        find: '  }\n  countVotes(state, ctx);\n}\n\nexport function onVoteReply(',
+        find: '  }\n  winIfMajority(state, ctx);\n}\n\nexport function onVoteReply(',
         replace: '  }\n}\n\nexport function onVoteReply(',
       },
     ],

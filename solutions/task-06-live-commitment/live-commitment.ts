@@ -30,14 +30,16 @@ export async function propose(
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  // Don't await yet. Another command could be appended meanwhile, and the waiter would get that command's index.
-  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+  // onClientCommand may return a promise. Don't await it yet: another command could be appended meanwhile, and the
+  // waiter would get that command's index.
+  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   if (ctx.request !== undefined) {
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
   // Send the entry now, so that it doesn't wait for the next heartbeat.
   replicate(state, ctx, parts);
-  await entryPersisted;
+  await commandHandled;
+  // This call is optional and not in the lesson: onDurable also tries to commit when the write is done.
   advanceCommit(state, ctx, parts);
 }
 

@@ -21,8 +21,8 @@ export const mutants = [
       },
       {
         find: `  replicate(state, ctx, parts);
-  await entryPersisted;`,
-        replace: `  await entryPersisted;
+  await commandHandled;`,
+        replace: `  await commandHandled;
   await replicate(state, ctx, parts);`,
       },
     ],
@@ -179,9 +179,9 @@ export const mutants = [
       },
       {
         find: `  replicate(state, ctx, parts);
-  await entryPersisted;`,
+  await commandHandled;`,
         replace: `  await replicate(state, ctx, parts);
-  await entryPersisted;`,
+  await commandHandled;`,
       },
     ],
   },
@@ -375,8 +375,8 @@ export const mutants = [
     edits: [
       {
         find: `  replicate(state, ctx, parts);
-  await entryPersisted;`,
-        replace: `  await entryPersisted;
+  await commandHandled;`,
+        replace: `  await commandHandled;
   await ctx.persist();
   replicate(state, ctx, parts);`,
       },
@@ -409,10 +409,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
-  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);`,
+  await Promise.all([commandHandled, replicate(state, ctx, parts)]);`,
         replace: `  void parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
@@ -429,11 +429,11 @@ export const mutants = [
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
   replicate(state, ctx, parts);
-  await entryPersisted;
+  await commandHandled;
 `,
         replace: `  ctx.reply({ ok: true, value: null });
   replicate(state, ctx, parts);
-  await entryPersisted;
+  await commandHandled;
 `,
       },
     ],
@@ -443,19 +443,19 @@ export const mutants = [
     edits: [
       {
         find: `parts: WholeParts): Promise<void> {
-  const entryPersisted`,
+  const commandHandled`,
         replace: `parts: WholeParts): Promise<unknown> {
-  const entryPersisted`,
+  const commandHandled`,
       },
       {
         find: `  if (ctx.request !== undefined) {
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
   }
   replicate(state, ctx, parts);
-  await entryPersisted;
+  await commandHandled;
 `,
         replace: `  replicate(state, ctx, parts);
-  await entryPersisted;
+  await commandHandled;
   await ctx.persist();
 `,
       },
@@ -487,9 +487,9 @@ export const mutants = [
     design: 'self-handling-branches',
     edits: [
       {
-        find: `  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);
+        find: `  await Promise.all([commandHandled, replicate(state, ctx, parts)]);
 `,
-        replace: `  await entryPersisted;
+        replace: `  await commandHandled;
   await ctx.persist();
   for (const waiter of state.waiting.splice(0)) ctx.reply({ ok: true, value: null }, waiter.request);
   await replicate(state, ctx, parts);
@@ -503,10 +503,10 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return entryPersisted;`,
+  return commandHandled;`,
         replace: `  void parts.leader.onClientCommand(state, message, ctx);
   return { ok: true, value: null } as unknown as Eventually<void>;`,
       },
@@ -651,9 +651,9 @@ export function onDurable`,
     mistake: 'L6-LATE-WAITER',
     edits: [
       {
-        find: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+        find: `  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
 `,
-        replace: `  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+        replace: `  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   await ctx.persist();
 `,
       },
@@ -663,8 +663,8 @@ export function onDurable`,
     mistake: 'L6-LATE-WAITER',
     edits: [
       {
-        find: 'const entryPersisted = parts.leader.onClientCommand(',
-        replace: 'const entryPersisted = await parts.leader.onClientCommand(',
+        find: 'const commandHandled = parts.leader.onClientCommand(',
+        replace: 'const commandHandled = await parts.leader.onClientCommand(',
       },
     ],
   },
@@ -676,12 +676,12 @@ export function onDurable`,
       {
         find: `  const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return entryPersisted;
+  return commandHandled;
 `,
         replace: `  return ctx.persist().then(() => {
     const { waiting, currentTerm: term } = state;
     if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-    return entryPersisted;
+    return commandHandled;
   });
 `,
       },
@@ -725,9 +725,9 @@ export function onDurable`,
 `,
       },
       {
-        find: '  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);',
+        find: '  await Promise.all([commandHandled, replicate(state, ctx, parts)]);',
         replace: `  replicate(state, ctx, parts);
-  await entryPersisted;`,
+  await commandHandled;`,
       },
       {
         find: `  RpcTimeout,
@@ -849,10 +849,10 @@ export function onReplicated(): void {`,
     about: 'computes commitIndex before the write, and stores it afterwards',
     edits: [
       {
-        find: `  await entryPersisted;
+        find: `  await commandHandled;
   advanceCommit(state, ctx, parts);`,
         replace: `  const next = parts.commitment.nextCommitIndex(commitView(state, ctx));
-  await entryPersisted;
+  await commandHandled;
   if (state.role === 'leader') state.commitIndex = next;`,
       },
     ],
@@ -881,8 +881,8 @@ export function onReplicated(): void {`,
     mistake: 'L6-STALE-AWAIT',
     edits: [
       {
-        find: '  replicate(state, ctx, parts);\n  await entryPersisted;',
-        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await entryPersisted;',
+        find: '  replicate(state, ctx, parts);\n  await commandHandled;',
+        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await commandHandled;',
       },
     ],
   },
@@ -907,7 +907,7 @@ export function onReplicated(): void {`,
       {
         find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
         replace:
-          '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(entryPersisted).then(() => state.waiting.push(waiter));',
+          '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(commandHandled).then(() => state.waiting.push(waiter));',
       },
     ],
   },
@@ -966,9 +966,9 @@ export function onReplicated(): void {`,
     about: 'lets a client’s retry replace its waiting request',
     edits: [
       {
-        find: '  const entryPersisted =',
+        find: '  const commandHandled =',
         replace:
-          '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const entryPersisted =',
+          '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const commandHandled =',
       },
     ],
   },

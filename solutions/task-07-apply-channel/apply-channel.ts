@@ -3,7 +3,7 @@
 // One background loop applies the committed entries in log order, and Raft never waits for it. The loop also keeps a
 // session per client, so a request that is in the log twice is executed only once.
 //
-// Lesson steps: 1 onCommitAdvanced, drain; 2 replyToWaiters; 3 onSteppedDown; 4 executeOnce, updateSession.
+// Lesson steps: 1 onCommitAdvanced, applyLoop; 2 replyToWaiters; 3 onSteppedDown; 4 executeOnce, updateSession.
 
 import type { ApplyResult, Command, Index, LogEntry, RaftContext, RaftState, WholeParts } from '#harness';
 
@@ -20,47 +20,50 @@ interface Session {
  * promise, a follower's reply to its leader waits for that promise. Raft §5.3, §8.
  */
 export function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {
-  // A second loop would execute the same entry again (Raft §5.3). The running loop will see the new commitIndex.
+  // isDraining is set while applyLoop runs. A second loop would execute the same entry again (Raft §5.3), and the
+  // running loop will see the new commitIndex.
   if (state.own['isDraining'] === true) return;
   state.own['isDraining'] = true;
   // Don't await the loop: a slow command would delay the reply to the leader, and so delay commits.
-  void drain(state, ctx);
+  void applyLoop(state, ctx);
 }
 
 /** Applies entries until lastApplied reaches commitIndex, then clears the flag. At most one call may run at a time. */
-async function drain(state: RaftState, ctx: RaftContext): Promise<void> {
+async function applyLoop(state: RaftState, ctx: RaftContext): Promise<void> {
   while (state.lastApplied < state.commitIndex) {
     const index = state.lastApplied + 1;
     const entry = ctx.log.entriesFrom(state, index)[0];
-    // Only for the type checker.
+    // Only for the type checker: a committed entry stays in the log at least until it is applied.
     if (!entry) break;
     const result = await executeOnce(state, index, entry.command, ctx);
-    // A snapshot installed during the wait already covers this entry (Raft §7). Drop the result, or lastApplied could
-    // move backwards.
+    // If lastApplied changed during the await, this server has installed a snapshot (task 9) that covers this entry.
+    // Drop the result, or lastApplied could move backwards (Raft §7).
     if (state.lastApplied + 1 !== index) continue;
-    // Nothing below awaits, so a snapshot always sees a lastApplied and sessions that match the state machine.
+    // executeOnce returns as soon as ctx.execute is done, so no other handler runs between the command and these
+    // updates. The state machine, lastApplied and the sessions therefore match in every snapshot.
     state.lastApplied = index;
     updateSession(state, entry.command, result);
     ctx.apply(index, entry, result);
     replyToWaiters(state, index, entry, result, ctx);
   }
-  // Clear the flag at once. After an await, a new entry could be committed with no loop left to apply it.
+  // Don't await before clearing the flag. An entry could be committed meanwhile, and no loop would apply it.
   state.own['isDraining'] = false;
 }
 
 /**
- * Executes the command unless it is a duplicate or stale, and returns the result for its client. The state machine
- * advances to `index` in either case. Doesn't change the session.
+ * Executes the command unless its client's session already has the same or a higher seq. Returns the result for the
+ * client. The state machine advances to `index` in either case. Doesn't change the session.
  */
 async function executeOnce(state: RaftState, index: Index, command: Command, ctx: RaftContext): Promise<ApplyResult> {
   const { seq } = command;
   const session = sessionOf(state, command);
   if (session === undefined || seq === undefined || seq > session.seq)
     return ctx.execute(state.machine, { index, command });
-  // Executing this request now could repeat it, or overwrite a later write (Raft §8, thesis §6.3). The state machine
-  // allows no gaps between indices, so it gets a no-op instead.
+  // Here seq is not higher than the session's, so this is a retry or an old request. Executing it could repeat a write
+  // or overwrite a later one (Raft §8, thesis §6.3). The state machine allows no gaps between indices, so it gets a
+  // no-op instead.
   await ctx.execute(state.machine, { index, command: { op: 'noop' } });
-  // A retry gets the saved result. After a lower seq, the client has moved on, so any result will do.
+  // A retry gets the saved result. The client no longer waits for an old request, so that result doesn't matter.
   return seq === session.seq
     ? session.result
     : { ok: false, error: 'a later request of this client was executed already' };
@@ -79,7 +82,7 @@ function updateSession(state: RaftState, command: Command, result: ApplyResult):
   const { clientId, seq } = command;
   if (clientId === undefined || seq === undefined) return;
   const session = sessionOf(state, command);
-  // A stale request must not lower the session's seq, or a retry of the latest request would run again (thesis §6.3).
+  // An old request must not lower the session's seq, or a retry of the latest request would run again (thesis §6.3).
   if (session === undefined || seq > session.seq)
     state.sessions[sessionKey(clientId)] = { seq, result } satisfies Session;
 }

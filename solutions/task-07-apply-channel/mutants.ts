@@ -41,8 +41,8 @@ export const mutants = [
     edits: [
       {
         find: `  state.own['isDraining'] = true;
-  void drain(state, ctx);`,
-        replace: '  void drain(state, ctx);',
+  void applyLoop(state, ctx);`,
+        replace: '  void applyLoop(state, ctx);',
       },
       {
         find: `    const result = await executeOnce(state, index, entry.command, ctx);
@@ -90,7 +90,7 @@ function apply(`,
         find: `export function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {`,
         replace: `export async function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): Promise<void> {`,
       },
-      { find: '  void drain(state, ctx);', replace: '  await drain(state, ctx);' },
+      { find: '  void applyLoop(state, ctx);', replace: '  await applyLoop(state, ctx);' },
     ],
   },
   {
@@ -144,8 +144,8 @@ function apply(`,
       {
         find: `  if (state.own['isDraining'] === true) return;
   state.own['isDraining'] = true;
-  void drain(state, ctx);`,
-        replace: `  return ctx.runExclusive(() => drain(state, ctx));`,
+  void applyLoop(state, ctx);`,
+        replace: `  return ctx.runExclusive(() => applyLoop(state, ctx));`,
       },
     ],
   },

@@ -18,8 +18,8 @@ export function onElected(state: RaftState, ctx: RaftContext): void {
   if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;
   // The commit rule counts copies only for entries from the current term (Raft §5.4.2).
   ctx.log.append(state, { term: state.currentTerm, command: { op: 'noop' } });
-  // The leader's own copy counts only when it is on disk. No await is needed: this runtime holds the handler's later
-  // messages and replies until the write finishes. In other runtimes, not awaiting a write loses data.
+  // No await is needed: the node counts the leader's own copy only when the write is done. Outside this workbook, wait
+  // for the write yourself, or a crash can lose an entry that you have counted.
   void ctx.persist();
 }
 
@@ -28,7 +28,8 @@ export function onElected(state: RaftState, ctx: RaftContext): void {
  * Only a leader can, and only once it has committed an entry of its own term. Raft §8, thesis §6.4.
  */
 export function canServeRead(state: RaftState, ctx: RaftContext): boolean {
-  // A follower's commitIndex may be behind, and so may a leader's until its no-op is committed. A read could then miss
-  // a completed write (Raft §8).
+  // True means that commitIndex covers everything committed in earlier terms. A follower's commitIndex may be behind. A
+  // leader's may be behind too, until its no-op is committed. A read could then miss a completed write (Raft §8). This
+  // check doesn't detect a leader that has been replaced; see task 10.
   return state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm;
 }

@@ -23,7 +23,7 @@ import {
   type Term,
 } from '#harness';
 
-/** The state that applied entries build. Without the sessions, a retry would run twice after a restore (Raft §8). */
+/** The contents of a snapshot's `data`. Without the sessions, a retry would run twice after a restore (Raft §8). */
 interface SnapshotData {
   readonly machine: Machine;
   readonly sessions: Record<string, unknown>;
@@ -43,8 +43,10 @@ export const log: LogAccess = {
    * if the snapshot ends there (0 at index 0). Undefined if there is no such entry, or if its term is lost.
    */
   termAt(state, index) {
-    // The AppendEntries for the next entry needs this term as its prevLogTerm (Raft §7, Fig. 12).
+    // The snapshot keeps the term of the last discarded entry. An AppendEntries that starts after that entry needs the
+    // term as its prevLogTerm (Raft §7, Fig. 12).
     if (index === state.lastDiscardedIndex) return state.snapshot?.lastIncludedTerm ?? 0;
+    // A lower index has a negative position, which gives undefined.
     return state.log[index - state.lastDiscardedIndex - 1]?.term;
   },
   /** A new array with the entries from `index` on; empty if `index` was cut off or is beyond the end. */
@@ -58,6 +60,7 @@ export const log: LogAccess = {
   },
   /** Deletes the entry at `index` and all that follow it. Nobody deletes what was cut off: it is committed. */
   truncateFrom(state, index) {
+    // `index` is never a discarded one. Math.max is a precaution: `slice` counts a negative position from the end.
     state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));
   },
 };
@@ -94,8 +97,8 @@ function saveSnapshot(state: RaftState, snapshot: Snapshot, ctx: RaftContext): v
   state.lastDiscardedIndex = snapshot.lastIncludedIndex;
   state.snapshot = snapshot;
   // One write stores both, so a crash can't leave the shorter log without its snapshot (Raft §7).
-  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write can lose data.
+  // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is done.
+  // Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
 }
 
@@ -105,6 +108,7 @@ function saveSnapshot(state: RaftState, snapshot: Snapshot, ctx: RaftContext): v
  * still be working on a command. Raft §7.
  */
 export function restore(state: RaftState, _ctx: RaftContext): void {
+  // Only for the type checker: restore is called only when there is a snapshot.
   if (state.snapshot === null) return;
   // Copy the data, or later commands would change the snapshot.
   const { machine, sessions } = structuredClone(state.snapshot.data) as unknown as SnapshotData;
@@ -121,7 +125,8 @@ export function restore(state: RaftState, _ctx: RaftContext): void {
  */
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const nextIndex = state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1;
-  // If the log still has the follower's next entry, an AppendEntries is enough (Raft §7).
+  // If the log still has the follower's next entry, an AppendEntries is enough (Raft §7). Without a snapshot, the log
+  // has every entry.
   if (state.snapshot === null || nextIndex > state.lastDiscardedIndex) return undefined;
   return {
     type: 'InstallSnapshot',
@@ -157,7 +162,7 @@ export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext)
  * the reply leaves. Raft §5.1, §7, Fig. 13 (receiver implementation).
  */
 export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {
-  // Reject a stale leader. The term in the reply makes it step down (Raft Fig. 13, receiver 1).
+  // Reject a stale leader. The term in the reply makes it step down (Raft Fig. 13, rule 1 for the receiver).
   if (message.term < state.currentTerm) return { term: state.currentTerm };
   // The sender is the leader of this term or a later one, so even a candidate follows it (Raft §5.2).
   state.role = 'follower';
@@ -166,10 +171,12 @@ export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ct
     void ctx.persist();
   }
   const { lastIncludedIndex, lastIncludedTerm, data } = message;
-  // Skip a stale snapshot: this server already has its entries, and restoring could roll back the state machine.
+  // Install the snapshot only if it goes beyond commitIndex. Otherwise this server already has its entries, and
+  // restoring could move the state machine backwards.
   if (lastIncludedIndex > state.commitIndex) {
-    // If the log has the snapshot's last entry, keep the later entries: the leader may have counted them towards a
-    // commit. Otherwise the log is too short or conflicts, so delete it all (Raft Fig. 13, receiver 6 and 7).
+    // If the log lacks the snapshot's last entry, it is too short or conflicts, so delete all its entries. Otherwise
+    // saveSnapshot keeps the later entries, which the leader may have counted towards a commit (Raft Fig. 13, rules 6
+    // and 7 for the receiver).
     if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];
     // The reply waits for this write, because the leader will count the covered entries as stored.
     saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);
@@ -193,7 +200,8 @@ export function onInstallSnapshotReply(
     void ctx.persist();
     return;
   }
-  // A reply to a request of an earlier term may be a rejection, and must not raise matchIndex (Raft §5.1).
+  // Ignore the reply if this server is no longer the leader, or if the request is from an earlier term. The follower
+  // may have rejected that request, and a rejection looks the same as a success (Raft §5.1).
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
   // Use the request's index, because state.snapshot may be newer by now. A late reply must not lower either value.
   state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);

@@ -1,8 +1,8 @@
 // Reference solution for task 10: Linearizable KV under partitions.
 //
 // Every operation goes through the log, including reads, and takes effect when its entry is committed. The client
-// retries with the same sequence number, so the sessions execute its operation at most once. Servers and clients report
-// a failure only if the operation can never take effect.
+// retries with the same sequence number, so the sessions execute its operation at most once. The client returns `fail`
+// only if none of its attempts can take effect. The error codes come from the test tool Maelstrom.
 //
 // Lesson steps: 1 specify; 2 onRequest; 3 toReply; 4 perform.
 
@@ -24,13 +24,13 @@ import {
   type WholeParts,
 } from '#harness';
 
-/** Definite: the server isn't the leader and did nothing. Maelstrom calls this code temporarily-unavailable. */
+/** Definite: the server isn't the leader and did nothing. Maelstrom's name for it is `temporarily-unavailable`. */
 const NOT_LEADER = 11;
-/** Indefinite: the command may or may not take effect. Maelstrom calls this code crash. */
+/** Indefinite: the command may or may not take effect. Maelstrom's name for it is `crash`. */
 const OUTCOME_UNKNOWN = 13;
-/** Definite: a read or cas found no such key. Maelstrom calls this code key-does-not-exist. */
+/** Definite: a read or cas found no such key. Maelstrom's name for it is `key-does-not-exist`. */
 const KEY_MISSING = 20;
-/** Definite: a cas found a value other than `from`. Maelstrom calls this code precondition-failed. */
+/** Definite: a cas found a value other than `from`. Maelstrom's name for it is `precondition-failed`. */
 const VALUE_DIFFERS = 22;
 
 // At the server.
@@ -46,7 +46,8 @@ export async function onRequest(
   ctx: StoreContext,
   _parts: WholeParts,
 ): Promise<KvReply | undefined> {
-  // Propose reads too. A partitioned leader's own state may be stale, but it can't commit an entry (Raft §8).
+  // Put reads into the log too. A partitioned leader may have stale data, but that leader can't commit the read, so it
+  // never returns the stale value (Raft §8).
   await ctx.propose(request, commandOf(request));
   return undefined;
 }
@@ -69,6 +70,7 @@ function commandOf(request: KvRequest): Command {
  * not taken effect and never will. Raft §8.
  */
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
+  // NOT_LEADER describes only this attempt: an earlier attempt with the same command may still take effect.
   if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
@@ -82,8 +84,8 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
       // The next leader may still commit the entry, so a definite error would be wrong (Raft §8).
       return { type: 'error', code: OUTCOME_UNKNOWN, text: 'leadership was lost while the command was in the log' };
     default:
-      // The state machine returned an error. A read or write fails only if the request is stale, and an indefinite
-      // error is always safe.
+      // A read or write fails only if its seq is lower than the session's (task 7). OUTCOME_UNKNOWN is safe, because it
+      // promises nothing. A cas with a lower seq gets VALUE_DIFFERS, which is harmless: its client no longer waits.
       if (request.type !== 'cas') return { type: 'error', code: OUTCOME_UNKNOWN, text: outcome.error };
       return {
         type: 'error',
@@ -113,15 +115,17 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   // Every attempt has the same seq, so the servers execute the operation at most once (Raft §8, thesis §6.3).
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
-  // Following a hint doesn't move this cursor. Otherwise a stale hint could keep leading back to an unreachable server.
-  let peerCursor = state.seq;
+  // The position in ctx.peers. It starts at seq, so that different operations start at different servers. Following a
+  // leader hint doesn't change it. Otherwise a stale hint could keep leading back to an unreachable server.
+  let peerCounter = state.seq;
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const server = state.leaderId ?? (ctx.peers[peerCursor++ % ctx.peers.length] as NodeId);
+    const server = state.leaderId ?? (ctx.peers[peerCounter++ % ctx.peers.length] as NodeId);
     const reply = await sendAttempt(server, request, ctx);
     if (reply && wasExecuted(reply)) {
       state.leaderId = server;
       return { type: 'ok', result: reply };
     }
+    // The attempt has no result: `error` is the server's error, or undefined after a timeout.
     const error = reply as KvError | undefined;
     // An attempt that timed out or got an indefinite error may still commit, even if a retry is rejected (Raft §8).
     // So this flag is never cleared.
@@ -156,6 +160,7 @@ function wasExecuted(reply: KvReply): boolean {
  * the client is told. `value` is undefined if there is no such key. A pure function. Herlihy & Wing 1990, §2.
  */
 export function specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply } {
+  // This is a model of one key (a register). The store must behave like this model.
   // Compare with undefined to detect a missing key: 0, false and '' are ordinary values.
   switch (operation.type) {
     case 'read':

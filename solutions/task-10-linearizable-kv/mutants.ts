@@ -345,8 +345,8 @@ export const mutants = [
     design: 'forwarding',
     edits: [
       {
-        find: "state.own['place'] = peerCursor + 1;",
-        replace: "if (reply !== undefined) state.own['place'] = peerCursor + 1;",
+        find: "state.own['place'] = peerCounter + 1;",
+        replace: "if (reply !== undefined) state.own['place'] = peerCounter + 1;",
       },
     ],
   },

@@ -1,8 +1,8 @@
 // Reference solution for task 11: Paxos: prepare and promise.
 //
 // A proposer picks a unique, higher ballot and asks the acceptors to promise it. A promise reports the acceptor's last
-// vote, and commits the acceptor to rejecting lower ballots. Phase 2 starts once a majority has promised; until a value
-// is chosen, the proposer retries after a random wait.
+// vote, and says that the acceptor will reject lower ballots. Phase 2 starts once a majority has promised. The proposer
+// retries after a random wait, until it learns the chosen value.
 //
 // Lesson steps: 1 compareBallots, nextBallot; 2 startPrepare; 3 onPrepare; 4 onPromise; 5 scheduleRetry, onNack.
 
@@ -59,16 +59,16 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
   state.promises = {};
   // Persist the ballot before sending it. Otherwise the proposer could crash and then use the same ballot for another
   // value (Paxos Made Simple §2.5).
-  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write can lose data.
+  // No await is needed: the node delays everything that this proposer sends after ctx.persist() until the write is
+  // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
   scheduleRetry(ctx);
 }
 
 /**
- * Starts or restarts the retry timer. The wait is random, because proposers that retry in lockstep can preempt each
- * other for ever (Paxos Made Simple §2.4).
+ * Starts or restarts the retry timer. The wait is random, because proposers with equal waits can preempt each other
+ * for ever (Paxos Made Simple §2.4).
  */
 function scheduleRetry(ctx: PaxosContext): void {
   ctx.setTimer('retry', RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS));
@@ -81,10 +81,11 @@ function scheduleRetry(ctx: PaxosContext): void {
 export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): PromiseReply | Nack | undefined {
   if (state.promised !== null) {
     const order = compareBallots(n, state.promised);
-    // Keep the earlier promise. Otherwise a lower ballot could get a value chosen that the higher ballot's proposer
-    // never hears about (Paxos Made Simple §2.2).
+    // Reject a ballot that is lower than the promised one. Otherwise a value could be chosen under the lower ballot,
+    // and the higher ballot's proposer wouldn't know about that value (Paxos Made Simple §2.2).
     if (order < 0) return { type: 'nack', n, promised: state.promised };
-    // A duplicate prepare needs no second reply. If the first reply was lost, the proposer retries with a new ballot.
+    // An equal ballot means a duplicate prepare. Step 3 promises again; this code sends nothing, which is also correct.
+    // If the first reply was lost, the proposer retries with a new ballot.
     if (order === 0) return undefined;
   }
   state.promised = n;
@@ -107,6 +108,7 @@ export function onPromise(
   const { ballot, promises } = state;
   const majority = Math.floor(ctx.peers.length / 2) + 1;
   // A promise for an older ballot is stale: the acceptor may have voted since (Paxos Made Simple §2.2, phase 2 (a)).
+  // `ballot` is null after a crash, so every promise is stale until the next attempt starts.
   if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;
   // Phase 2 has already started. Starting it again could send two values under one ballot (Paxos Made Simple §2.2).
   if (Object.keys(promises).length === majority) return undefined;

@@ -30,7 +30,8 @@ export function chooseValue(state: ProposerState, promises: readonly Promised[],
   for (const { acceptedN, acceptedV } of promises) {
     // Check the ballot, not the value: 0, '', false and null are valid values.
     if (acceptedN === null) continue;
-    // If a value is already chosen, the highest ballot has it. A lower one may not (Paxos Made Simple §2.2, P2c).
+    // Keep the vote with the highest ballot. If a value was chosen under an earlier ballot, that vote has the chosen
+    // value. Votes with lower ballots might have other values (Paxos Made Simple §2.2, P2c).
     if (highest !== null && ctx.compare(acceptedN, highest) <= 0) continue;
     highest = acceptedN;
     value = acceptedV;
@@ -43,7 +44,7 @@ export function chooseValue(state: ProposerState, promises: readonly Promised[],
  * under it; when one accepts, `onAccepted` is called. Paxos Made Simple §2.2.
  */
 export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {
-  // Only for the type checker.
+  // Only for the type checker: the node calls startAccept only when state.ballot is set.
   if (state.ballot === null) return;
   const v = chooseValue(state, promises, ctx);
   // Every acceptor gets the same value: chooseValue relies on each ballot having only one (Paxos Made Simple §2.2).
@@ -55,18 +56,19 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
  * before the answer leaves; return undefined to give no answer. Paxos Made Simple §2.2 (P1a), §2.5.
  */
 export function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosContext): Accepted | Nack | undefined {
-  // The proposer of the promised ballot wouldn't know about this vote, and could get a different value chosen
-  // (Paxos Made Simple §2.2, P1a). An equal ballot is fine: it is the one that this acceptor promised.
+  // Reject a ballot that is lower than the promised one. If this acceptor voted for it, the promised ballot's proposer
+  // wouldn't know about that vote, and two values could be chosen (Paxos Made Simple §2.2, P1a). An equal ballot is
+  // fine: it is the one that this acceptor promised.
   if (state.promised !== null && ctx.compare(n, state.promised) < 0)
     return { type: 'nack', n, promised: state.promised };
-  // This acceptor may have missed the prepare. Raise its promise, or a delayed request with a lower ballot could
-  // overwrite the vote (Paxos Made Simple §2.2).
+  // This acceptor may have missed the prepare. Set `promised` too, or a delayed request with a lower ballot could
+  // overwrite the vote (Phase2b in Lamport's TLA+ module Paxos).
   state.promised = n;
   state.acceptedN = n;
   state.acceptedV = v;
   // Persist before replying, or a crash could erase a vote that a proposer has counted (Paxos Made Simple §2.5).
-  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write can lose data.
+  // No await is needed: the node delays everything that this acceptor sends after ctx.persist() until the write is
+  // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
   return { type: 'accepted', n, v };
 }
@@ -80,10 +82,12 @@ export function onAccepted(
   { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
   ctx: PaxosContext,
 ): void {
-  // Report the chosen value only once.
+  // The proposer learns that a value is chosen when it has received a majority of votes for one ballot.
+  // Report that value only once.
   if (state.chosen !== null) return;
-  // The highest ballot that each acceptor has voted for. The lesson ignores every ballot except state.ballot; this code
-  // also counts late votes for earlier ballots, which is optional.
+  // For each acceptor, the highest ballot among its votes that have arrived. The lesson counts only votes for
+  // state.ballot. This code also counts a late vote for an earlier ballot, unless a newer vote from that acceptor has
+  // arrived. That is optional.
   const votes = state.votes as Record<NodeId, Ballot>;
   const previousVote = votes[from];
   // A late vote must not replace a newer one, or the current ballot could lose its majority.

@@ -18,10 +18,10 @@ export function propose(
   ctx: RaftContext,
   parts: WholeParts,
 ): Eventually<void> {
-  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
-  return entryPersisted;
+  return commandHandled;
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): void {

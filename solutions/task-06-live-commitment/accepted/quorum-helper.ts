@@ -20,11 +20,11 @@ export async function propose(
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  const entryPersisted = Promise.resolve(parts.leader.onClientCommand(state, message, ctx)).then(() => true);
+  const commandHandled = Promise.resolve(parts.leader.onClientCommand(state, message, ctx)).then(() => true);
   const { currentTerm: term } = state;
   if (ctx.request !== undefined)
     state.waiting = [...state.waiting, { index: ctx.log.lastIndex(state), term, request: ctx.request }];
-  await replicateRound(state, entryPersisted, ctx, parts);
+  await replicateRound(state, commandHandled, ctx, parts);
 }
 
 export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {

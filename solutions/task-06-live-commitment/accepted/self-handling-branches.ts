@@ -21,10 +21,10 @@ export async function propose(
   ctx: RaftContext,
   parts: WholeParts,
 ): Promise<void> {
-  const entryPersisted = parts.leader.onClientCommand(state, message, ctx);
+  const commandHandled = parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });
-  await Promise.all([entryPersisted, replicate(state, ctx, parts)]);
+  await Promise.all([commandHandled, replicate(state, ctx, parts)]);
 }
 
 export async function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {

@@ -105,14 +105,14 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const peerCursor = (state.own['place'] as number | undefined) ?? 0;
+    const peerCounter = (state.own['place'] as number | undefined) ?? 0;
     const reply = await replyOrTimeout(
-      ctx.rpc(ctx.peers[peerCursor % ctx.peers.length] as NodeId, request, ATTEMPT_TIMEOUT_MS),
+      ctx.rpc(ctx.peers[peerCounter % ctx.peers.length] as NodeId, request, ATTEMPT_TIMEOUT_MS),
     );
     if (reply !== undefined && wasExecuted(reply)) return { type: 'ok', result: reply };
     const isRejected = reply?.type === 'error' && reply.code === NOT_LEADER;
     mayTakeEffect ||= !isRejected;
-    state.own['place'] = peerCursor + 1;
+    state.own['place'] = peerCounter + 1;
     await ctx.after(RETRY_PAUSE_MS);
   }
   return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: NOT_LEADER };

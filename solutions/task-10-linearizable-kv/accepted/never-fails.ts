@@ -61,8 +61,8 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: state.seq };
   const deadlineMs = ctx.now() + OPERATION_TIMEOUT_MS;
   // Try the servers in turn, starting at a random one.
-  for (let peerCursor = Math.floor(ctx.random() * ctx.peers.length); ctx.now() < deadlineMs; peerCursor++) {
-    const reply = await ctx.rpc(ctx.peers[peerCursor % ctx.peers.length] as NodeId, request, 180).catch(ignoreTimeout);
+  for (let peerCounter = Math.floor(ctx.random() * ctx.peers.length); ctx.now() < deadlineMs; peerCounter++) {
+    const reply = await ctx.rpc(ctx.peers[peerCounter % ctx.peers.length] as NodeId, request, 180).catch(ignoreTimeout);
     const result = reply as KvReply | undefined;
     if (result && (result.type !== 'error' || result.code < 1000)) return { type: 'ok', result };
     await ctx.after(10);

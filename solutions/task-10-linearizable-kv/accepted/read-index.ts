@@ -183,11 +183,11 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   // Every attempt has the same seq, so the servers execute the operation at most once.
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
-  let peerCursor = state.seq;
+  let peerCounter = state.seq;
   // Use the known leader for all attempts of this operation. A hint only affects the next operation.
   const knownLeader = state.leaderId;
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const server = knownLeader ?? (ctx.peers[peerCursor++ % ctx.peers.length] as NodeId);
+    const server = knownLeader ?? (ctx.peers[peerCounter++ % ctx.peers.length] as NodeId);
     const reply = await sendAttempt(server, request, ctx);
     if (reply && wasExecuted(reply)) {
       state.leaderId = server;
