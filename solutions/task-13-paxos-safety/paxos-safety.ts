@@ -71,7 +71,8 @@ function checkProposal(
 function checkVote(acceptors: readonly NodeId[], earlier: readonly PaxosEvent[], vote: VoteCast): Violated | undefined {
   const step = earlier.length;
   const { from, n } = vote;
-  // The higher ballot's proposer relies on the acceptor's report, which lacks this vote (Paxos Made Simple §2.2, P1a).
+  // An acceptor must not vote below a ballot that it has promised. Its promise didn't report this vote, so that
+  // ballot's proposer could pick a different value (Paxos Made Simple §2.2, P1a).
   const higherPromises = indicesWhere(
     earlier,
     (event) => event.type === 'promise' && event.from === from && event.n > n,
@@ -126,7 +127,8 @@ function isSafe(acceptors: readonly NodeId[], promises: readonly PromiseGiven[],
   };
   // If a majority reported no vote, the proposer may pick any value.
   if (hasMajorityAtMost(NO_VOTE)) return true;
-  // Otherwise, `v` must have the highest ballot that some majority reported.
+  // Otherwise, some promise must report a vote (m, v), and each acceptor of a majority must report no vote or a ballot
+  // of at most m.
   return promises.some(
     ({ acceptedN, acceptedV }) => acceptedN !== null && acceptedV === v && hasMajorityAtMost(acceptedN),
   );
@@ -155,6 +157,7 @@ interface Visit {
  * keys of those that you have seen.
  */
 export function explore(model: PaxosModel, scope: Scope): SearchResult {
+  // The queue holds visits: each is a state together with the history that led to it.
   const queue = new SearchQueue<Visit>();
   const seen = new Set<string>();
   let statesWithChoice = 0;
@@ -176,7 +179,8 @@ export function explore(model: PaxosModel, scope: Scope): SearchResult {
       const { state, happened } = model.step(visit.state, event);
       const history = [...visit.history, ...happened];
       const path = [...visit.path, event];
-      // Check the new events even if the key is known: a repeated vote can break a promise that was made in between.
+      // Check the new events before looking up the key. Repeating an old vote may leave the key unchanged, but it
+      // breaks PROMISE-MONO if the acceptor has promised a higher ballot since its first vote.
       for (let step = visit.history.length; step < history.length; step++) {
         const violation = violationAt(model.acceptors, history, step);
         if (violation) {

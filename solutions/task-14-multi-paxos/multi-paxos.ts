@@ -37,8 +37,9 @@ export function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): void 
   state.fromSlot = state.lastApplied + 1;
   // This server is an acceptor too, so it makes the first promise.
   state.promises = { [ctx.id]: votesFrom(state, state.fromSlot) };
-  // That promise must survive a crash (Paxos Made Simple §2.5). No await is needed, because this runtime holds the
-  // handler's later messages and replies until the write finishes. In other runtimes, not awaiting a write loses data.
+  // That promise must survive a crash (Paxos Made Simple §2.5).
+  // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is done.
+  // Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
   for (const peer of ctx.peers) ctx.send(peer, { type: 'prepare', n, fromSlot: state.fromSlot });
 }
@@ -60,6 +61,7 @@ export function onPrepare(
   { n, fromSlot, toSlot }: PrepareSlots,
   ctx: MultiPaxosContext,
 ): PromiseSlots | Nack {
+  // This solution always replies, so it never returns undefined.
   // This acceptor won't vote under a lower ballot, so the nack tells the candidate which ballot to exceed.
   if (state.promised !== null && ctx.compare(n, state.promised) < 0)
     return { type: 'nack', n, promised: state.promised };
@@ -79,8 +81,9 @@ export function onPromise(
   { from, request, reply }: From<PrepareSlots, PromiseSlots>,
   ctx: MultiPaxosContext,
 ): void {
-  // A promise for an earlier ballot may omit newer votes. A second takeover could propose another value in a slot that
-  // this ballot has already used (Paxos Made Simple §2.2).
+  // Ignore the promise if this server already leads: calling takeOver again could propose a second value in one slot
+  // under this ballot. Also ignore a promise for an earlier ballot, which may omit newer votes (Paxos Made Simple
+  // §2.2).
   if (state.role !== 'candidate' || !isOwnBallot(state, request.n, ctx)) return;
   // Store the promise under its sender, so that a duplicate counts once.
   state.promises[from] = reply.accepted;
@@ -155,8 +158,9 @@ function startPhase2(state: ReplicaState, proposals: readonly Proposal[], ctx: M
  * before the answer leaves; return undefined to give no answer. Paxos Made Simple §2.2, §2.5.
  */
 export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): AcceptedSlot | Nack {
-  // The leader of the promised ballot wouldn't know of this vote, and could get a different value chosen in the same
-  // slot (Paxos Made Simple §2.2, P1a).
+  // This solution always replies, so it never returns undefined.
+  // Reject a ballot below the promised one. If this acceptor voted now, the leader of the promised ballot wouldn't know
+  // of the vote, and could get a different value chosen in the same slot (Paxos Made Simple §2.2, P1a).
   if (state.promised !== null && ctx.compare(n, state.promised) < 0)
     return { type: 'nack', n, promised: state.promised };
   // Raise the promise too, so that a delayed request with a lower ballot can't overwrite this vote.
@@ -178,7 +182,7 @@ export function onAccepted(
   // Votes from different ballots don't add up, because they may be for different values (Paxos Made Simple §2.3).
   if (state.role !== 'leader' || !isOwnBallot(state, n, ctx)) return;
   const voters = state.votes[slot] as readonly NodeId[] | undefined;
-  // Counting a duplicate reply would let a minority pass for a majority.
+  // A duplicate reply must not count twice. startPhase2 sets `votes[slot]`, so `!voters` is only a precaution.
   if (!voters || voters.includes(from)) return;
   const previousWatermark = chosenUpTo(state, ctx);
   state.votes[slot] = [...voters, from];
@@ -189,8 +193,8 @@ export function onAccepted(
 
 /**
  * Returns the watermark: each slot up to it is below `fromSlot`, or has a majority under this leader's ballot.
- * `lastApplied` is no substitute. It may cover a slot in which a higher ballot chose another value, and a follower
- * would then take its vote for this ballot as chosen.
+ * Don't use `lastApplied` instead: this leader may have executed a value that a higher ballot chose. A follower that
+ * accepted this leader's value in that slot would wrongly conclude that the accepted value was chosen.
  */
 function chosenUpTo({ fromSlot, votes }: ReplicaState, ctx: MultiPaxosContext): Slot {
   let slot = fromSlot - 1;
@@ -208,6 +212,7 @@ function sendWatermark(state: ReplicaState, ctx: MultiPaxosContext): void {
 /** The leader of `n` tells what is chosen, in whichever of the two ways your own `onAccepted` and `onHeartbeat` use. */
 export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): void {
   onBallot(state, message.n, ctx);
+  // The type also allows the lesson's form, with one slot and its value. This solution sends only watermarks.
   if (!('chosenUpTo' in message)) return learn(state, message, ctx);
   for (let slot = state.lastApplied + 1; slot <= message.chosenUpTo; slot++) {
     const vote = state.accepted[slot];
@@ -282,6 +287,7 @@ export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   for (const [key, voters] of Object.entries(state.votes as Record<string, readonly NodeId[]>)) {
     const slot = Number(key);
     const vote = state.accepted[slot];
+    // Skip slots that have a majority. Each slot in `votes` is also in `accepted`, so `!vote` only narrows the type.
     if (!vote || isMajority(voters, ctx)) continue;
     for (const peer of ctx.peers) {
       if (!voters.includes(peer)) ctx.send(peer, { type: 'accept', n: vote.n, slot, v: vote.v });

@@ -1,7 +1,8 @@
 // Reference solution for task 15: Raft versus Multi-Paxos.
 //
 // Two adapters translate each stack's messages into a common form, so that the same code measures both. Every number is
-// counted in a trace, never taken from a formula. A claim holds only if it holds for every seed.
+// counted in a trace, never taken from a formula. A claim says 'less', 'more' or 'same' only if that is true for every
+// seed. Otherwise it says 'mixed'.
 //
 // Lesson steps: 1 kindOf; 2 entriesIn, attemptIn; 3 measure, measureSteadyPhase; 4 measureLeaderChange;
 // 5 runComparison, reportOf; 6 proxiesOf, claimOf.
@@ -55,6 +56,7 @@ export const raft: ReplicatedLog = {
   /** The entries in this message, the first of them at prevLogIndex + 1. */
   entriesIn({ message, request }: Sent): readonly Carried[] {
     const { type, entries, prevLogIndex } = message as Fields;
+    // `request` is set only for a reply. Raft's replies have no `type`, so testing `request` is only a precaution.
     if (request || type !== 'AppendEntries') return [];
     const firstIndex = (prevLogIndex as number) + 1;
     return (entries as readonly RaftEntry[]).map(({ term, command }, i) => ({
@@ -67,7 +69,7 @@ export const raft: ReplicatedLog = {
   /** The term of a RequestVote, unless it is only a pre-vote (`preVote`). */
   attemptIn({ message, request }: Sent) {
     const { type, term, preVote } = message as Fields;
-    // A pre-vote only asks whether the sender could win, so it starts no election.
+    // A reply (`request` is set) starts no election. Nor does a pre-vote, which only asks whether the sender could win.
     return !request && type === 'RequestVote' && preVote !== true ? (term as number) : undefined;
   },
 };
@@ -311,6 +313,7 @@ const sentences: Readonly<Record<Relation, string>> = {
   less: 'Raft has less in every run.',
   more: 'Raft has more in every run.',
   same: 'the two have the same in every run.',
+  // 'mixed' also covers a tie in some runs and a difference in the others.
   mixed: 'which of them has more depends on the run.',
 };
 

@@ -72,6 +72,7 @@ function findOmission(observations: readonly Observation[]): readonly number[] |
 export const byzantine = {
   /** What goes to `to` instead of one message that the server's program sends there. */
   sends(behaviour: Behaviour, { to, message }: Addressed, { count, lies }: View): readonly Message[] {
+    // A malformed message can do harm too: without a checksum, Raft may act on a message with a flipped bit.
     switch (behaviour.do) {
       case 'silent':
         return [];
@@ -151,6 +152,7 @@ function addressTo(recipients: readonly NodeId[], message: Message): readonly Ad
  * learned (Paxos Made Simple §2.1).
  */
 export function attack(goal: Goal): LoneAttack {
+  // The correct nodes follow the protocol throughout. The attack breaks a guarantee that the protocol should give.
   switch (goal) {
     case 'ES':
       // S1 and S2 can't reach each other, so both campaign for term 1. S3 votes for both, and both get a majority.
@@ -178,7 +180,7 @@ export function attack(goal: Goal): LoneAttack {
           { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1 } } },
           wait(300),
           { do: 'connect', groups: [['S1'], ['S2', 'S3']] },
-          // The first election of S2 is for term 1, and S3 has already voted in that term.
+          // S2 needs two elections. The first is for term 1 and fails, because S3 has already voted in that term.
           ...elect('S2'),
           ...elect('S2'),
         ],
@@ -217,7 +219,8 @@ export function withstands({ protocol, n, checksum }: System, faulty: Adversarie
   // Being slow is not a fault, so a `delay` server doesn't count towards f.
   const behaviours = Object.values(faulty).filter((behaviour) => behaviour.do !== 'delay');
   const f = behaviours.length;
-  // With fewer servers, two quorums could share only Byzantine servers (Castro & Liskov 1999, §3).
+  // With fewer than 3f + 1 servers, no quorum size works: either two quorums may share no correct server, or the
+  // correct servers can't form a quorum alone (Castro & Liskov 1999, §3).
   if (protocol === 'pbft' || protocol === 'tendermint') return n >= 3 * f + 1;
   // Raft and Paxos believe every message, so one Byzantine server breaks them (Paxos Made Simple §2.1). They also need
   // a majority of working servers.
@@ -234,6 +237,7 @@ function isOmission({ do: kind }: Behaviour, hasChecksum: boolean): boolean {
  * way. It is no help against a liar, who can compute a new checksum. Chandra, Griesemer & Redstone 2007, §5.1.
  */
 export function withChecksum(transport: Transport, digest: (value: unknown) => string): Transport {
+  // The cited section uses checksums to detect corrupted disks. This function applies the same idea to messages.
   return {
     send(to: NodeId, message: Message): void {
       transport.send(to, { type: 'checked', message, checksum: digest(message) } as Message);

@@ -512,8 +512,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: 'if (!isCurrent(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;',
-        replace: 'if (!isCurrent(state, message) || !(await isSignedBy(message, message.signer, ctx))) return;',
+        find: 'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;',
+        replace:
+          'if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.signer, ctx))) return;',
       },
     ],
   },
@@ -793,9 +794,9 @@ export const mutants = [
     about: 'doesn’t verify a commit whose signature it has seen on a prepare',
     edits: [
       {
-        find: 'const { digest, replica } = message;\n  if (!isCurrent(state, message) || !isSignedByReplica(message, ctx))',
+        find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx))',
         replace:
-          'const { digest, replica } = message;\n  if (!isCurrent(state, message) || !(message.signature in state.sessions || isSignedByReplica(message, ctx)))',
+          'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !(message.signature in state.sessions || isSignedByReplica(message, ctx)))',
       },
       {
         find: 'withVote(slot.prepares, digest, replica);',

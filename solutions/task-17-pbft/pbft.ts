@@ -5,6 +5,8 @@
 // message, records it in its slot, and then calls `advance`. Section numbers refer to Castro & Liskov 1999.
 //
 // Lesson steps: 1 onRequest; 2 onPrePrepare; 3 onPrepare, advance; 4 onCommit, executeInOrder, execute; 5 onReply.
+// onRequest has three optional additions (see "Details" in the lesson): it resends a stored reply, forwards a request
+// from a backup to the primary, and gives a retried request no second number.
 
 import type {
   NodeId,
@@ -52,13 +54,13 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
   // Only the primary assigns numbers. A backup forwards the request, in case the primary has missed it (§4.1).
   if (primary !== ctx.id) return ctx.send(primary, message);
   const digest = ctx.digest(message);
-  // The backups would reject a number above the high watermark (§4.2). A retry would only waste a second number.
+  // The backups would reject a number above the high watermark (§4.2). Also ignore a request that already has a number.
   if (state.seq >= high || hasSequenceNumber(state, digest)) return;
   state.seq++;
   const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message });
   slotOf(state, prePrepare).accepted = prePrepare;
   for (const peer of ctx.peers) ctx.send(peer, prePrepare);
-  // A lone replica is its own quorum, and no vote will arrive.
+  // In a cluster of one replica, the primary alone is a quorum. No vote will arrive, so call `advance` here.
   if (ctx.peers.length === 0) advance(state, slotOf(state, prePrepare), ctx);
 }
 
@@ -68,11 +70,12 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
  */
 export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {
   const { view, seq, digest, request } = message;
-  // Without the watermarks, a Byzantine primary could use up all numbers by choosing a huge one (§4.2).
-  if (!isCurrent(state, message)) return;
-  // Otherwise a Byzantine backup could fill the slot before the primary does (§4.2).
+  // Accept only the current view, and only numbers between the watermarks. Without the watermarks, a Byzantine primary
+  // could use up all numbers by choosing a huge one (§4.2).
+  if (!hasValidViewAndSeq(state, message)) return;
+  // The primary must have signed the pre-prepare, or a Byzantine backup could fill the slot first (§4.2).
   if (!isSignedBy(ctx.primaryOf(view), message, ctx)) return;
-  // Otherwise a Byzantine primary could invent requests (§4.2).
+  // The client must have signed the request, or a Byzantine primary could invent requests (§4.2).
   if (!isSignedBy(request.client, request, ctx)) return;
   // Votes carry only the digest. With a false digest, matching votes could stand for different requests (§4.2).
   if (digest !== ctx.digest(request)) return;
@@ -92,9 +95,10 @@ export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx:
  * replica multicasts a commit. §4.2.
  */
 export function onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: PbftContext): void {
+  // The message is only an unchecked claim: its sender may be Byzantine, and may not be a backup.
   const { view, digest, replica } = message;
   // A vote counts only in the current view, between the watermarks, and for the replica that signed it (§4.2).
-  if (!isCurrent(state, message) || !isSignedByReplica(message, ctx)) return;
+  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;
   // The pre-prepare is already the primary's vote. Counting its prepare too would shrink the quorum to 2f (§4.2).
   if (replica === ctx.primaryOf(view)) return;
   const slot = slotOf(state, message);
@@ -107,9 +111,10 @@ export function onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: P
  * executes the request as soon as its turn comes. §4.2.
  */
 export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): void {
+  // The message is only an unchecked claim: a Byzantine sender may not have prepared anything.
   const { digest, replica } = message;
   // The same checks as for a prepare, except that the primary's commit does count (§4.2).
-  if (!isCurrent(state, message) || !isSignedByReplica(message, ctx)) return;
+  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;
   const slot = slotOf(state, message);
   slot.commits = withVote(slot.commits, digest, replica);
   advance(state, slot, ctx);
@@ -125,7 +130,7 @@ export function onReply(
   ctx: PbftContext,
 ): { readonly result: Plain } | undefined {
   const { timestamp, client, replica, result } = message;
-  // Otherwise one Byzantine replica could send all f + 1 replies, under different names (§4.1).
+  // The named replica must have signed the reply, or one Byzantine replica could send all f + 1 replies (§4.1).
   if (!isSignedByReplica(message, ctx)) return undefined;
   // A reply to another client or to an earlier request carries the result of a different operation (§4.1).
   if (client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;
@@ -194,14 +199,15 @@ function isSignedBy(node: NodeId, message: Signed<object>, ctx: PbftContext): bo
 
 /** Whether `message.replica` is a replica and signed the message. */
 function isSignedByReplica(message: Signed<{ readonly replica: NodeId }>, ctx: PbftContext): boolean {
-  // Clients can sign too, but they have no vote.
+  // Clients can sign too, but they have no vote. Unlike the lesson, also accept this replica's own vote if a peer sends
+  // it back; withVote counts it only once.
   const isReplica = message.replica === ctx.id || ctx.peers.includes(message.replica);
   // Without the signature check, a Byzantine replica could vote under several names (§2, §4.2).
   return isReplica && isSignedBy(message.replica, message, ctx);
 }
 
 /** Whether a message is for the current view, and its sequence number is between the watermarks. */
-function isCurrent(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): boolean {
+function hasValidViewAndSeq(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): boolean {
   return view === state.view && seq > state.low && seq <= state.high;
 }
 
@@ -214,9 +220,10 @@ function slotOf(state: PbftState, { view, seq }: { readonly view: number; readon
 /** Returns `votes` with the vote of `replica` for `digest` added. */
 function withVote(votes: Votes, digest: string, replica: NodeId): Votes {
   const voters = votersFor(votes, digest);
-  // Otherwise one replica could fill a quorum by repeating its vote (§4.2).
+  // Count each replica once, or one replica could fill a quorum by repeating its vote (§4.2).
   if (voters.includes(replica)) return votes;
-  // Unlike an assignment, a computed key treats '__proto__' as an ordinary key.
+  // A Byzantine replica can send the digest '__proto__'. `votes[digest] = …` would then change the object's prototype,
+  // but `{ [digest]: … }` creates an ordinary property.
   return { ...votes, [digest]: [...voters, replica] };
 }
 

@@ -22,7 +22,7 @@ import {
 } from '#harness';
 
 /** The contents of `state.evidence`. */
-interface Pool {
+interface EvidenceStore {
   /** The first verified ballot for each key; see `keyOf`. */
   heard?: Record<string, Signed<PbftBallot>>;
   /** The first evidence against each signer. */
@@ -34,9 +34,10 @@ interface Pool {
  * if it contradicts an earlier ballot; null if not.
  */
 export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: EvidenceContext): Evidence | null {
-  // A forged ballot could frame a correct replica, or take the real ballot's place (Castro & Liskov 1999, §2).
+  // A forged ballot could make a correct replica look Byzantine, or be stored instead of the real ballot
+  // (Castro & Liskov 1999, §2).
   if (!ctx.verify(ballot)) return null;
-  const firstBallots = (poolOf(state).heard ??= {});
+  const firstBallots = (storeOf(state).heard ??= {});
   // Never replace or delete the first ballot, because a conflicting ballot can arrive much later.
   const first = (firstBallots[keyOf(ballot)] ??= ballot);
   // Compare only the digests. Ballots that differ in other fields, such as `embeds`, don't conflict.
@@ -49,8 +50,8 @@ export function observe(state: EvidenceState, ballot: Signed<PbftBallot>, ctx: E
  */
 export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext): boolean {
   const isConflict = keyOf(first) === keyOf(second) && first.digest !== second.digest;
-  // Verify both ballots. Otherwise a Byzantine replica could frame a correct replica by pairing a real ballot with a
-  // forged one (Haeberlen, Kouznetsov & Druschel 2007).
+  // Verify both ballots. Otherwise a Byzantine replica could make false evidence against a correct replica, by pairing
+  // a real ballot with a forged one (Haeberlen, Kouznetsov & Druschel 2007).
   return isConflict && ctx.verify(first) && ctx.verify(second);
 }
 
@@ -73,7 +74,8 @@ export function toEmbed(
   { ballot, accepted }: Outgoing,
   _ctx: EvidenceContext,
 ): readonly Signed<PbftBallot>[] {
-  // An equivocating primary sends each backup only one of its pre-prepares. The prepares bring them together.
+  // An equivocating primary sends each backup only one of its conflicting pre-prepares. Each backup embeds its
+  // pre-prepare in its prepare, so the other replicas see both.
   return ballot.type === 'prepare' ? [accepted] : [];
 }
 
@@ -82,6 +84,7 @@ export function toEmbed(
  * view and number. PBFT asks this.
  */
 export function isCertified(state: EvidenceState, { digest, votes }: Candidate, _ctx: EvidenceContext): boolean {
+  // `votes` holds the votes of one phase only, so prepares and commits are never added together.
   const voters = new Set(votes.filter((vote) => vote.digest === digest).map(({ signer }) => signer));
   // Keep the full quorum even if a replica is accused. Two smaller quorums might share only that Byzantine replica,
   // and certify different digests (Castro & Liskov 1999, §4.2).
@@ -90,16 +93,16 @@ export function isCertified(state: EvidenceState, { digest, votes }: Candidate, 
 
 /** All the evidence that this replica has. */
 export function report(state: EvidenceState, _ctx: EvidenceContext): readonly Evidence[] {
-  return Object.values(poolOf(state).found ?? {});
+  return Object.values(storeOf(state).found ?? {});
 }
 
 /** Stores the evidence and sends it to all peers, unless this replica already has evidence against that signer. */
 function accuse(state: EvidenceState, evidence: Evidence, ctx: EvidenceContext): void {
-  const found = (poolOf(state).found ??= {});
+  const evidenceBySigner = (storeOf(state).found ??= {});
   const offender = evidence.first.signer;
   // Send only once per signer, or the notices would circulate forever.
-  if (found[offender]) return;
-  found[offender] = evidence;
+  if (evidenceBySigner[offender]) return;
+  evidenceBySigner[offender] = evidence;
   const notice: EvidenceNotice = { type: 'evidence', evidence };
   // Forward evidence that came from a peer too, because that peer may have sent it only to this replica.
   for (const peer of ctx.peers) ctx.send(peer, notice);
@@ -107,12 +110,13 @@ function accuse(state: EvidenceState, evidence: Evidence, ctx: EvidenceContext):
 
 /** Returns the key under which a ballot is stored. Only ballots with the same key can conflict. */
 function keyOf({ signer, type, view, seq }: Signed<PbftBallot>): string {
-  // A correct replica signs at most one digest per key. If the key lacked a field, that replica could be accused
-  // (Castro & Liskov 1999, §4.2). Use `signer`, because a Byzantine replica can write any name into `replica`.
+  // A correct replica signs at most one digest per key (Castro & Liskov 1999, §4.2). The key needs all four fields:
+  // without `seq`, for example, a correct replica's prepares for numbers 1 and 2 would look like a conflict.
+  // Use `signer`, because a Byzantine replica can write any name into `replica`.
   return `${signer} ${type} ${view} ${seq}`;
 }
 
 /** Returns `state.evidence` with its type. */
-function poolOf(state: EvidenceState): Pool {
+function storeOf(state: EvidenceState): EvidenceStore {
   return state.evidence;
 }

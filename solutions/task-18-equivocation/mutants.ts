@@ -308,9 +308,9 @@ export const mutants = [
     mistake: 'L18-SHRINK-QUORUM',
     edits: [
       {
-        find: '  found[offender] = evidence;\n',
+        find: '  evidenceBySigner[offender] = evidence;\n',
         replace:
-          '  found[offender] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n',
+          '  evidenceBySigner[offender] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n',
       },
     ],
   },
@@ -419,7 +419,7 @@ export const mutants = [
       {
         find: '    if (evidence !== null) accuse(state, evidence, ctx);\n',
         replace:
-          "    if (evidence === null) continue;\n    if (message.type === 'evidence') (poolOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
+          "    if (evidence === null) continue;\n    if (message.type === 'evidence') (storeOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
       },
     ],
   },
@@ -439,10 +439,10 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: 'function poolOf(', replace: 'const pools: Record<string, Pool> = {};\n\nfunction poolOf(' },
+      { find: 'function storeOf(', replace: 'const stores: Record<string, EvidenceStore> = {};\n\nfunction storeOf(' },
       {
         find: '  return state.evidence;',
-        replace: '  return state.view < 0 ? (pools[state.view] ??= {}) : (pools[state.config.n] ??= state.evidence);',
+        replace: '  return state.view < 0 ? (stores[state.view] ??= {}) : (stores[state.config.n] ??= state.evidence);',
       },
     ],
   },
@@ -480,7 +480,7 @@ export const mutants = [
     edits: [
       {
         find: 'for (const peer of ctx.peers)',
-        replace: 'if (Object.keys(found).length === 1) for (const peer of ctx.peers)',
+        replace: 'if (Object.keys(evidenceBySigner).length === 1) for (const peer of ctx.peers)',
       },
     ],
   },
@@ -587,9 +587,9 @@ export const mutants = [
     about: 'forgets all ballots once it has more than 40',
     edits: [
       {
-        find: '  const firstBallots = (poolOf',
+        find: '  const firstBallots = (storeOf',
         replace:
-          '  if (Object.keys(poolOf(state).heard ?? {}).length > 40) poolOf(state).heard = {};\n  const firstBallots = (poolOf',
+          '  if (Object.keys(storeOf(state).heard ?? {}).length > 40) storeOf(state).heard = {};\n  const firstBallots = (storeOf',
       },
     ],
   },

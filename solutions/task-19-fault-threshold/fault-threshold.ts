@@ -37,6 +37,8 @@ export function quorumRange(n: number, f: number): QuorumRange | null {
 
 /** Whether quorums of this size are safe, and whether they are live, with proof if they are not. */
 export function verify(n: number, f: number, quorum: number): QuorumVerdict {
+  // Instead of using the two inequalities, try all quorums (see "Details" in the lesson). The search also finds the
+  // counterexamples, but is practical only for small n.
   const replicas = replicasOf(n);
   const quorums = subsetsOf(replicas, quorum);
   const split = findSplit(quorums, f);
@@ -49,7 +51,8 @@ function findSplit(quorums: readonly (readonly NodeId[])[], f: number): SplitWit
   for (const first of quorums) {
     for (const second of quorums) {
       const faulty = first.filter((id) => second.includes(id));
-      // All shared replicas may then be Byzantine, and vote for a different request in each quorum.
+      // If the quorums share at most f replicas, all of those may be Byzantine, and vote for a different request in
+      // each quorum.
       if (faulty.length <= f) return { quorums: [first, second], faulty };
     }
   }
@@ -89,7 +92,7 @@ export function findAttack(n: number, f: number, quorum: number): Attack | null 
 function splitAttack(faulty: readonly NodeId[], correct: readonly NodeId[]): Attack {
   // The quorum size is unsafe, so even the smaller half forms a quorum together with the faulty replicas.
   const half = Math.ceil(correct.length / 2);
-  // The default only satisfies the types.
+  // `faulty` is never empty, because f ≥ 1. The default 'S1' is only for the type checker.
   const [primary = 'S1', ...backups] = faulty;
   const stepsFor = (request: 'x' | 'y', to: readonly NodeId[]): readonly AttackStep[] => [
     { liar: primary, says: 'pre-prepare', request, to },
@@ -108,6 +111,7 @@ function splitAttack(faulty: readonly NodeId[], correct: readonly NodeId[]): Att
 export function needsThirds({ isSynchronous, isSigned }: SystemModel): boolean {
   // Without synchrony, a replica can wait for only n − f votes, even if they are signed (Dwork, Lynch & Stockmeyer
   // 1988). Without signatures, it can't tell whether a sender or a forwarder is Byzantine (Lamport, Shostak & Pease
-  // 1982, §2). Only with both can a protocol tolerate a third or more of the replicas (Dolev & Strong 1983).
+  // 1982, §2). With both synchrony and signatures, some protocols work even if a third or more of the replicas are
+  // Byzantine (Dolev & Strong 1983).
   return !(isSynchronous && isSigned);
 }

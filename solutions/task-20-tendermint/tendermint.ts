@@ -34,13 +34,16 @@ interface Round {
 
 type VoteKind = 'prevote' | 'precommit';
 
-/** The key of the votes for nil. */
+/**
+ * The key of the votes for nil. A Byzantine vote with the id 'nil' also counts as nil. That is harmless, because its
+ * signer could have voted nil anyway.
+ */
 const NIL = 'nil';
 
 const INITIAL_TIMEOUT_MS = 100;
 const TIMEOUT_INCREMENT_MS = 60;
 
-/** Returns the length of a round's timeouts. They grow without a limit, so some round will be long enough (§3.2). */
+/** Returns the length of a round's timeouts. They grow without a limit, so some round will be long enough (§3). */
 const timeoutMs = (round: number): number => INITIAL_TIMEOUT_MS + round * TIMEOUT_INCREMENT_MS;
 
 /**
@@ -48,13 +51,14 @@ const timeoutMs = (round: number): number => INITIAL_TIMEOUT_MS + round * TIMEOU
  * height, to everybody and to itself: its last message may never have left.
  */
 export function onStart(state: ValidatorState, ctx: TendermintContext): void {
-  // A crash erases the log, and may stop a message from leaving. The others may need that message for a quorum.
+  // A crash erases `state.log`, so store this validator's own messages again; it sends nothing to itself. Also resend
+  // them: the crash may have come before a message was sent, and the others may need that message for a quorum.
   for (const message of Object.values(state.signed as Record<string, Signed<TendermintMessage>>)) {
     store(state, message, ctx);
     ctx.broadcast(message);
   }
-  // In a later step, this validator has already voted. If it went back to 'propose', it could sign a conflicting vote
-  // in the same round (CometBFT specification, crash recovery).
+  // If `state.step` is not 'propose', this validator has already prevoted in this round. If it went back to 'propose',
+  // it could sign a conflicting vote (CometBFT specification, crash recovery).
   if (state.step === 'propose') startRound(state, state.round, ctx);
   tryRules(state, ctx);
 }
@@ -91,7 +95,8 @@ function store(state: ValidatorState, message: Signed<TendermintMessage>, ctx: T
   const { type, height, round, signer } = message;
   // The log holds only the current height. The node already filters by height, so this check is only a precaution.
   if (height !== state.height) return;
-  // Only the proposer's proposals count. Otherwise a Byzantine validator could split every round's prevotes (line 22).
+  // Only the proposer's proposals count. Otherwise a Byzantine validator could send its own proposals in every round,
+  // so that no value gets a quorum of prevotes (line 22).
   if (type === 'proposal') {
     if (signer === ctx.proposer(height, round)) roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;
     return;
@@ -108,8 +113,9 @@ function signAndBroadcast(state: ValidatorState, content: TendermintMessage, ctx
   state.signed[`${content.type} ${content.round}`] = message;
   store(state, message, ctx);
   // Persist before sending. Otherwise a crash could erase a vote that others have seen, and this validator could sign a
-  // conflicting one (CometBFT specification, crash recovery). There is no `await`, because this runtime holds the
-  // handler's later messages until the write finishes. In other runtimes, not awaiting a write loses data.
+  // conflicting one (CometBFT specification, crash recovery).
+  // No await is needed: the node delays everything that this validator sends after ctx.persist() until the write is
+  // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
   ctx.broadcast(message);
 }
@@ -148,7 +154,7 @@ function tryRules(state: ValidatorState, ctx: TendermintContext): void {
 
 /** Prevotes for the value of a proposal in the current round, or for nil (lines 22 to 33). */
 function prevoteRule(state: ValidatorState, ctx: TendermintContext): boolean {
-  // In a later step, this validator has already prevoted in this round.
+  // If `state.step` is not 'propose', this validator has already prevoted in this round.
   if (state.step !== 'propose') return false;
   const { round, lockedRound } = state;
   for (const [id, { value, validRound }] of Object.entries(roundOf(state, round).proposals)) {
@@ -157,7 +163,8 @@ function prevoteRule(state: ValidatorState, ctx: TendermintContext): boolean {
     if (validRound >= round) continue;
     if (validRound >= 0 && !isQuorum(roundOf(state, validRound).prevotes[id], ctx)) continue;
     // The locked value may have been decided. A quorum that is older than the lock doesn't rule that out, so it can't
-    // override the lock (lines 22 and 28).
+    // override the lock (lines 22 and 28). This is the lesson's test `lockedRound <= validRound`, except that any
+    // negative validRound counts as -1.
     const canVoteFreely = validRound >= 0 ? lockedRound <= validRound : lockedRound === -1;
     const isAcceptable = ctx.isValid(value) && (canVoteFreely || ctx.idOf(state.lockedValue) === id);
     vote(state, 'prevote', isAcceptable ? id : null, ctx);
@@ -203,7 +210,8 @@ function nilRule(state: ValidatorState, ctx: TendermintContext): boolean {
 
 /** Decides a value that has a quorum of precommits in one round, and starts the next height (lines 49 to 54). */
 function decideRule(state: ValidatorState, ctx: TendermintContext): boolean {
-  // A lone validator never waits for a message, so the node can't stop it after the last height.
+  // In a cluster of one validator, its own votes decide every height, so the loop in tryRules would never end. Stop
+  // deciding after the last height (see "Details" in the lesson).
   if (ctx.power(ctx.id) === ctx.totalPower && state.height > state.config.lastHeight) return false;
   // Try every round. Validators that have decided in another round won't vote at this height again.
   for (const { proposals, precommits } of Object.values(roundsOf(state))) {
@@ -273,9 +281,10 @@ function roundOf(state: ValidatorState, round: number): Round {
 function withVote(votes: Votes, id: string, signer: NodeId): Votes {
   // A Byzantine validator can send any string as an id, even the name of an inherited property such as 'constructor'.
   const voters = Object.hasOwn(votes, id) ? (votes[id] as NodeId[]) : [];
-  // Otherwise a duplicate would count the signer's power twice.
+  // Record each signer once, or a duplicate vote would count its power twice.
   if (voters.includes(signer)) return votes;
-  // Unlike an assignment, a computed key treats '__proto__' as an ordinary key.
+  // If `id` is '__proto__', `votes[id] = …` would change the object's prototype, but `{ [id]: … }` creates an ordinary
+  // property.
   return { ...votes, [id]: [...voters, signer] };
 }
 
@@ -292,6 +301,6 @@ function powerOf(voters: readonly NodeId[], ctx: TendermintContext): number {
 
 /** Whether `voters`, which must have no duplicates, form a quorum. */
 function isQuorum(voters: readonly NodeId[] | undefined, ctx: TendermintContext): boolean {
-  // Strictly more than two thirds of the power, so that any two quorums share a correct validator (§2.1).
+  // Strictly more than two thirds of the power (Algorithm 1), so that any two quorums share a correct validator.
   return 3 * powerOf(voters ?? [], ctx) > 2 * ctx.totalPower;
 }

@@ -43,7 +43,8 @@ export function applyEntry(state: LockState, entry: LockEntry, _ctx: Context): L
   // Sessions belong in state.machine: a replica restored from a snapshot must recognise the same retries.
   const sessions = (state.machine['sessions'] ??= new Map()) as Map<NodeId, Session>;
   const session = sessions.get(command.client);
-  // A retry gets the saved result. A repeated acquire would fail with 'held', even for the holder (Raft thesis §6.3).
+  // A retry gets the saved result. If a retried acquire were executed again, it would fail with 'held', and the client
+  // would never learn that it is the holder (Raft thesis §6.3).
   if (session?.seq === command.seq) return session.result;
   // A delayed copy of an older request could acquire a lock that its client no longer wants (Raft thesis §6.3).
   if (session && command.seq < session.seq) return { ok: false, error: 'stale' };
@@ -58,7 +59,7 @@ function execute(state: LockState, { index, command }: LockEntry): LockResult {
   const lease = leases.get(command.lock);
   switch (command.op) {
     case 'acquire': {
-      // A lock has at most one holder (Burrows 2006, §2.4).
+      // A lock has at most one holder.
       if (lease) return { ok: false, error: 'held' };
       // The index is the same on every replica, and keeps rising after a release or a change of leader.
       const token = index;
@@ -114,8 +115,8 @@ function leasesOf(state: LockState): Map<string, Lease> {
 /** Handles a read at the storage server. */
 export function onRead(state: StorageState, request: StorageRead, ctx: Context): StorageReply {
   if (hasStaleToken(state, request)) return { ok: false, error: 'fenced' };
-  // A read raises the fence too. Otherwise a former holder could write between this read and this holder's write, and
-  // that update would be lost (Burrows 2006, §2.4).
+  // A read must record its token too. Otherwise a former holder could write between this read and this holder's write,
+  // and that update would be lost (Burrows 2006, §2.4).
   raiseFence(state, request, ctx);
   return { ok: true, value: state.values[request.lock] ?? null };
 }
@@ -140,8 +141,8 @@ function hasStaleToken(state: StorageState, { lock, token }: StorageRead | Stora
 /** Records the request's token as the highest one seen, and persists the state. The token must not be stale. */
 function raiseFence(state: StorageState, { lock, token }: StorageRead | StorageWrite, ctx: Context): void {
   state.fences[lock] = token;
-  // A server that forgot the token in a crash would accept a former holder's write (Burrows 2006, §2.4).
-  // No `await` is needed: this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write can lose data.
+  // A server that forgot the token in a crash would accept a former holder's write.
+  // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is done.
+  // Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
 }

@@ -67,22 +67,22 @@ function configurationAt(state: MembershipState, last: Index): Configuration {
 /** Whether these distinct servers suffice to win an election or commit an entry. */
 export function isQuorum(state: MembershipState, servers: readonly NodeId[], _ctx: MembershipContext): boolean {
   const members = state.configuration.servers;
-  // Count only members, which may exclude this server. Otherwise, two quorums might not overlap
+  // Count only members, or two quorums might not overlap. If this server is not a member, don't count it either
   // (Raft thesis §4.1, §4.2.2).
   return 2 * servers.filter((id) => members.includes(id)).length > members.length;
 }
 
 /** Whether to start an election now that the election timer has fired. */
 export function mayCampaign(state: MembershipState, ctx: MembershipContext): boolean {
-  // A server that is being removed may hold the only copy of that entry. Until the entry is committed, the cluster may
-  // need this server as its leader (Raft thesis §4.2.2).
+  // A member may always start an election. So may a server whose removal is not known to be committed: it may hold the
+  // only copy of the new configuration, so the cluster may need it as leader (Raft thesis §4.2.2).
   return state.configuration.servers.includes(ctx.id) || state.configuration.index > state.commitIndex;
 }
 
 /** Whether to process a RequestVote. False denies the vote without adopting its term. */
 export function admitsVote(state: MembershipState, _request: RequestVote, ctx: MembershipContext): boolean {
-  // A removed server gets no heartbeats and keeps starting elections. Adopting its terms would depose a working leader
-  // again and again (Raft thesis §4.2.3). A leader hears from no other leader, so `heardAtMs` doesn't protect it.
+  // A removed server gets no heartbeats and keeps starting elections. Each higher term would force the leader to step
+  // down (Raft thesis §4.2.3). The leader needs its own check, because no heartbeats update its `heardAtMs`.
   if (state.role === 'leader') return false;
   // Don't check membership. This server's configuration may be stale, and the candidate may need its vote
   // (Raft thesis §4.1).
@@ -103,8 +103,9 @@ export function onChangeRequest(
   ctx: MembershipContext,
 ): ChangeReply | undefined {
   // An earlier leader may have begun a change that this leader has never seen. The majorities of the two changes might
-  // not overlap. Committing an entry of this term first prevents the election of a server that holds the other change
-  // (Raft thesis §4.1, corrected in 2015). It also commits this leader's configurations from earlier terms.
+  // not overlap. Committing an entry of this term first prevents the election of a server that holds the other change.
+  // That commit also covers every configuration from an earlier term in this leader's log. The Raft thesis lacks this
+  // rule; Ongaro published it in 2015.
   if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm) return { ok: false, error: 'not-ready' };
   // With two changes in progress, servers could be two configurations apart, and elect two leaders (Raft thesis §4.1).
   if (changeOf(state)) return { ok: false, error: 'busy' };
@@ -155,7 +156,10 @@ export function onSteppedDown(state: MembershipState, ctx: MembershipContext): v
   finishChange(state, { ok: false, error: 'unknown' }, ctx);
 }
 
-/** Records the new server's progress and begins the next round when it is due. Raft thesis §4.2.1. */
+/**
+ * Records the new server's progress and begins the next round when it is due (Raft thesis §4.2.1). Returns 'done' if
+ * the server has caught up enough to become a member, 'failed' if the leader should give up, and otherwise 'running'.
+ */
 function advanceCatchUp(
   state: MembershipState,
   catchUp: CatchUp,
@@ -183,8 +187,8 @@ function beginRound(state: MembershipState, number: number, ctx: MembershipConte
 /** Appends and persists a configuration. The node updates `state.configuration` after the handler returns. */
 function appendConfiguration(state: MembershipState, servers: readonly NodeId[], ctx: MembershipContext): void {
   ctx.log.append(state, { term: state.currentTerm, command: { op: 'configure', servers } });
-  // No await is needed, because this runtime holds the handler's later messages and replies until the write finishes.
-  // In other runtimes, not awaiting a write loses data.
+  // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is done.
+  // Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
   void ctx.persist();
 }
 

@@ -48,7 +48,8 @@ function isValidCertificate(
   ctx: ViewChangeContext,
 ): boolean {
   const { view, seq, digest } = prePrepare;
-  // Otherwise a Byzantine replica could build a certificate from real prepares for another slot or request (§4.4).
+  // Count only prepares that match the pre-prepare. Otherwise a Byzantine replica could build a certificate from real
+  // prepares for another slot or request (§4.4).
   const matching = prepares.filter((vote) => vote.view === view && vote.seq === seq && vote.digest === digest);
   // The signature on the VIEW-CHANGE doesn't show that these prepares are real, so verify each of them. The primary's
   // prepare doesn't count, because the pre-prepare is already its vote.
@@ -117,19 +118,22 @@ export function onViewChange(state: ViewChangeState, message: Signed<ViewChange>
   const highest = highestViewChanges(state);
   // A late or duplicate message must not replace the signer's newer one, because no replica sends its message again.
   if (message.view <= (highest[message.signer]?.view ?? 0)) return;
-  // One invalid message in a NEW-VIEW could make the backups reject a correct primary's view (§4.4).
+  // Store only valid messages. The new primary copies the stored messages into its NEW-VIEW, and one invalid message
+  // could make the backups reject that NEW-VIEW (§4.4).
   if (!isValidViewChange(state, message, ctx)) return;
   highest[message.signer] = message;
 
   // Follow f + 1 replicas, because at least one of them is correct. If f were enough, the Byzantine replicas could
   // replace every correct primary (§4.5.2). Index f of the descending list is position f + 1.
+  // Unlike the lesson's list, this one includes this replica's own message and lower views. None of those is above
+  // `state.view`, so they can't cause a move.
   const views = Object.values(highest).map(({ view }) => view);
   const supportedView = views.sort((a, b) => b - a)[state.config.f] ?? 0;
   if (supportedView > state.view) moveTo(state, supportedView, ctx);
   // In normal status, the node controls the timer. A late message must not make the primary start its view again.
   if (state.status !== 'changing') return;
 
-  // Sort by signer, so that the NEW-VIEW doesn't depend on the order of arrival.
+  // Optional: sort by signer, so that the NEW-VIEW lists its VIEW-CHANGEs in a fixed order.
   const received = Object.values(highest).sort((a, b) => (a.signer < b.signer ? -1 : 1));
   // Start the timer only when a quorum has moved. Otherwise this replica could time out again and again, and run ahead
   // of the others (§4.5.2). Higher views count too, because a correct replica may skip this view.

@@ -1,8 +1,8 @@
 // Reference solution for the elective: Viewstamped Replication.
 //
-// A new primary collects the logs of a majority and adopts the most recent one. Majorities overlap, so that log has
-// every committed operation. There is no disk, so a restarted replica fetches a log from the latest primary. Section
-// numbers refer to Viewstamped Replication Revisited (Liskov & Cowling 2012), unless another paper is named.
+// A new primary collects the logs of a majority and adopts the most recent one. Majorities overlap, so the adopted log
+// has every committed operation. There is no disk, so a restarted replica fetches a log from the latest primary.
+// Section numbers refer to Viewstamped Replication Revisited (Liskov & Cowling 2012), unless another paper is named.
 //
 // Lesson steps: 1 joinViewChange, onTimeout, onStartViewChange; 2 onDoViewChange, enterView; 3 onStartView,
 // onMissedView; 4 onTimeout, onRecovery; 5 onRecoveryResponse; 6 onPeerRestarted.
@@ -23,6 +23,7 @@ import type {
 interface Collected {
   /** The senders of a StartViewChange. */
   readonly joined: Set<NodeId>;
+  /** Each sender's DoViewChange, which holds its log. */
   readonly logs: Map<NodeId, DoViewChange>;
   readonly responses: Map<NodeId, RecoveryResponse>;
 }
@@ -36,18 +37,21 @@ export function onTimeout(state: VrState, ctx: VrContext): void {
 
 /** Handles another replica's announcement that it has moved to a view. */
 export function onStartViewChange(state: VrState, message: Received<StartViewChange>, ctx: VrContext): void {
-  // A message for another view must not count towards this view's majority (§4.2, step 1).
+  // Move to the message's view if it is higher, and continue only if this replica is now changing to that view. A
+  // message for another view must not count towards this view's majority (§4.2, step 1).
   if (!joinViewChange(state, message.view, ctx)) return;
   const { joined } = collected(state);
   joined.add(message.replica);
   const primary = ctx.primaryOf(state.view);
   // f other replicas and this one are a majority (§4.2, step 2). The new primary reads its own log directly.
+  // With `===`, further senders cause no second DoViewChange. A duplicate message may cause one, which is harmless.
   if (joined.size === ctx.f && primary !== ctx.id) ctx.send(primary, makeDoViewChange(state));
 }
 
 /** Handles a log that was sent to this replica as the primary of `message.view`. */
 export function onDoViewChange(state: VrState, message: Received<DoViewChange>, ctx: VrContext): void {
-  // A log sent for an earlier view may be stale. A late message must not start the same view again (§4.2, step 3).
+  // As above, move to a higher view, and continue only while changing to the message's view. A log sent for an earlier
+  // view may be stale, and a late message must not start the same view again (§4.2, step 3).
   if (!joinViewChange(state, message.view, ctx)) return;
   const { logs } = collected(state);
   logs.set(message.replica, message);
@@ -109,6 +113,7 @@ export function onRecoveryResponse(state: VrState, message: Received<RecoveryRes
 
 /** Called when `replica` turns out to have restarted since it sent its earlier messages. */
 export function onPeerRestarted(state: VrState, replica: NodeId, _ctx: VrContext): void {
+  // The status checks are optional: DoViewChanges exist only during a view change, and responses during a recovery.
   // The peer has forgotten its DoViewChange. It may have recovered into the old view and acknowledged more operations
   // there, so the log that it sent may be incomplete (Michael et al. 2017, §4, §6).
   if (state.status === 'view-change') collected(state).logs.delete(replica);
@@ -119,6 +124,7 @@ export function onPeerRestarted(state: VrState, replica: NodeId, _ctx: VrContext
 /** Moves to `view` if it is higher. Returns whether this replica is now changing to `view`. */
 function joinViewChange(state: VrState, view: number, ctx: VrContext): boolean {
   // A recovering replica has lost its log. A majority that included it could lack a committed operation (§4.3).
+  // So it never moves, and this function returns false during a recovery.
   if (view > state.view && state.status !== 'recovering') {
     state.view = view;
     state.status = 'view-change';

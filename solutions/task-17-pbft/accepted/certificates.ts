@@ -40,7 +40,7 @@ export async function onRequest(state: PbftState, message: Signed<PbftRequest>, 
 
 export async function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): Promise<void> {
   const { view, seq, digest, request } = message;
-  if (!isCurrent(state, message)) return;
+  if (!hasValidViewAndSeq(state, message)) return;
   if (!(await isSignedBy(message, ctx.primaryOf(view), ctx)) || !(await isSignedBy(request, request.client, ctx)))
     return;
   if (ctx.digest(request) !== digest) return;
@@ -85,7 +85,7 @@ async function onVote(
 ): Promise<void> {
   // Clients can sign too, but they have no vote.
   if (!ctx.peers.includes(message.replica)) return;
-  if (!isCurrent(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;
+  if (!hasValidViewAndSeq(state, message) || !(await isSignedBy(message, message.replica, ctx))) return;
   addVote(state, message, message.replica);
   advance(state, ctx);
 }
@@ -95,7 +95,7 @@ async function isSignedBy(message: Signed<object>, node: NodeId, ctx: PbftContex
   return message.signer === node && ctx.verify(message);
 }
 
-function isCurrent(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): boolean {
+function hasValidViewAndSeq(state: PbftState, { view, seq }: { readonly view: number; readonly seq: number }): boolean {
   return view === state.view && state.low < seq && seq <= state.high;
 }
 
