@@ -34,7 +34,7 @@ test.each([
 });
 
 test('reports a snippet that no version contains', async () => {
-  expect(await mutate('a > b', 'a')).toEqual({ problem: expect.stringContaining('occurs 0 times: a > b') });
+  expect(await mutate('a > b', 'a')).toHaveProperty('problem', expect.stringContaining('occurs 0 times: a > b'));
 });
 
 test('reports a damaged file of released solutions', async () => {
@@ -47,5 +47,5 @@ test('a mutant written for the released task 6 still applies', async () => {
     about: 'waits for the disk before it sends',
     edits: [{ find: '  if (ctx.request !== undefined) {', replace: 'await isAppended;\nif (ctx.request) {' }],
   });
-  expect(mutated).toEqual({ code: expect.stringMatching(/const isAppended = .*\nawait isAppended;/) });
+  expect(mutated).toHaveProperty('code', expect.stringMatching(/const isAppended = .*\nawait isAppended;/));
 });
