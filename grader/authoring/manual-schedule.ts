@@ -136,8 +136,8 @@ export async function shrinkSolution(
     unshrunk &&
     shrinkList<ScheduleStep, Schedule | null>(unshrunk, {
       attempt,
-      judge: (needed) => needed,
-      isSpent: () => false,
+      evaluate: (needed) => needed,
+      isBudgetSpent: () => false,
       width: 1,
     })
   );

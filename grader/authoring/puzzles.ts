@@ -32,15 +32,14 @@ export async function loadPuzzles(root: string, tasks: readonly string[]): Promi
     tasks.map(async (task) => ({
       task,
       planned: await readPlannedPuzzles(root, task),
-      // The stored solutions, by puzzle name.
-      ways: await readPuzzleSolutions(root, task),
+      solutions: await readPuzzleSolutions(root, task),
     })),
   );
   if (found.every(({ planned }) => planned.length === 0)) return [];
   const [{ transform }, mistakes] = await Promise.all([import('esbuild'), loadMistakes(root)]);
-  const puzzles = found.flatMap(({ task, planned, ways }) =>
+  const puzzles = found.flatMap(({ task, planned, solutions }) =>
     planned.map(async ({ plan: { setup: _setup, ...text }, mistake, code }): Promise<readonly Puzzle[]> => {
-      const solution = ways[text.name];
+      const solution = solutions[text.name];
       if (!solution) return [];
       const { symptom = '' } = mistakes.find(({ id }) => id === mistake) ?? {};
       const minified = await transform(code, { loader: 'ts', minify: true, charset: 'utf8', legalComments: 'none' });

@@ -46,8 +46,8 @@ export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolutio
     const candidates: Schedule[] = [];
     for (const network of ['immediate', 'reordering'] as const) {
       const model = buildModel(cluster, playSetup, network, requestCount, crashes);
-      // `joinFrom: Infinity` disables the merging of equivalent states.
-      const { found } = await explore({ model, checkers: checkersNamed([breaks]), open, joinFrom: Infinity });
+      // An infinite threshold disables the merging of equivalent states.
+      const { found } = await explore({ model, checkers: checkersNamed([breaks]), open, mergeThreshold: Infinity });
       if (found?.broken) candidates.push(await toManualSchedule(cluster, playSetup, found.schedule));
     }
     const solution = await pickShortest(cluster, opening, candidates);
@@ -60,8 +60,8 @@ export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolutio
 async function buildOpening(cluster: PuzzleCluster, playSetup: ManualPlaySetup): Promise<Schedule> {
   const model = buildModel(cluster, playSetup, 'immediate', 0, 0);
   const stateGraph = new LocalStateGraph(model, cluster.open, 1);
-  const { moves } = await setUp(model, stateGraph);
-  return toManualSchedule(cluster, playSetup, scheduleOf(moves, stateGraph));
+  const { transitionIds } = await setUp(model, stateGraph);
+  return toManualSchedule(cluster, playSetup, scheduleOf(transitionIds, stateGraph));
 }
 
 /** Plays random steps after the opening, and returns the schedules that violate the rule. */

@@ -66,10 +66,10 @@ async function timed<T>(run: () => Promise<T>): Promise<readonly [T, number]> {
 async function measure(model: Explored, open: OpenNode): Promise<Measurement> {
   let best: Measurement | undefined;
   for (let round = 0; round < ROUNDS; round++) {
-    const [{ states, verdict, locals }, seconds] = await timed(() =>
+    const [{ states, verdict, graph }, seconds] = await timed(() =>
       explore({ model, checkers: checkersOf(model), open }),
     );
-    if (!best || seconds < best.seconds) best = { states, verdict, runs: locals.runs, seconds };
+    if (!best || seconds < best.seconds) best = { states, verdict, runs: graph.runs, seconds };
   }
   return best as Measurement;
 }
@@ -80,10 +80,10 @@ async function measureNaive(model: Explored, open: OpenNode): Promise<Measuremen
 }
 
 /**
- * Throws unless the explorer, with state merging off (`joinFrom: Infinity`), finds as many states as the naive search.
+ * Throws unless the explorer, with state merging off, finds as many states as the naive search.
  */
 async function assertSameStateCount(model: Explored, open: OpenNode, naive: Measurement): Promise<void> {
-  const { states } = await explore({ model, checkers: checkersOf(model), open, joinFrom: Infinity });
+  const { states } = await explore({ model, checkers: checkersOf(model), open, mergeThreshold: Infinity });
   if (states !== naive.states)
     throw new Error(`${model.name}: ${states} states, but the naive search found ${naive.states}`);
 }

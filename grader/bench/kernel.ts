@@ -104,7 +104,7 @@ function kernelLoop(): void {
   const network = new Network<Packet>(calmNetwork, randomFor(1, 'network'));
   let now = 0;
   const send = (packet: Packet): void => {
-    const fate = network.fateOf(packet);
+    const fate = network.decideDelivery(packet);
     if (fate.kind === 'delays') for (const delayMs of fate.delaysMs) queue.push(now + delayMs, packet);
   };
   for (let i = 0; i < IN_FLIGHT; i++) send(packetTo(i % SERVERS.length));

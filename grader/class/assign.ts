@@ -169,7 +169,7 @@ function chooseClaim(claims: readonly Claim[]): { readonly claim?: Claim; readon
   if (submissionsOf(own).length > 1) return { doubts: [holds.severalSubmissions(submissionsOf(own))] };
   // Moodle copies a team's files into each member's folder, so any of them will do.
   const [claim] = [...own, ...ofKind('moodle-team')];
-  // A course system gives each author one id, so a namesake with another one is somebody else.
+  // A course system gives each author one id, so the same name with a different id is a different person.
   const conflicts = ofKind('conflict').filter(({ hasId }) => !(hasId && claim?.hasId));
   const unclear = submissionsOf(conflicts).filter((submission) => submission !== claim?.submission);
   return { ...(claim && { claim }), doubts: unclear.length > 0 ? [holds.unclearAuthor(unclear)] : [] };

@@ -20,8 +20,8 @@ export interface Version extends Upload {
 export interface Choice {
   readonly task: Task;
   readonly version: Version | undefined;
-  /** The version is more than a starter. */
-  readonly isWritten: boolean;
+  /** False for an absent, unreadable or unimplemented starter file. */
+  readonly isImplemented: boolean;
   readonly notes: readonly string[];
   readonly holds: readonly Hold[];
 }
@@ -46,7 +46,7 @@ export function chooseVersion(task: Task, uploads: readonly Upload[]): Choice {
   const doubts = [
     ...current.flatMap(({ contents }) => contents.tasks.get(id)?.ambiguity ?? []),
     ...versions.filter(isCurrent).flatMap(unreadableFileHolds),
-    ...(written ? rivalHolds(id, counted, written) : []),
+    ...(written ? conflictingVersionHolds(id, counted, written) : []),
     ...(unread.length > 0 ? [holds.otherFileName(unread)] : []),
     // Without its time, it is unknown whether an attempt counts.
     ...(written ? counted.flatMap(({ attempt }) => attempt.hold ?? []) : []),
@@ -54,7 +54,7 @@ export function chooseVersion(task: Task, uploads: readonly Upload[]): Choice {
   const notes = version
     ? [...(version.contents.tasks.get(id)?.notes ?? []), ...describeChoice(id, version, counted, versions)]
     : [];
-  return { task, version, isWritten: written !== undefined, notes, holds: doubts };
+  return { task, version, isImplemented: written !== undefined, notes, holds: doubts };
 }
 
 function describeChoice(
@@ -85,10 +85,10 @@ function unreadVersionsIn({ attempt, contents }: Upload, { id, manifest }: Task,
   return unread.filter((path) => isOtherVersion(path, manifest.file));
 }
 
-function rivalHolds(task: string, versions: readonly Version[], last: Version): readonly Hold[] {
-  const rivals = versions.filter((one) => one.file.source !== last.file.source && !isEarlier(one, last));
-  const places = [...rivals, last].map(({ contents }) => contents.place);
-  return rivals.length > 0 ? [holds.severalVersions(task, places)] : [];
+function conflictingVersionHolds(task: string, versions: readonly Version[], last: Version): readonly Hold[] {
+  const conflicting = versions.filter((one) => one.file.source !== last.file.source && !isEarlier(one, last));
+  const locations = [...conflicting, last].map(({ contents }) => contents.place);
+  return conflicting.length > 0 ? [holds.severalVersions(task, locations)] : [];
 }
 
 /** Without different times, only the numbers in the names of files or zips, or Canvas's ids, give an order. */

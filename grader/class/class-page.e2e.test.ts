@@ -129,10 +129,10 @@ test.runIf(hasBrowser())(
     const file = join(scratchFolder(), 'index.html');
     writeFileSync(file, await renderClassPage(results, [mistake('A'), mistake('B')], root));
     for (const options of [{}, { colorScheme: 'dark', viewport: { width: 360, height: 700 } }] as const) {
-      const { page, complaints } = await openPage(file, options);
+      const { page, problems } = await openPage(file, options);
       await page.evaluate("document.querySelectorAll('details').forEach((one) => one.setAttribute('open', ''))");
       expect(await accessibilityProblems(page)).toEqual([]);
-      expect(complaints).toEqual([]);
+      expect(problems).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth')).toBe(
         0,
       );

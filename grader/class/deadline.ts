@@ -26,7 +26,7 @@ export interface TimeContext {
   readonly extensions: readonly string[];
   /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
   readonly unreadCells: readonly RosterCell[];
-  /** The class has submission times, so a missing one is a gap. */
+  /** The class has submission times, so a missing time is a reason to hold the mark. */
   readonly expectsTime: boolean;
 }
 

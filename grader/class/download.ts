@@ -7,7 +7,7 @@ import { fileNameKey } from './file-name-key.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
 import type { Sender } from './identify.ts';
-import { feedbackName, parseSystemNames, type RosterFit, type SystemName } from './system-names.ts';
+import { feedbackName, parseSystemNames, type RosterMatchScorer, type SystemName } from './system-names.ts';
 import { mayContainWork } from './unread-files.ts';
 import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords, type AssignmentFolder } from './system-records.ts';
 
@@ -100,13 +100,13 @@ const FORBIDDEN = /[<>:"/\\|?*]|[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFD]/u;
 export async function readDownload(
   downloadFolder: string,
   files: readonly string[] = [],
-  fit?: RosterFit,
+  scoreMatch?: RosterMatchScorer,
 ): Promise<Download> {
   const folder = await skipWrapperFolder(downloadFolder);
   const contents = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !IGNORED.test(name));
   const systemNames = parseSystemNames(
     contents.map(({ name }) => name),
-    fit,
+    scoreMatch,
   );
   const plainFolders = contents.filter((one) => one.isDirectory() && !systemNames.has(one.name));
   const records = await readSystemRecords(

@@ -127,8 +127,8 @@ export function latenessNotes({ tasks }: StoredSubmission): readonly string[] {
   );
 }
 
-function fileName({ name, ending }: Format): string {
-  return `${name}${ending}`;
+function fileName({ name, extension }: Format): string {
+  return `${name}${extension}`;
 }
 
 /** Removes the reports of submissions without a current result. Files that the grader didn't write are kept. */

@@ -30,10 +30,14 @@ export async function fingerprintSuites(root: string, tasks: readonly Task[]): P
  * Fingerprints everything that determines a result: the submitted code (`handedIn`), the student's code for earlier
  * tasks that this one builds on (`own`), the tests and the seeds.
  */
-export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
+export function fingerprintResult(
+  { id, handedIn, own = [] }: Task,
+  suiteFingerprint: string,
+  options: SuiteOptions,
+): string {
   return hashOf([
     id,
-    suites,
+    suiteFingerprint,
     options.firstSeed,
     options.seeds,
     handedIn?.source,

@@ -57,7 +57,7 @@ test('regrades when the submission, the suite or the seed changes', async () => 
   await grade(await requestFor(folder, out, gradedSources));
   expect(gradedSources.splice(0)).toEqual(expect.arrayContaining(['a', 'aa', 'b', 'better']));
   const request = await requestFor(folder, out, gradedSources);
-  await grade({ ...request, suites: new Map([...request.suites, ['task-02-two', 'mended']]) });
+  await grade({ ...request, suiteFingerprints: new Map([...request.suiteFingerprints, ['task-02-two', 'mended']]) });
   expect(gradedSources.splice(0)).toEqual(['aa']);
   await grade({ ...request, options: { firstSeed: 8, seeds: null } });
   expect(gradedSources.sort()).toEqual(['aa', 'b', 'better']);

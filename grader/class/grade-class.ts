@@ -31,9 +31,9 @@ export interface ClassRequest {
   /** Ids of the tasks to grade. */
   readonly chosen: readonly string[];
   /** The file and folder names expected in a workbook. Others are reported as ignored. */
-  readonly known: WorkbookNames;
-  /** The fingerprint of each task's tests, by task id. */
-  readonly suites: ReadonlyMap<string, string>;
+  readonly workbookNames: WorkbookNames;
+  /** By task id. */
+  readonly suiteFingerprints: ReadonlyMap<string, string>;
   readonly options: SuiteOptions;
   readonly mistakes: readonly LoadedMistake[];
   /** How many batches are graded at once. Defaults to the number of cores. */
@@ -158,19 +158,19 @@ export async function gradeClass(
 
 /** Reads a submission and adds its files to `jobs`, with any results that an earlier run has stored. */
 async function openSubmission(
-  { out, tasks, chosen, known, suites, options }: ClassRequest,
+  { out, tasks, chosen, workbookNames, suiteFingerprints, options }: ClassRequest,
   entrant: Entrant,
   jobs: Map<string, Job>,
 ): Promise<PendingSubmission> {
   // Unassigned numbered tasks are read too, because an assigned task may run their code.
   const relevant = tasks.filter(({ id }) => !isElective(id) || chosen.includes(id));
-  const submission = await readSubmission(entrant, relevant, known, chosen);
+  const submission = await readSubmission(entrant, relevant, workbookNames, chosen);
   const stored = await readStored(out, entrant.id);
   const files = tasks.flatMap((one) => {
     const file = submission.tasks.get(one.id);
     if (!file || !chosen.includes(one.id)) return [];
     const task = withSources(one, submission);
-    const suiteFingerprint = suites.get(task.id) ?? '';
+    const suiteFingerprint = suiteFingerprints.get(task.id) ?? '';
     const fingerprint = fingerprintResult(task, suiteFingerprint, options);
     const { source, ...rest } = file;
     const job = jobs.get(fingerprint) ?? {

@@ -58,8 +58,8 @@ export const holds = {
     why: problem,
     remedy: 'Replace the upload with a folder that holds the files to grade, or remove it.',
   }),
-  severalVersions: (task: string, places: readonly string[]): Hold => ({
-    why: `${shortId(task)} has different versions in ${list(places)}.`,
+  severalVersions: (task: string, locations: readonly string[]): Hold => ({
+    why: `${shortId(task)} has different versions in ${list(locations)}.`,
     remedy: 'Keep only the one to grade.',
   }),
   otherFileName: (paths: readonly string[]): Hold => ({

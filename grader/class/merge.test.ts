@@ -8,7 +8,7 @@ import { writeSubmissions, requestFor } from './testing/fake-class.ts';
 
 const classFolder = scratchFolder();
 writeSubmissions(classFolder, { ada: ['a'], bob: ['b'], cem: ['c'], dan: ['d'], eve: ['e'] });
-const { suites, entrants } = await requestFor(classFolder, '');
+const { suiteFingerprints: suites, entrants } = await requestFor(classFolder, '');
 const whole: ClassSettings = {
   firstSeed: 7,
   seeds: null,

@@ -20,11 +20,11 @@ const LISTED_IDS_MAX = 5;
 
 /**
  * Combines the shards of a class. Returns problems instead if any are missing, unfinished or graded with different
- * settings. `suites` holds the current fingerprint of each task's tests.
+ * settings or tests.
  */
 export async function mergeShards(
   shardFolders: readonly ShardFolder[],
-  suites: ReadonlyMap<string, string>,
+  suiteFingerprints: ReadonlyMap<string, string>,
 ): Promise<Merged | { readonly problems: readonly string[] }> {
   const [first] = shardFolders;
   if (!first) return { problems: ['There is nothing to merge.'] };
@@ -44,7 +44,7 @@ export async function mergeShards(
       problems.push(
         `${shardFolder.name} is not finished: ${formatIds(pendingIds)} ${pendingIds.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
       );
-    const outdated = found.filter((one) => !isTestedBy(suites, one));
+    const outdated = found.filter((one) => !isTestedBy(suiteFingerprints, one));
     if (outdated.length > 0)
       problems.push(
         `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}), or on another major version of Node.js than this machine's ${process.version}. Grade and merge all parts with the same versions of both.`,

@@ -8,7 +8,7 @@ import { readStored } from './stored.ts';
 
 /* Confines a run with `--only` to the selected submissions. */
 
-/** Whether the folder holds results of others. Those of a version that didn't store its settings can't be protected. */
+/** Whether `out` has results of unselected submissions. False if an older grader stored no fingerprints there. */
 export async function hasOtherResults(out: string, only: readonly string[], earlier: ClassSettings): Promise<boolean> {
   if (!earlier.entrantPrints) return false;
   for (const id of earlier.submissions) if (!only.includes(id) && (await readStored(out, id))) return true;
@@ -47,15 +47,15 @@ function markInputsOf({
   );
 }
 
-/** Keeps the others' stored results current, even if their files have changed, until the whole class is graded again. */
-export function withEarlierPrints(
+/** Keeps the unselected submissions' fingerprints, so that their results stay valid even if their files change. */
+export function withEarlierFingerprints(
   only: readonly string[],
   settings: ClassSettings,
   earlier: ClassSettings,
 ): ClassSettings {
-  const prints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints?.[i]]));
+  const fingerprints = new Map(earlier.submissions.map((id, i) => [id, earlier.entrantPrints?.[i]]));
   const entrantPrints = settings.submissions.map(
-    (id, i) => (only.includes(id) ? undefined : prints.get(id)) ?? settings.entrantPrints?.[i] ?? '',
+    (id, i) => (only.includes(id) ? undefined : fingerprints.get(id)) ?? settings.entrantPrints?.[i] ?? '',
   );
   return { ...settings, entrantPrints };
 }

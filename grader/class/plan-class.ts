@@ -11,7 +11,7 @@ import { describePerson, identifiers, readPeople, type Person } from './people.t
 import { readExtensions, type PersonalDates } from './read-extensions.ts';
 import { exportingSystem, findColumns } from './roster-table.ts';
 import type { ClassSettings, Member, Roster } from './settings.ts';
-import type { RosterFit } from './system-names.ts';
+import type { RosterMatchScorer } from './system-names.ts';
 import { extendsName, mayContainWork } from './unread-files.ts';
 
 export interface ClassPlan extends Pick<
@@ -74,7 +74,7 @@ export function planClass(
 }
 
 /** Returns the function with which `readDownload` finds the end of a name in Canvas's file names. */
-export function rosterFitOf(roster: Roster | undefined): RosterFit | undefined {
+export function createRosterMatchScorer(roster: Roster | undefined): RosterMatchScorer | undefined {
   if (!roster) return undefined;
   const index = indexPeople(readPeople(roster.table).people);
   return (name, id) => {

@@ -58,7 +58,8 @@ export async function readAttempt(
   tasks: readonly Task[],
   workbookNames: WorkbookNames,
 ): Promise<readonly Contents[]> {
-  const read = (place: string, tree: SubmissionTree): Promise<Contents> => readTree(place, tree, tasks, workbookNames);
+  const read = (displayName: string, tree: SubmissionTree): Promise<Contents> =>
+    readTree(displayName, tree, tasks, workbookNames);
   const readZip = async (place: string, zipPath: string, zip: string): Promise<Contents> => {
     try {
       return { ...(await read(place, await zipTree(zipPath))), zip };
@@ -116,7 +117,7 @@ function chooseTaskFile({ id, manifest }: Task, read: readonly ReadFile[], other
   const inPlace = attempted.filter(({ isMisplaced }) => !isMisplaced);
   const candidates = inPlace.length > 0 ? inPlace : attempted;
   const { file, note } = chooseFile(candidates);
-  const passedOver = [
+  const skippedPaths = [
     ...attempted.filter((one) => one.isMisplaced && inPlace.length > 0 && one.source !== file?.source).map(pathOf),
     ...others.filter((path) => isScriptNamedLike(path, manifest.file)),
   ];
@@ -126,7 +127,7 @@ function chooseTaskFile({ id, manifest }: Task, read: readonly ReadFile[], other
   }
   const name = file.path.at(-1);
   const notes = [
-    passedOver.length > 0 && `not graded because of its name or folder: ${sortAndTruncate(passedOver).join(', ')}.`,
+    skippedPaths.length > 0 && `not graded because of its name or folder: ${sortAndTruncate(skippedPaths).join(', ')}.`,
     file.isMisplaced && `${pathOf(file)} counts, although it is outside the task’s folder.`,
     note ?? (name !== manifest.file && `${name} was read as ${manifest.file}.`),
     file.inCopies && `${taskFolder(id)}/${name} counts; there is also ${sortAndTruncate(file.inCopies).join(', ')}.`,

@@ -48,7 +48,7 @@ export async function readSubmission(
   const found = graded.flatMap(({ version }) => (version && !version.file.isAbsent ? version : []));
   // An earlier part that is missing is replaced by its reference, which costs no points.
   const doubts = [
-    ...needed.filter((one) => one.isWritten || graded.includes(one)).flatMap((one) => one.holds),
+    ...needed.filter((one) => one.isImplemented || graded.includes(one)).flatMap((one) => one.holds),
     ...unopenedHolds(uploads, graded),
   ];
   const absence = tooLate ? 'was submitted after the due date' : describeAbsence(uploads, graded);
@@ -71,11 +71,11 @@ function toSubmittedFile({ file: { source, ignored }, attempt: { timing } }: Ver
 
 /** Doubts about archives and unsearched folders, unless every graded file comes from a later attempt. */
 function unopenedHolds(uploads: readonly Upload[], graded: readonly Choice[]): readonly Hold[] {
-  const written = graded.flatMap(({ version, isWritten }) => (version && isWritten ? version : []));
+  const written = graded.flatMap(({ version, isImplemented }) => (version && isImplemented ? version : []));
   const isComplete = written.length === graded.length;
   const current = uploads
     .filter(({ attempt }) => !(isComplete && written.every((version) => isResubmitted(attempt, version.attempt))))
-    // Another assignment's folder is irrelevant once this one's has been found.
+    // Ignore other assignments' folders once the graded files have been found.
     .filter(({ attempt }) => !attempt.isAssignmentFolder || written.every((one) => one.attempt === attempt));
   const archives = current.flatMap(({ contents }) => contents.unread.filter(isArchive));
   return [

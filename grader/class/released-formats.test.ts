@@ -35,7 +35,15 @@ async function open(storedSettings: object, result: object) {
   writeFileSync(join(out, 'results/ada.json'), JSON.stringify(result));
   const settings = await readSettings(out);
   if (!settings) throw new Error('The settings were not read.');
-  await writeResults({ root, out, settings, tasks, mistakes: [], suites: new Map([[task, 's']]), formats: [] });
+  await writeResults({
+    root,
+    out,
+    settings,
+    tasks,
+    mistakes: [],
+    suiteFingerprints: new Map([[task, 's']]),
+    formats: [],
+  });
   return out;
 }
 

@@ -92,8 +92,8 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
 }
 
 /** Whether all of the submission's results come from the suites with these fingerprints. */
-export function isTestedBy(suites: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
-  return tasks.every((task) => task.suites === suites.get(task.result.task));
+export function isTestedBy(suiteFingerprints: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
+  return tasks.every((task) => task.suites === suiteFingerprints.get(task.result.task));
 }
 
 /** Stores a result, making its paths relative to the workbook folder `root`. */

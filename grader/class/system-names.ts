@@ -52,15 +52,21 @@ const patterns: readonly (readonly [CourseSystem, RegExp])[] = [
 const CANVAS_SUFFIX = /_(?=(?<late>LATE_)?(?<number>\d+)_(?<order>\d+)_(?<file>.+)$)/g;
 
 /** Rates a reading of a Canvas name: 0 if the id is not on the roster, 1 if it is, and 2 if the name agrees. */
-export type RosterFit = (name: string, id: string) => number;
+export type RosterMatchScorer = (name: string, id: string) => number;
 
 /**
  * Parses the names that a course system generated. A name that fits several systems is parsed as the most common one in
  * the download, so a student can't fake a time or identity by imitating another system's names.
  */
-export function parseSystemNames(names: readonly string[], fit: RosterFit = () => 0): ReadonlyMap<string, SystemName> {
+export function parseSystemNames(
+  names: readonly string[],
+  scoreMatch: RosterMatchScorer = () => 0,
+): ReadonlyMap<string, SystemName> {
   // `readings` are a name's possible interpretations, one for each pattern that matches.
-  const parsed = names.map((name) => ({ name, readings: [...readCanvasByRoster(name, fit), ...matchPatterns(name)] }));
+  const parsed = names.map((name) => ({
+    name,
+    readings: [...readCanvasByRoster(name, scoreMatch), ...matchPatterns(name)],
+  }));
   const bySystem = groupBy(parsed, ({ readings }) => readings.map(({ system }) => system));
   const count = ({ system }: SystemName): number => bySystem.get(system)?.length ?? 0;
   return new Map(
@@ -82,11 +88,11 @@ function matchPatterns(name: string): readonly SystemName[] {
  * Finds the end of a name with underscores by the roster's ids. The first reading with a known id wins unless a later
  * one fits better, since students choose the end of a name.
  */
-function readCanvasByRoster(name: string, fit: RosterFit): readonly SystemName[] {
+function readCanvasByRoster(name: string, scoreMatch: RosterMatchScorer): readonly SystemName[] {
   const readings = [...name.matchAll(CANVAS_SUFFIX)].map(({ groups, index }) =>
     toSystemName('canvas', { ...groups, who: name.slice(0, index) }),
   );
-  const rate = (reading: SystemName): number => fit(reading.name, reading.number ?? '');
+  const rate = (reading: SystemName): number => scoreMatch(reading.name, reading.number ?? '');
   const [best] = readings.filter((one) => rate(one) > 0).toSorted((a, b) => rate(b) - rate(a));
   return best?.name.includes('_') && !/_(?:assignsubmission|attempt)_|_LATE$/.test(best.name) ? [best] : [];
 }

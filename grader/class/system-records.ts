@@ -87,7 +87,7 @@ async function readAssignmentFolders(student: string): Promise<readonly Assignme
   for (const name of (await tree.names([]))?.filter((one) => !isClutter(one)) ?? []) {
     const names = await tree.names([name]);
     const text = names?.includes(file) ? await tree.read([name, file], file) : null;
-    // A file that can't be read still stands for a time.
+    // An unreadable file counts as an unreadable time, not as a missing one.
     const time = typeof text === 'string' ? text.slice(0, 100).trim() : text && file;
     assignments.push({ name, isFolder: names !== null, time });
   }

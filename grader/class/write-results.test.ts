@@ -110,11 +110,11 @@ test('identical files are graded once, and equal code is listed for the instruct
     'eve/one.ts': starter,
     'fay/one.ts': starter,
   };
-  const { judged, scores, out } = await runClass(files);
-  expect(judged.sort()).toEqual(['a + b', 'a - b', 'a+b; // mine', starter]);
+  const { gradedSources, scores, out } = await runClass(files);
+  expect(gradedSources.sort()).toEqual(['a + b', 'a - b', 'a+b; // mine', starter]);
   const same = 'task-01: as 2 other submissions (set 1)';
   expect(scores.map((row) => row['same code'])).toEqual([same, same, same, '', '', '']);
-  expect((await runClass({ ...files, 'abe/one.ts': 'a + b' }, { out })).judged).toEqual([]);
+  expect((await runClass({ ...files, 'abe/one.ts': 'a + b' }, { out })).gradedSources).toEqual([]);
   const reports = readOutputFiles(join(out, 'students'));
   expect(reports['ada/report.html']).toContain('diary.txt');
   for (const id of ['abe', 'ben']) expect(reports[`${id}/report.html`]).not.toMatch(/diary|\bada\b|other submission/);

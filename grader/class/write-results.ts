@@ -21,7 +21,7 @@ export interface WriteRequest {
   readonly tasks: readonly Task[];
   readonly mistakes: readonly Mistake[];
   /** The current suite fingerprints by task id. Results with other fingerprints are ignored. */
-  readonly suites: ReadonlyMap<string, string>;
+  readonly suiteFingerprints: ReadonlyMap<string, string>;
   /** Formats to write for each submission in addition to its HTML report. */
   readonly formats: readonly Format[];
 }
@@ -33,10 +33,10 @@ export async function writeResults({
   settings,
   tasks,
   mistakes,
-  suites,
+  suiteFingerprints,
   formats,
 }: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
-  const submissions = (await readCurrent(out, settings)).filter((one) => isTestedBy(suites, one));
+  const submissions = (await readCurrent(out, settings)).filter((one) => isTestedBy(suiteFingerprints, one));
   const results = classResults(settings, submissions, tasks, root);
   const gradebook = fillGradebook(results);
   await writeFeedback(root, out, results, formats);

@@ -1,7 +1,7 @@
 import { open } from 'node:fs/promises';
 import { fromFdPromise, type Entry, type ZipFile } from 'yauzl';
 import type { LoadProblem } from '../results/model.ts';
-import { refusedFileProblem, SAFE_OPEN_FLAGS } from '../runner/read-untrusted-file.ts';
+import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../runner/read-untrusted-file.ts';
 import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from '../runner/read-source.ts';
 import type { SubmissionTree } from './tree.ts';
 
@@ -63,7 +63,7 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
     read: async (path, displayPath) => {
       const [entry, another] = entries.get(keyOf(path.join('/'))) ?? [];
       if (!entry) return missingFileProblem(displayPath, 'does not exist');
-      if (another) return refusedFileProblem(displayPath, 'is in the zip more than once');
+      if (another) return rejectedFileProblem(displayPath, 'is in the zip more than once');
       if (entry.fileName !== path.join('/'))
         return missingFileProblem(displayPath, 'has a different name: file names are case-sensitive');
       return readEntry(zip, entry, displayPath);
@@ -74,8 +74,8 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
 
 async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promise<string | LoadProblem> {
   if (entry.externalFileAttributes >>> 28 === SYMLINK_TYPE)
-    return refusedFileProblem(displayPath, 'is a symbolic link');
-  if (entry.isEncrypted()) return refusedFileProblem(displayPath, 'is encrypted');
+    return rejectedFileProblem(displayPath, 'is a symbolic link');
+  if (entry.isEncrypted()) return rejectedFileProblem(displayPath, 'is encrypted');
   if (entry.uncompressedSize > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
   try {
     const chunks: Buffer[] = [];
@@ -83,7 +83,7 @@ async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promi
     for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk as Buffer);
     return decodeSource(Buffer.concat(chunks), displayPath);
   } catch {
-    return refusedFileProblem(displayPath, 'is damaged in the zip');
+    return rejectedFileProblem(displayPath, 'is damaged in the zip');
   }
 }
 

@@ -5,7 +5,7 @@ import { jsonError } from '../report/json.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';
-import { refuseOtherWorkbook, requireWorkbook } from './actions/own-workbook.ts';
+import { rejectOtherWorkbook, requireWorkbook } from './actions/own-workbook.ts';
 import { createSession, type Environment, type Session } from './session.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
@@ -30,7 +30,7 @@ export async function runCommand(environment: Environment, argv: readonly string
   try {
     if (argv[0] !== 'init') {
       requireWorkbook(environment, argv);
-      refuseOtherWorkbook(environment);
+      rejectOtherWorkbook(environment);
     }
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);

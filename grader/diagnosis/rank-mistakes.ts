@@ -18,17 +18,17 @@ interface WeightedSignal extends MatchedSignal {
 export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, code?: Code): readonly Diagnosis[] {
   return (
     mistakes
-      .map((mistake) => ({ mistake, seen: matchSignals(mistake, evidence, code) }))
-      .map(({ mistake, seen }) => ({
+      .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidence, code) }))
+      .map(({ mistake, matched }) => ({
         mistake,
-        speaking: seen.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
-        sum: totalWeight(seen),
+        supporting: matched.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
+        sum: totalWeight(matched),
       }))
-      .filter(({ speaking, sum }) => sum >= SCORE_MIN && speaking.some(({ kind }) => kind !== 'code'))
+      .filter(({ supporting, sum }) => sum >= SCORE_MIN && supporting.some(({ kind }) => kind !== 'code'))
       // Break ties by the strongest single signal.
-      .sort((a, b) => b.sum - a.sum || strongestWeight(b.speaking) - strongestWeight(a.speaking))
+      .sort((a, b) => b.sum - a.sum || strongestWeight(b.supporting) - strongestWeight(a.supporting))
       .slice(0, DIAGNOSES_MAX)
-      .map(({ mistake: { id, title }, speaking }) => ({ mistake: id, title, signs: speaking.map(withoutWeight) }))
+      .map(({ mistake: { id, title }, supporting }) => ({ mistake: id, title, signs: supporting.map(withoutWeight) }))
   );
 }
 

@@ -23,11 +23,11 @@ const load = (url: string): Promise<LoadedModule> => import(url) as Promise<Load
 
 const limits: HostLimits = {
   startMsMax: 60_000,
-  silenceMsMax: 10_000,
+  heartbeatTimeoutMs: 10_000,
   testMsMax: 100_000,
   residentMbMax: 512,
   outputBytesMax: 1024 ** 2,
-  stopsMax: 9,
+  abnormalExitsMax: 9,
 };
 
 function createChild(hosted: HostedCode, overrides: Partial<HostLimits> = {}): ChildCodeHost {
@@ -46,12 +46,12 @@ async function runOnBothHosts(
   code: Promise<CompiledTestSubmission>,
   body: (verbs: ReturnType<typeof bindSuite>) => Promise<void>,
 ): Promise<{ readonly realm: TestLine[]; readonly child: TestLine[] }> {
-  const { held, file, submission, references } = await code;
-  const child = createChild(held);
+  const { hostedCode, file, submission, references } = await code;
+  const child = createChild(hostedCode);
   const common = {
-    task: held.task,
-    part: held.part,
-    exports: held.exports,
+    task: hostedCode.task,
+    part: hostedCode.part,
+    exports: hostedCode.exports,
     submissionFile: file,
     submission: (instance: number) => load(`${submission}?of=${instance}`),
     references: Object.fromEntries(Object.entries(references).map(([task, url]) => [task, () => load(url)])),
@@ -75,7 +75,7 @@ async function runOnBothHosts(
     realm: await run({}),
     child: await run({
       submissionHost: child,
-      ...(held.task in references && { onTrial: createChild({ ...held, isOnTrial: true }) }),
+      ...(hostedCode.task in references && { onTrial: createChild({ ...hostedCode, isOnTrial: true }) }),
     }),
   };
 }
@@ -84,7 +84,7 @@ const commitmentPart = { part: 'commitment', exports: ['quorumMatch', 'nextCommi
 const followerPart = { part: 'follower', exports: ['onAppendEntries'] };
 
 const commitment = (rule: string, before = ''): Promise<CompiledTestSubmission> =>
-  host.hold(
+  host.compile(
     `${before}
      export const quorumMatch = ({ self, voters, matchIndex, lastDurableSelf }) =>
        voters.map((v) => (v === self ? lastDurableSelf : matchIndex[v] ?? 0)).sort((a, b) => b - a)[Math.floor(voters.length / 2)];
@@ -160,7 +160,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
       commitment(`calls++; ${rightRule.replace('return', 'return calls > 40 ? view.commitIndex :')}`, 'let calls = 0;'),
     ],
     ['throws as it is loaded', commitment(rightRule, 'throw new Error("at the top");')],
-    ['has an export missing', host.hold('export const quorumMatch = () => 0;', commitmentPart)],
+    ['has an export missing', host.compile('export const quorumMatch = () => 0;', commitmentPart)],
   ])('code that %s', async (_what, hosted) => {
     const { realm, child } = await runOnBothHosts(hosted, async ({ simulate, table: rows }) => {
       await rows(table).catch(() => undefined);
@@ -185,7 +185,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
       return { term: state.currentTerm, success: true };
     }`;
     const { realm, child } = await runOnBothHosts(
-      host.hold(text, { ...followerPart, task: 'task-02-log-matching' }),
+      host.compile(text, { ...followerPart, task: 'task-02-log-matching' }),
       ({ simulate }) => simulate({ ...faultySimulation, checkers: ['DUR'] }),
     );
     const order = expect.arrayContaining([
@@ -197,7 +197,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
   });
 
   test('the faulty call', async () => {
-    const hosted = host.hold(
+    const hosted = host.compile(
       'export const quorumMatch = (view) => nextCommitIndex(view); export const nextCommitIndex = ({ lastDurableSelf }) => lastDurableSelf;',
       { ...commitmentPart, task: 'task-03-commitment' },
     );
@@ -241,7 +241,7 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
         state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length));
         return { term: state.currentTerm, success: true };
       }`;
-    const { realm, child } = await runOnBothHosts(host.hold(text, followerPart), ({ simulate }) =>
+    const { realm, child } = await runOnBothHosts(host.compile(text, followerPart), ({ simulate }) =>
       simulate({ ...faultySimulation, seeds: sampleSize(4) }),
     );
     expect(realm.at(-1)).toMatchObject({ kind: 'end' });
@@ -256,8 +256,8 @@ const call = {
 };
 
 test('a killed process fails the current test, and the next test gets a new process', async () => {
-  const { held } = await commitment('for (;;);');
-  const child = createChild(held, { silenceMsMax: 300 });
+  const { hostedCode } = await commitment('for (;;);');
+  const child = createChild(hostedCode, { heartbeatTimeoutMs: 300 });
   expect(await child.load(0)).toBeUndefined();
   await expect(child.callPure(0, call)).rejects.toMatchObject({
     verdict: 'timeout',

@@ -28,10 +28,10 @@ export interface ChildCodeHostOptions {
   readonly limits: HostLimits;
   readonly code: HostedCode;
   /**
-   * Reports when the submission's top-level code starts and finishes. `sign` is a heartbeat, sent while this host is
+   * Reports when the submission's top-level code starts and finishes. Heartbeats are sent while this host is
    * waiting for the child and enforcing its limits.
    */
-  readonly onStatus: (status: 'loading' | 'loaded' | 'sign') => void;
+  readonly onStatus: (status: 'loading' | 'loaded' | 'heartbeat') => void;
 }
 
 /**
@@ -71,9 +71,8 @@ export class ChildCodeHost implements CodeHost {
     this.swappable = swappableTasks(own, rest.task);
   }
 
-  /** Signals the start of a test. */
-  begin(): void {
-    if (this.#connection?.isOpen) this.#connection.begin();
+  beginTest(): void {
+    if (this.#connection?.isOpen) this.#connection.beginTest();
   }
 
   load(instance: Instance): Promise<LoadFault | undefined> {
@@ -114,7 +113,7 @@ export class ChildCodeHost implements CodeHost {
       handle: ++this.#lastHandle,
       kind,
       instance,
-      birth: encode(init),
+      init: encode(init),
       ...(swapped !== undefined && { swapped }),
     } as const;
     return openRemoteNode(this.#currentConnection(), request, init, this.#mapLocation);
@@ -147,7 +146,7 @@ export class ChildCodeHost implements CodeHost {
     const { host, limits } = this.#options;
     this.#connection = new Connection(host, limits, {
       errorFor: (reason) => this.#handleDisconnect(reason),
-      onWait: () => this.#options.onStatus('sign'),
+      onWait: () => this.#options.onStatus('heartbeat'),
     });
     this.#connection.request({ op: 'configure', ...this.#configuration }, () => undefined).catch(() => undefined);
     // Send this request alone: the submission's time limits start with the first response.
@@ -157,22 +156,22 @@ export class ChildCodeHost implements CodeHost {
 
   /**
    * Returns the error for the current test. Abandons the remaining tests if the process ended while loading, or has
-   * ended too often. `said` describes the child's protocol violation, if any.
+   * ended too often.
    */
-  #handleDisconnect({ kind, said }: DisconnectReason): Error {
+  #handleDisconnect({ kind, protocolError }: DisconnectReason): Error {
     if (kind === 'done') return new Error('The process that runs the code was terminated.');
     const { limits, code } = this.#options;
     const file = basename(code.submission.file);
     const isLoading = this.#pendingLoads > 0;
     this.#terminations++;
     if (isLoading) this.#fatalError = new HostTerminated('not-run', notRunAfterLoading(file));
-    else if (this.#terminations >= limits.stopsMax)
+    else if (this.#terminations >= limits.abnormalExitsMax)
       this.#fatalError = new HostTerminated('not-run', notRunAfterStops(this.#terminations));
-    if (said !== undefined)
+    if (protocolError !== undefined)
       return new HostTerminated('crashed', {
-        summary: `${said}. Code under test must not interfere with the grader, so it was terminated`,
+        summary: `${protocolError}. Code under test must not interfere with the grader, so it was terminated`,
       });
-    const limitMs = kind === 'slow' ? limits.testMsMax : limits.silenceMsMax;
+    const limitMs = kind === 'slow' ? limits.testMsMax : limits.heartbeatTimeoutMs;
     return new HostTerminated(...failureOfTermination({ kind, isLoading, limitMs, file }));
   }
 }

@@ -8,10 +8,10 @@ import { requireArray, MalformedResponse, readJson, requireRecord, text } from '
 
 const ERROR_LENGTH_MAX = 500;
 
-/** Why the connection closed. `said` is the error message if the child violated the protocol. */
+/** Why the connection closed. */
 export interface DisconnectReason {
   readonly kind: TerminationKind | 'done';
-  readonly said?: string;
+  readonly protocolError?: string;
 }
 
 interface PendingRequest {
@@ -66,8 +66,7 @@ export class Connection {
     this.#send();
   }
 
-  /** Signals the start of a test. */
-  begin(): void {
+  beginTest(): void {
     this.#process.beginTest();
     this.request({ op: 'begin' }, () => undefined).catch(() => undefined);
   }
@@ -113,7 +112,7 @@ export class Connection {
   #fail(kind: TerminationKind | 'done'): void {
     this.#closeError = this.#errorFor({
       kind,
-      ...(this.#protocolError !== undefined && { said: this.#protocolError }),
+      ...(this.#protocolError !== undefined && { protocolError: this.#protocolError }),
     });
     for (const { reject } of this.#pending.splice(0)) reject(this.#closeError);
   }

@@ -11,5 +11,5 @@ export interface HostLimits extends WatchdogLimits {
   /** The limit for stdout and stderr combined. The submission's console output is captured separately. */
   readonly outputBytesMax: number;
   /** After this many terminations, the submission's remaining tests are skipped. */
-  readonly stopsMax: number;
+  readonly abnormalExitsMax: number;
 }

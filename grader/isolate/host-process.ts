@@ -33,11 +33,11 @@ export interface HostProcessEvents {
 }
 
 /**
- * Starts the process that hosts a submission, inside a bubblewrap sandbox if `isFenced`. Limits are enforced from
+ * Starts the process that hosts a submission, inside a bubblewrap sandbox if `isSandboxed`. Limits are enforced from
  * outside, so an infinite loop or output flood can't disable them.
  */
 export function startHostProcess(
-  { command, args, env, isFenced }: HostCommand,
+  { command, args, env, isSandboxed }: HostCommand,
   limits: HostLimits,
   { onLine, onEnd, onWait }: HostProcessEvents,
 ): HostProcess {
@@ -57,16 +57,16 @@ export function startHostProcess(
     child.kill('SIGKILL');
     onEnd(kind);
   };
-  const monitor = monitorResources(limits, isFenced ? usageFromProc(sandboxedPid(child)) : usageOf(child), {
+  const monitor = monitorResources(limits, isSandboxed ? usageFromProc(sandboxedPid(child)) : usageOf(child), {
     end,
     onWait,
   });
   const output = watchOutput(child, limits, () => end('output-limit'));
-  const poll = setInterval(monitor.look, POLL_MS);
+  const poll = setInterval(monitor.enforceLimits, POLL_MS);
   poll.unref();
   readLines(stream, {
     onLine: (line) => {
-      monitor.heard();
+      monitor.recordResponse();
       if (!hasEnded) onLine(line);
     },
     onFlood: () => end('crashed'),
@@ -80,8 +80,8 @@ export function startHostProcess(
   child.unref();
   return {
     send: (line) => void stream.write(`${line}\n`),
-    setResponseDue: monitor.expect,
-    beginTest: monitor.begin,
+    setResponseDue: monitor.setResponseDue,
+    beginTest: monitor.beginTest,
     end,
   };
 }
@@ -97,7 +97,7 @@ function sandboxedPid(child: ChildProcess): () => number | undefined {
   return () => pid;
 }
 
-/** Enforces the limits on time, memory and subprocesses. Call `look` periodically, and `heard` on each response. */
+/** Enforces the limits on time, memory and subprocesses. Call `enforceLimits` periodically. */
 function monitorResources(
   limits: HostLimits,
   usage: ProcessUsage,
@@ -107,21 +107,21 @@ function monitorResources(
   let hasResponded = false;
   let testStartCpuMs = 0;
   return {
-    heard: (): void => {
+    recordResponse: (): void => {
       if (!hasResponded) testStartCpuMs = usage.cpuTimeMs();
       hasResponded = true;
       watchdog.recordHeartbeat(true);
     },
-    expect: watchdog.expect,
-    begin: (): void => {
+    setResponseDue: watchdog.setArmed,
+    beginTest: (): void => {
       testStartCpuMs = usage.cpuTimeMs();
     },
-    look: (): void => {
+    enforceLimits: (): void => {
       if (usage.residentMb() > limits.residentMbMax) return end('memory');
       if (usage.hasChildren()) return end('crashed');
       if (hasResponded && usage.cpuTimeMs() - testStartCpuMs > limits.testMsMax) return end('slow');
       if (watchdog.hasTimedOut()) return end('silent');
-      if (watchdog.isExpected()) onWait();
+      if (watchdog.isArmed()) onWait();
     },
   };
 }

@@ -39,8 +39,8 @@ const RESPONSES_PER_LINE = 16;
 
 interface NodeEntry {
   readonly node: HostedNode;
-  /** The last state sent to the grader, which is the base of the next delta. */
-  after: StateCopy;
+  /** The base of the next delta. */
+  lastSentState: StateCopy;
   disk: StateCopy;
   /** Pending writes, oldest first. */
   readonly writes: StateCopy[];
@@ -129,17 +129,17 @@ async function handleRequest(request: HostRequest): Promise<Json> {
 }
 
 /**
- * Creates a node, or for kind `bench` a fixture that calls the submission's exports directly. `birth` holds the startup
- * arguments, `born` is the initial state, and `durable` is its persistent fields.
+ * Creates a node, or for kind `bench` a fixture that calls the submission's exports directly. In the response,
+ * `born` is the initial state, and `durable` is its persistent fields.
  */
 async function open(
-  { handle, kind, instance, birth, swapped }: Extract<HostRequest, { op: 'open' }>,
+  { handle, kind, instance, init, swapped }: Extract<HostRequest, { op: 'open' }>,
   realm: RealmCodeHost,
 ): Promise<OpenResponse> {
-  const decoded = decode(birth) as NodeInit;
+  const decoded = decode(init) as NodeInit;
   const node = kind === 'node' ? await realm.openNode(instance, decoded, swapped) : realm.openBench(instance, decoded);
   const { born, durable, fault } = node;
-  nodes.set(handle, { node, after: born, disk: durable, writes: [] });
+  nodes.set(handle, { node, lastSentState: born, disk: durable, writes: [] });
   return { born: encode(born), durable: encode(durable), ...(fault && { fault: encode(fault) }) };
 }
 
@@ -155,15 +155,15 @@ async function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }
 }
 
 function encodeStepOutput(entry: NodeEntry, { effects, after, ...rest }: StepOutput): StepResponse {
-  const delta = deltaOf(entry.after, after);
-  entry.after = after;
+  const delta = deltaOf(entry.lastSentState, after);
+  entry.lastSentState = after;
   return { after: delta, effects: effects.map((effect) => encodeEffect(entry, effect)), rest: encode(rest) };
 }
 
 function encodeEffect(entry: NodeEntry, effect: Effect): EffectJson {
   if (effect.kind !== 'persist') return { effect: encode(effect) };
   entry.writes.push(effect.contents);
-  return { persist: deltaOf(pickStateFields(entry.after, effect.contents), effect.contents) };
+  return { persist: deltaOf(pickStateFields(entry.lastSentState, effect.contents), effect.contents) };
 }
 
 const connection = new Socket({ fd: CONNECTION_FD, readable: true, writable: true });

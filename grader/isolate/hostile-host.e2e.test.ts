@@ -16,30 +16,30 @@ import { sandboxForTests } from './testing/sandbox-for-tests.ts';
  * still contain it, and only its own test may fail.
  */
 
-const { file: hostFile, hold } = compileHost();
+const { file: hostFile, compile } = compileHost();
 const host = await sandboxForTests(hostFile);
 const folder = scratchFolder();
 const sandboxes = watchSandboxes();
 const limits: HostLimits = {
   startMsMax: 2500,
-  silenceMsMax: 1500,
+  heartbeatTimeoutMs: 1500,
   testMsMax: 100_000,
   residentMbMax: 512,
   outputBytesMax: 1024 ** 2,
-  stopsMax: 9,
+  abnormalExitsMax: 9,
 };
 const code = (
-  await hold('export const quorumMatch = () => 1; export const nextCommitIndex = () => 1;', {
+  await compile('export const quorumMatch = () => 1; export const nextCommitIndex = () => 1;', {
     part: 'commitment',
     exports: ['quorumMatch', 'nextCommitIndex'],
   })
-).held;
+).hostedCode;
 const call = { call: 'quorumMatch', args: [{}], made: [] };
 const init = { node: 'S1', servers: ['S1', 'S2', 'S3'], life: 0, seed: 1, contents: {} };
 const children: ChildCodeHost[] = [];
 afterAll(async () => {
   for (const child of children) child.close();
-  expect(await sandboxes.left()).toEqual([]);
+  expect(await sandboxes.survivors()).toEqual([]);
 });
 
 let hostCount = 0;

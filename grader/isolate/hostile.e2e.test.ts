@@ -113,7 +113,7 @@ function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'pu
 
 function grade(tasks: readonly Task[], wanted?: (test: string) => boolean): Promise<RunResult> {
   if (!host) throw new Error('Hostile code must not run without a sandbox.');
-  const limits = { silenceMsMax: 1500, stopsMax: 9 };
+  const limits = { heartbeatTimeoutMs: 1500, abnormalExitsMax: 9 };
   return run({
     root: workbook.root,
     tasks,
@@ -179,7 +179,7 @@ describe.runIf(host)('untrusted code', () => {
     const before = hashOf(workbook.root);
     const result = await grade(tasks, isWanted);
     changed = hashOf(workbook.root) === before ? 'no' : 'yes';
-    survivors = await sandboxes.left();
+    survivors = await sandboxes.survivors();
     expect(sandboxes.seen()).toBeGreaterThan(10);
     expect(result.graderError).toBeUndefined();
     graded = rows.map((row, i) => {

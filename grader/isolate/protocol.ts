@@ -21,7 +21,7 @@ export type HostRequest =
       readonly kind: 'node' | 'bench';
       readonly instance: Instance;
       /** The node's startup arguments: an encoded `NodeInit`. */
-      readonly birth: Json;
+      readonly init: Json;
       /** A task whose reference solution replaces the learner's on this node. */
       readonly swapped?: string;
     }

@@ -78,7 +78,7 @@ class RemoteNode implements HostedNode {
     if (input.settle?.kind === 'written') this.#disk = this.#writes.shift() ?? this.#disk;
     const childHasDisk = disk === this.#disk;
     this.#disk = disk;
-    const { connection, handle, mapLocation: placeOf } = this.#channel;
+    const { connection, handle, mapLocation } = this.#channel;
     const request: HostRequest = {
       op: 'step',
       handle,
@@ -89,7 +89,7 @@ class RemoteNode implements HostedNode {
       const { after, effects, rest } = readStepResponse(json);
       this.#state = applyDelta(this.#state, after);
       return {
-        ...readStepDetails(rest, placeOf),
+        ...readStepDetails(rest, mapLocation),
         after: this.#state,
         effects: effects.map((effect) => this.#effectOf(effect)),
       };

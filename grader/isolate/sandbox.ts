@@ -11,7 +11,7 @@ export interface HostCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** Whether the command uses bubblewrap, which reports the sandboxed process's pid on descriptor 4. */
-  readonly isFenced: boolean;
+  readonly isSandboxed: boolean;
 }
 
 const HEAP_MB = 400;
@@ -49,7 +49,7 @@ export function unsandboxedHost(file: string): HostCommand {
     command: process.execPath,
     args: [`--max-old-space-size=${HEAP_MB}`, ...permissionFlags, ...usageFlags(), script],
     env: environment(),
-    isFenced: false,
+    isSandboxed: false,
   };
 }
 
@@ -82,7 +82,7 @@ export async function sandboxedHost(file: string): Promise<HostCommand | { reado
     command,
     args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, `--max-old-space-size=${HEAP_MB}`, HOST_PATH],
     env: environment(),
-    isFenced: true,
+    isSandboxed: true,
   };
 }
 

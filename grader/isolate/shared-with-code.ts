@@ -1,4 +1,4 @@
-import { sharedErrors } from '../harness/cluster/guard.ts';
+import { guardErrorClasses } from '../harness/cluster/guard.ts';
 import { NodeContext } from '../harness/cluster/node-context.ts';
 import * as harness from '../api/harness.ts';
 import { frozenCopy, NotPlain } from '../harness/kernel/plain.ts';
@@ -13,7 +13,7 @@ export const objectsSharedWithSubmission: readonly unknown[] = [
   NodeContext,
   ...protocols.flatMap((protocol) => ('shared' in protocol ? protocol.shared : [])),
   NotPlain,
-  ...sharedErrors,
+  ...guardErrorClasses,
   Object.getPrototypeOf(frozenCopy(new Map())),
   Object.getPrototypeOf(frozenCopy(new Set())),
 ];

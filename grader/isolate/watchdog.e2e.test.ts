@@ -36,8 +36,8 @@ describe.each(platform.hasProcFs ? [true, false] : [false])('with /proc: %s, a p
     ['while it waits in vain', 'setTimeout(() => undefined, 1e8);'],
   ])('%s', async (_, program) => {
     const usage = await spawnProgram(program);
-    const watchdog = createWatchdog(usage, { startMsMax: 1e8, silenceMsMax: MS_MAX });
-    watchdog.expect(true);
+    const watchdog = createWatchdog(usage, { startMsMax: 1e8, heartbeatTimeoutMs: MS_MAX });
+    watchdog.setArmed(true);
     // The longer startup limit still applies.
     watchdog.hasTimedOut();
     await sleep(2 * MS_MAX);

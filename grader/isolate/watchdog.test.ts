@@ -13,9 +13,9 @@ test.each<[string, (ms: number) => number, boolean, number]>([
   onTestFinished(() => clock.mockRestore());
   const watchdog = createWatchdog(
     { cpuTimeMs: () => cpuMsAt(nowMs), isRunnable: () => isRunnable, residentMb: () => 0, hasChildren: () => false },
-    { startMsMax: 10_000, silenceMsMax: 10_000 },
+    { startMsMax: 10_000, heartbeatTimeoutMs: 10_000 },
   );
-  watchdog.expect(true);
+  watchdog.setArmed(true);
   while (!watchdog.hasTimedOut() && nowMs < 1e7) nowMs += 1000;
   expect(nowMs / 1000).toBe(seconds);
 });

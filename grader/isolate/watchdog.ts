@@ -11,14 +11,13 @@ export interface WatchdogLimits {
   /** The limit during startup, which is never charged to the learner. */
   readonly startMsMax: number;
   /** The maximum time without a heartbeat after startup. */
-  readonly silenceMsMax: number;
+  readonly heartbeatTimeoutMs: number;
 }
 
 export interface Watchdog {
-  /** Sets whether a heartbeat is expected. The timeout applies only while one is. */
-  readonly expect: (isWaiting: boolean) => void;
-  /** Whether a heartbeat is expected. */
-  readonly isExpected: () => boolean;
+  /** The timeout applies only while the watchdog is armed. */
+  readonly setArmed: (isWaiting: boolean) => void;
+  readonly isArmed: () => boolean;
   /** Records a heartbeat. `endsStartup` is false while the process is still starting. */
   readonly recordHeartbeat: (endsStartup: boolean) => void;
   /** Must be polled. A heartbeat restarts the timeout at the next poll. */
@@ -26,8 +25,8 @@ export interface Watchdog {
 }
 
 /** Creates a watchdog that distinguishes a hung process from one slowed down by a busy machine. */
-export function createWatchdog(usage: ProcessUsage, { startMsMax, silenceMsMax }: WatchdogLimits): Watchdog {
-  let isExpected = false;
+export function createWatchdog(usage: ProcessUsage, { startMsMax, heartbeatTimeoutMs }: WatchdogLimits): Watchdog {
+  let isArmed = false;
   let hasStarted = false;
   /** Defers the reset to the next poll, because reading the CPU time on every heartbeat would be too slow. */
   let needsReset = true;
@@ -35,18 +34,18 @@ export function createWatchdog(usage: ProcessUsage, { startMsMax, silenceMsMax }
   let heartbeatCpuMs = 0;
   let lastActive = { atMs: 0, cpuMs: 0 };
   const exceedsLimit = (): boolean => {
-    const msMax = hasStarted ? silenceMsMax : startMsMax;
+    const msMax = hasStarted ? heartbeatTimeoutMs : startMsMax;
     const now = { atMs: performance.now(), cpuMs: usage.cpuTimeMs() };
     if (now.cpuMs - heartbeatCpuMs > msMax) return true;
     if (now.cpuMs - lastActive.cpuMs > msMax * IDLE_SHARE) lastActive = now;
     return now.atMs - lastActive.atMs > msMax && !usage.isRunnable();
   };
   return {
-    expect: (isWaiting) => {
-      if (isWaiting && !isExpected) needsReset = true;
-      isExpected = isWaiting;
+    setArmed: (isWaiting) => {
+      if (isWaiting && !isArmed) needsReset = true;
+      isArmed = isWaiting;
     },
-    isExpected: () => isExpected,
+    isArmed: () => isArmed,
     recordHeartbeat: (endsStartup) => {
       hasStarted ||= endsStartup;
       needsReset = true;
@@ -59,7 +58,7 @@ export function createWatchdog(usage: ProcessUsage, { startMsMax, silenceMsMax }
       }
       // Require two consecutive overdue polls, so that a busy caller can first read any buffered heartbeats.
       const wasOverdue = isOverdue;
-      isOverdue = isExpected && exceedsLimit();
+      isOverdue = isArmed && exceedsLimit();
       return wasOverdue && isOverdue;
     },
   };

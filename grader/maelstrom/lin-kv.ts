@@ -7,9 +7,9 @@ import type { Body } from './wire.ts';
 
 /** The required fields and the success reply type of each request. */
 const operations = {
-  read: { needs: ['key'], ok: 'read_ok' },
-  write: { needs: ['key', 'value'], ok: 'write_ok' },
-  cas: { needs: ['key', 'from', 'to'], ok: 'cas_ok' },
+  read: { requiredFields: ['key'], ok: 'read_ok' },
+  write: { requiredFields: ['key', 'value'], ok: 'write_ok' },
+  cas: { requiredFields: ['key', 'from', 'to'], ok: 'cas_ok' },
 } as const;
 
 /** The fields allowed in each reply besides `type`. Maelstrom fails a run on any extra field. */
@@ -30,7 +30,7 @@ export const linKv: ClientBinding = {
   types: Object.keys(operations),
   toMessage: (from, body) => {
     const type = body.type as keyof typeof operations;
-    const missing = operations[type].needs.find((field) => body[field] === undefined);
+    const missing = operations[type].requiredFields.find((field) => body[field] === undefined);
     if (missing !== undefined) return { problem: `a ${type} needs \`${missing}\`` };
     const common = { key: canonicalText(body['key']), clientId: from, seq: body.msg_id };
     switch (type) {

@@ -29,8 +29,8 @@ export interface LiveServerOptions {
   readonly onReply: (to: NodeId, request: Message, reply: unknown, inReplyTo: number) => void;
   /** Receives the code's console output. */
   readonly onOutput: (lines: readonly string[]) => void;
-  /** Called when an event is queued. The owner must call `handleNext` once for each. */
-  readonly onDue: () => void;
+  /** The owner must call `handleNext` once for each queued event. */
+  readonly onEventQueued: () => void;
   /** Called when a write fails. The effects waiting for it are never emitted. */
   readonly onDiskProblem: (error: unknown) => void;
 }
@@ -51,8 +51,7 @@ export class LiveServer implements FleetEnvironment {
 
   constructor(options: LiveServerOptions) {
     this.#options = options;
-    // `life` is the number of earlier incarnations.
-    this.#firstId = options.disk.life * IDS_PER_INCARNATION;
+    this.#firstId = options.disk.incarnation * IDS_PER_INCARNATION;
   }
 
   /** Opens the node from its disk contents and queues its start event. */
@@ -63,7 +62,7 @@ export class LiveServer implements FleetEnvironment {
     const hosted = await open({
       node: id,
       servers: selfFirst,
-      life: disk.life,
+      life: disk.incarnation,
       seed,
       contents: frozenCopy(disk.contents),
     });
@@ -193,7 +192,7 @@ export class LiveServer implements FleetEnvironment {
 
   #enqueue(run: () => void): void {
     this.#queue.push(run);
-    this.#options.onDue();
+    this.#options.onEventQueued();
   }
 }
 

@@ -15,15 +15,15 @@ const contents = {
 test('restores written contents in the next incarnation', async () => {
   const folder = join(scratchFolder(), 'not', 'there yet');
   const first = await openNodeDisk(folder, 'n1', true);
-  expect(first).toMatchObject({ life: 0, contents: {} });
+  expect(first).toMatchObject({ incarnation: 0, contents: {} });
   await first.write(contents);
   const second = await openNodeDisk(folder, 'n1', true);
-  expect(second.life).toBe(1);
+  expect(second.incarnation).toBe(1);
   expect(second.contents).toEqual(contents);
   expect(Object.hasOwn(second.contents, 'votedFor')).toBe(true);
   // An incarnation that wrote nothing is still counted, and the contents are preserved.
   const third = await openNodeDisk(folder, 'n1', true);
-  expect(third.life).toBe(2);
+  expect(third.incarnation).toBe(2);
   expect(third.contents).toEqual(contents);
   expect(readdirSync(folder)).toEqual(['n1.json']);
 });
@@ -31,7 +31,7 @@ test('restores written contents in the next incarnation', async () => {
 test('starts with an empty disk when existing contents are not to be kept', async () => {
   const folder = scratchFolder();
   await (await openNodeDisk(folder, 'n1', true)).write(contents);
-  expect(await openNodeDisk(folder, 'n1', false)).toMatchObject({ life: 0, contents: {} });
+  expect(await openNodeDisk(folder, 'n1', false)).toMatchObject({ incarnation: 0, contents: {} });
 });
 
 test('servers share a folder, and their names are escaped in file names', async () => {

@@ -13,8 +13,8 @@ export class DiskProblem extends Error {}
 
 /** One server's durable fields, stored in a file that is replaced atomically. */
 export interface NodeDisk {
-  /** The incarnation number: how many times the server has started with this disk before. */
-  readonly life: number;
+  /** How many times the server has started with this disk before. */
+  readonly incarnation: number;
   /** The contents at startup. Empty for the first incarnation. */
   readonly contents: StateCopy;
   /** Resolves when the contents would survive a power failure. */
@@ -28,7 +28,7 @@ export async function openNodeDisk(folder: string, node: string, keepExisting: b
     await mkdir(folder, { recursive: true });
     if (!keepExisting) await removeFile(file);
     const before = keepExisting ? await readDisk(file, node) : undefined;
-    const incarnation = before?.life ?? 0;
+    const incarnation = before?.incarnation ?? 0;
     const contents = before?.contents ?? {};
     const write = async (fields: StateCopy): Promise<void> => {
       const text = JSON.stringify({ version: VERSION, node, lives: incarnation + 1, durable: encode(fields) });
@@ -37,7 +37,7 @@ export async function openNodeDisk(folder: string, node: string, keepExisting: b
     };
     // Message ids derive from the incarnation number, so it must be durable before anything is sent.
     await write(contents);
-    return { life: incarnation, contents, write: (fields) => write(fields).catch(rethrowAsDiskProblem(file)) };
+    return { incarnation, contents, write: (fields) => write(fields).catch(rethrowAsDiskProblem(file)) };
   } catch (error) {
     return error instanceof DiskProblem ? Promise.reject(error) : rethrowAsDiskProblem(file)(error);
   }
@@ -53,7 +53,7 @@ function rethrowAsDiskProblem(file: string): (error: unknown) => never {
 async function readDisk(
   file: string,
   node: string,
-): Promise<{ readonly life: number; readonly contents: StateCopy } | undefined> {
+): Promise<{ readonly incarnation: number; readonly contents: StateCopy } | undefined> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
@@ -68,14 +68,16 @@ async function readDisk(
   return stored;
 }
 
-function parse(text: string): { readonly node: string; readonly life: number; readonly contents: StateCopy } | null {
+function parse(
+  text: string,
+): { readonly node: string; readonly incarnation: number; readonly contents: StateCopy } | null {
   try {
     const value: unknown = JSON.parse(text);
     if (!isRecord(value) || value['version'] !== VERSION || typeof value['node'] !== 'string') return null;
     const { node, lives: incarnation } = value;
     const contents = decode(value['durable'] as Json);
     return isRecord(contents) && Number.isSafeInteger(incarnation) && (incarnation as number) > 0
-      ? { node, life: incarnation as number, contents }
+      ? { node, incarnation: incarnation as number, contents }
       : null;
   } catch {
     return null;

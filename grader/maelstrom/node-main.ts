@@ -3,10 +3,10 @@ import { runTaskNode, type NodeSettings } from './run-node.ts';
 
 /**
  * The entry point of each node process in `grade cluster`. Its only argument is JSON with the compiled code to run
- * (`held`) and the settings.
+ * and the settings.
  */
-const { held, settings } = JSON.parse(process.argv[2] ?? '') as {
-  readonly held: CompiledNodeCode;
+const { compiledCode, settings } = JSON.parse(process.argv[2] ?? '') as {
+  readonly compiledCode: CompiledNodeCode;
   readonly settings: NodeSettings;
 };
-process.exit(await runTaskNode(held, settings));
+process.exit(await runTaskNode(compiledCode, settings));

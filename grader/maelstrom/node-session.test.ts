@@ -202,7 +202,7 @@ describe('other nodes', () => {
   test('uses a separate range of message ids for each incarnation', async () => {
     const fixture = await startSession(
       program((_state, event, ctx) => (event.kind === 'start' ? ctx.send('n2', { type: 'Ask' }) : undefined)),
-      { ids, life: 3 },
+      { ids, incarnation: 3 },
     );
     expect(fixture.sentTo('n2')).toMatchObject([{ msg_id: 3 * 2 ** 32 + 1 }]);
   });
@@ -239,14 +239,14 @@ describe('the disk', () => {
     const seen: unknown[] = [];
     await startSession(
       program((state, _event, ctx) => void seen.push({ ...state }, { ...ctx.disk }), ['count']),
-      { contents: { count: 4 }, life: 1 },
+      { contents: { count: 4 }, incarnation: 1 },
     );
     expect(seen).toEqual([{ count: 4 }, { count: 4 }]);
   });
 
   test('a failed write stops the node without sending the reply', async () => {
     const fixture = await startSession(writing, {
-      refuseWrites: new DiskProblem('The disk is full.'),
+      writeError: new DiskProblem('The disk is full.'),
       ids: ['n1', 'n2'],
     });
     await fixture.receive('c1', { ...write, msg_id: 1 });

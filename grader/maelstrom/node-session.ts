@@ -104,10 +104,9 @@ export class NodeSession {
   async #read(line: string): Promise<void> {
     const parsed = parseLine(line);
     if ('problem' in parsed) {
-      const { problem, asked } = parsed;
+      const { problem, replyTo } = parsed;
       this.#warn(`Ignored an invalid line, because ${problem}: ${excerpt(line)}`);
-      // `asked` holds the sender and message id, if the line was intact enough to reply to.
-      if (asked) this.#respond(asked.by, asked.msgId, errorBody('malformed-request', problem));
+      if (replyTo) this.#respond(replyTo.src, replyTo.msgId, errorBody('malformed-request', problem));
       return;
     }
     const { src, dest, body } = parsed.envelope;
@@ -152,7 +151,7 @@ export class NodeSession {
       onOutput: (lines) => {
         for (const line of lines) this.#options.log(escapeText(line));
       },
-      onDue: () => this.#enqueue(null),
+      onEventQueued: () => this.#enqueue(null),
       onDiskProblem: (error) =>
         this.#enqueue(() => {
           throw error;

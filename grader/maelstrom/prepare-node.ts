@@ -7,8 +7,7 @@ import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {
-  /** The compiled code that the node runs. */
-  readonly held: CompiledNodeCode;
+  readonly compiledCode: CompiledNodeCode;
   /** For a task that builds on earlier ones: those for which the reference solution replaces the learner's code. */
   readonly standIns: readonly ReplacedPart[];
   /** Deletes the compiled files. A process that has already loaded them is unaffected. */
@@ -51,7 +50,7 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
   }
   const { part, exports } = task.manifest;
   return {
-    held: {
+    compiledCode: {
       task: task.id,
       part,
       exports,

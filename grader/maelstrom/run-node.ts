@@ -44,7 +44,7 @@ export async function runTaskNode(
     stdio.log(formatLoadFault(fault));
     return exitCodes.notLoaded;
   }
-  return serve({ open: (init) => host.openNode(0, init), binding, stdio, settings, gone: outputClosed.signal });
+  return serve({ open: (init) => host.openNode(0, init), binding, stdio, settings, outputClosed: outputClosed.signal });
 }
 
 export interface ServeOptions {
@@ -53,12 +53,11 @@ export interface ServeOptions {
   readonly binding: ClientBinding;
   readonly stdio: Stdio;
   readonly settings: NodeSettings;
-  /** Aborted when the reader of the output goes away. */
-  readonly gone?: AbortSignal;
+  readonly outputClosed?: AbortSignal;
 }
 
 /** Runs a node session on standard input until it ends, and returns the exit code. */
-export async function serve({ open, binding, stdio, settings, gone }: ServeOptions): Promise<ExitCode> {
+export async function serve({ open, binding, stdio, settings, outputClosed }: ServeOptions): Promise<ExitCode> {
   const { dir, isKept, seed } = settings;
   const session = new NodeSession({
     open,
@@ -74,7 +73,7 @@ export async function serve({ open, binding, stdio, settings, gone }: ServeOptio
     onFlood: () => stdio.log(`Ignored a line of more than ${LINE_CHARACTERS_MAX} characters.`),
     onEnd: () => session.close(),
   });
-  gone?.addEventListener('abort', () => session.close());
+  outputClosed?.addEventListener('abort', () => session.close());
   const end = await session.ended;
   process.stdin.destroy();
   if (end.kind === 'closed') return exitCodes.passed;

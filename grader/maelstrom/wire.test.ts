@@ -52,6 +52,6 @@ describe('parseLine', () => {
       3,
     ],
   ])('%s: %s', (line, problem, msgId) => {
-    expect(parseLine(line)).toEqual({ problem, ...(msgId !== undefined && { asked: { by: 'c1', msgId } }) });
+    expect(parseLine(line)).toEqual({ problem, ...(msgId !== undefined && { replyTo: { src: 'c1', msgId } }) });
   });
 });

@@ -27,8 +27,8 @@ export function errorBody(name: keyof typeof errorCodes, text: string): Body {
 
 export type ParsedLine<B = Body> =
   | { readonly envelope: Envelope<B> }
-  /** `asked` holds the sender and message id if they are readable, so that an error reply can be sent. */
-  | { readonly problem: string; readonly asked?: { readonly by: string; readonly msgId: number } };
+  /** `replyTo` is set if the sender and message id are readable, so that an error reply can be sent. */
+  | { readonly problem: string; readonly replyTo?: { readonly src: string; readonly msgId: number } };
 
 /** Parses one line whose body uses the reserved keys, or describes why it is invalid. */
 export function parseLine(line: string): ParsedLine {
@@ -48,7 +48,7 @@ export function parseEnvelope(line: string, servers: readonly string[]): ParsedL
   const problem = validateEnvelope(value, servers);
   if (problem === null) return { envelope: { src, dest, body } as Envelope<unknown> };
   const msgId = isRecord(body) ? body['msg_id'] : undefined;
-  return { problem, ...(typeof src === 'string' && isInteger(msgId) && { asked: { by: src, msgId } }) };
+  return { problem, ...(typeof src === 'string' && isInteger(msgId) && { replyTo: { src, msgId } }) };
 }
 
 function validateEnvelope(

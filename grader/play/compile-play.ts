@@ -7,7 +7,7 @@ import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
-import type { Stage } from '../harness/protocol/stage.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
@@ -36,10 +36,10 @@ export interface StartingPoint {
   /** The URL fragment that selects it; empty for the default. */
   readonly name: string;
   readonly nodes: readonly NodeId[];
-  /** The initial steps, which the user can't undo. */
-  readonly opening: Schedule;
+  /** The user can't undo these steps. */
+  readonly initialSteps: Schedule;
   /** The cluster's settings, if they differ from the protocol's defaults. */
-  readonly stage?: Stage;
+  readonly stage?: RunSetup;
   /** A failed run to load, paused before its last step. */
   readonly failed?: Pick<FailedRun, 'schedule' | 'summary'>;
 }
@@ -47,10 +47,10 @@ export interface StartingPoint {
 /** The configuration embedded in the page's script. */
 export interface PlaySetup {
   readonly task: string;
-  /** The starting points. The first is used if the URL has no fragment. */
-  readonly places: readonly [StartingPoint, ...StartingPoint[]];
-  /** Whether the learner's code runs, which enables comparison with the reference solution. */
-  readonly isYours: boolean;
+  /** The first is used if the URL has no fragment. */
+  readonly startingPoints: readonly [StartingPoint, ...StartingPoint[]];
+  /** Enables the comparison with the reference solution. */
+  readonly runsLearnerCode: boolean;
   readonly puzzle?: PuzzleView;
 }
 
@@ -64,7 +64,7 @@ export interface FailedRun extends PlayableRun {
 /** Alternatives to the default, which is a fresh cluster running the learner's code. */
 export interface PlayOptions {
   readonly puzzle?: Puzzle;
-  readonly stage?: Stage;
+  readonly stage?: RunSetup;
   readonly failed?: readonly FailedRun[];
 }
 
@@ -92,7 +92,7 @@ export async function compilePlay(
   const learnerCode = isReference ? {} : await compileLearnerFiles(root, task, toolkit);
   if ('message' in learnerCode) return learnerCode as LoadProblem;
   const { id, manifest } = task;
-  const isYours = !isReference && !puzzle;
+  const runsLearnerCode = !isReference && !puzzle;
   const engine = await engineScript(root, referencesFor(manifest.part, puzzle ? [] : [id]), {
     task: id,
     part: manifest.part,
@@ -100,8 +100,8 @@ export async function compilePlay(
   });
   const page = await pageScript(root, {
     task: id,
-    places: startingPointsOf(manifest.part, options),
-    isYours,
+    startingPoints: startingPointsOf(manifest.part, options),
+    runsLearnerCode,
     ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
   });
   const player = isReference ? 'reference' : Object.keys(learnerCode).length > 1 ? 'all yours' : 'yours';
@@ -109,12 +109,12 @@ export async function compilePlay(
   return { engine: `${await learnerScript(learnerCode)}${engine}`, page, player };
 }
 
-function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOptions): PlaySetup['places'] {
-  const [first, ...others] = failed.map(({ name, stage: at, schedule, summary }): StartingPoint => ({
+function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOptions): PlaySetup['startingPoints'] {
+  const [first, ...others] = failed.map(({ name, stage: runStage, schedule, summary }): StartingPoint => ({
     name,
-    nodes: manualRunNodeIds(part, at),
-    opening: leadingStartSteps(schedule),
-    stage: at,
+    nodes: manualRunNodeIds(part, runStage),
+    initialSteps: leadingStartSteps(schedule),
+    stage: runStage,
     failed: { schedule, summary: escapeText(summary) },
   }));
   if (first) return [first, ...others];
@@ -123,12 +123,17 @@ function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOpti
       {
         name: '',
         nodes: manualRunNodeIds(part),
-        opening: puzzle.schedule.slice(0, puzzle.opening),
+        initialSteps: puzzle.schedule.slice(0, puzzle.opening),
         stage: { checkers: [puzzle.breaks] },
       },
     ];
   return [
-    { name: '', nodes: manualRunNodeIds(part, stage), opening: initialSchedule(part, stage), ...(stage && { stage }) },
+    {
+      name: '',
+      nodes: manualRunNodeIds(part, stage),
+      initialSteps: initialSchedule(part, stage),
+      ...(stage && { stage }),
+    },
   ];
 }
 
@@ -193,19 +198,22 @@ function engineScript(root: string, references: readonly string[], setup: Engine
   const files = referencesIn(root);
   return bundleForBrowser(root, [
     // Must come first: the engine uses these globals while it loads.
-    `import ${at(root, 'node-globals.ts')};`,
-    `import { start } from ${at(root, 'engine.ts')};`,
+    `import ${browserSourceLiteral(root, 'node-globals.ts')};`,
+    `import { start } from ${browserSourceLiteral(root, 'engine.ts')};`,
     ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
     `start(${JSON.stringify(setup)}, yours, { ${references.map((id, i) => `${JSON.stringify(id)}: reference${i}`).join(', ')} });`,
   ]);
 }
 
 function pageScript(root: string, setup: PlaySetup): Promise<string> {
-  return bundleForBrowser(root, [`import { start } from ${at(root, 'main.ts')};`, `start(${JSON.stringify(setup)});`]);
+  return bundleForBrowser(root, [
+    `import { start } from ${browserSourceLiteral(root, 'main.ts')};`,
+    `start(${JSON.stringify(setup)});`,
+  ]);
 }
 
 /** Returns the path of a browser source file as a string literal, for use in a generated import. */
-function at(root: string, file: string): string {
+function browserSourceLiteral(root: string, file: string): string {
   return JSON.stringify(join(root, 'grader/web/play', file));
 }
 

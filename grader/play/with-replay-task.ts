@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Schedule } from '../harness/cluster/schedule.ts';
-import type { Stage } from '../harness/protocol/stage.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { Task } from '../results/model.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 
@@ -13,7 +13,7 @@ export interface RunToReplay {
   /** The text shown in place of the test's paper citation. */
   readonly source: string;
   /** The cluster's settings. Defaults to the protocol's. */
-  readonly stage?: Stage;
+  readonly stage?: RunSetup;
 }
 
 /** Calls `use` with a temporary copy of the task whose only test replays the given schedule. */

@@ -38,7 +38,7 @@ test('backs up a damaged file without overwriting earlier backups', async () => 
   const damaged = ['{"ver', '[]', '{"version":1,"tasks":{"task-01-a":{"mistake":"X","step":"2"}}}'];
   for (const text of damaged) {
     writeFileSync(file, text);
-    expect(await advanceHintLevel(root, 'task-01-a', 'X')).toEqual({ step: 1, unsaved: null });
+    expect(await advanceHintLevel(root, 'task-01-a', 'X')).toEqual({ step: 1, saveWarning: null });
   }
   expect(['.bak', '.bak2', '.bak3'].map((end) => readFileSync(`${file}${end}`, 'utf8'))).toEqual(damaged);
 });
@@ -48,6 +48,6 @@ test('still returns a level if it can’t be saved', async () => {
   writeFileSync(join(root, '.grade'), '');
   expect(await advanceHintLevel(root, 'task-01-a', 'X')).toEqual({
     step: 1,
-    unsaved: expect.stringContaining("can't be written") as string,
+    saveWarning: expect.stringContaining("can't be written") as string,
   });
 });

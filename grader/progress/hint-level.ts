@@ -14,7 +14,7 @@ interface HintRecord {
 export interface HintAdvance {
   readonly step: number;
   /** A warning if the level could not be saved; otherwise null. */
-  readonly unsaved: string | null;
+  readonly saveWarning: string | null;
 }
 
 /** Advances and saves a task's hint level. A different mistake than last time restarts at level 1. */
@@ -27,12 +27,12 @@ export async function advanceHintLevel(root: string, task: string, mistake: stri
       step = nextLevel(records[task], mistake);
       return { ...records, [task]: { mistake, step } };
     });
-    return { step, unsaved: null };
+    return { step, saveWarning: null };
   } catch (error) {
     step = nextLevel((await store.read())[task], mistake);
     return {
       step,
-      unsaved: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,
+      saveWarning: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,
     };
   }
 }

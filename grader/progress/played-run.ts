@@ -1,7 +1,7 @@
 import type { Choice, Schedule } from '../harness/cluster/schedule.ts';
 import { isEqual, isRecord } from '../harness/kernel/plain.ts';
 import type { NodeId } from '../harness/node/node.ts';
-import type { Stage } from '../harness/protocol/stage.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import { shortId } from '../workbook/task-id.ts';
 
@@ -14,7 +14,7 @@ export interface PlayedRun {
   /** The name of the puzzle (a cluster with a deliberate bug); absent if the run used the learner's code. */
   readonly puzzle?: string;
   /** Non-default cluster settings, such as those of a failed test or Byzantine nodes. */
-  readonly stage?: Stage;
+  readonly stage?: RunSetup;
   readonly schedule: Schedule;
 }
 
@@ -50,7 +50,7 @@ export interface ReplayTarget {
   readonly task: string;
   readonly nodes: readonly NodeId[];
   readonly puzzle?: { readonly name: string };
-  readonly stage?: Stage | undefined;
+  readonly stage?: RunSetup | undefined;
 }
 
 /** Extracts the puzzle and cluster settings from a saved run, omitting invalid values. */
@@ -62,7 +62,7 @@ export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> 
 }
 
 /** A validator for each cluster setting. */
-const stageValidators: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
+const stageValidators: Readonly<Record<keyof RunSetup, (value: unknown) => boolean>> = {
   seed: isCount,
   servers: (value) => isCount(value) && value > 0 && value <= NODES_MAX,
   clients: (value) => isCount(value) && value <= NODES_MAX,
@@ -73,11 +73,11 @@ const stageValidators: Readonly<Record<keyof Stage, (value: unknown) => boolean>
   atOnce: (value) => isRecord(value) && isStringList(value['timers']),
 };
 
-function isStage(value: unknown): value is Stage {
+function isStage(value: unknown): value is RunSetup {
   return (
     isRecord(value) &&
     Object.entries(value).every(
-      ([name, part]) => Object.hasOwn(stageValidators, name) && stageValidators[name as keyof Stage](part),
+      ([name, part]) => Object.hasOwn(stageValidators, name) && stageValidators[name as keyof RunSetup](part),
     )
   );
 }

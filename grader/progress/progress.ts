@@ -12,7 +12,7 @@ export function readProgress(root: string): Promise<Progress> {
 /** Returns a warning if progress.json is damaged; otherwise null. */
 export async function checkProgressFile(root: string): Promise<string | null> {
   const file = progressFile(root);
-  if (!(await openTaskStore(file, isTaskProgress).isBroken())) return null;
+  if (!(await openTaskStore(file, isTaskProgress).isDamaged())) return null;
   return `${file} is damaged, so your earlier points are not shown. Your files are unchanged. Run \`npx grade all\` to recompute the points; the damaged file is kept as a backup.`;
 }
 

@@ -15,7 +15,7 @@ export interface TaskStore<T> {
   /** Returns no entries if the file is missing or damaged. */
   readonly read: () => Promise<ByTask<T>>;
   /** Whether the file exists but is damaged. */
-  readonly isBroken: () => Promise<boolean>;
+  readonly isDamaged: () => Promise<boolean>;
   /**
    * Reads, changes and replaces the file under a lock, so that concurrent graders lose no updates. If the file was
    * damaged, returns the path of its backup; otherwise null.
@@ -35,16 +35,16 @@ export function openTaskStore<T>(file: string, isEntry: (value: unknown) => valu
   };
   return {
     read: async () => parse(await readFile(file, 'utf8').catch(() => '')) ?? {},
-    isBroken: async () => {
+    isDamaged: async () => {
       const text = await readFile(file, 'utf8').catch(() => null);
       return text !== null && parse(text) === null;
     },
     update: (change) =>
       withLock(file, async () => {
         await removeDrafts(file);
-        const { entries, aside } = await readOrBackUp(file, parse);
+        const { entries, backupPath } = await readOrBackUp(file, parse);
         await replaceFile(file, `${JSON.stringify({ version: VERSION, tasks: change(entries) }, null, 2)}\n`);
-        return aside;
+        return backupPath;
       }),
   };
 }
@@ -72,21 +72,21 @@ async function removeDrafts(file: string): Promise<void> {
   await Promise.all(drafts.map((name) => rm(join(dirname(file), name), { force: true })));
 }
 
-/** Reads the entries. A damaged file is renamed so that the user can repair it, and `aside` is its new path. */
+/** Reads the entries. A damaged file is renamed so that the user can repair it. */
 async function readOrBackUp<T>(
   file: string,
   parse: (text: string) => ByTask<T> | null,
-): Promise<{ readonly entries: ByTask<T>; readonly aside: string | null }> {
+): Promise<{ readonly entries: ByTask<T>; readonly backupPath: string | null }> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw error;
   });
-  if (text === null) return { entries: {}, aside: null };
+  if (text === null) return { entries: {}, backupPath: null };
   const entries = parse(text);
-  if (entries) return { entries, aside: null };
-  const aside = unusedBackupPath(file);
-  await retryWhileLocked(file, () => rename(file, aside));
-  return { entries: {}, aside };
+  if (entries) return { entries, backupPath: null };
+  const backupPath = unusedBackupPath(file);
+  await retryWhileLocked(file, () => rename(file, backupPath));
+  return { entries: {}, backupPath };
 }
 
 function unusedBackupPath(file: string): string {

@@ -8,7 +8,7 @@ import { randomFor } from '../harness/kernel/random.ts';
 import { openManualRun, initialSchedule, playManualRun, pickRandomStep } from '../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, playableTasks, taskOf } from '../harness/protocol/registry.ts';
-import type { Stage } from '../harness/protocol/stage.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { NodeProgram } from '../harness/node/node.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { protocols } from './index.ts';
@@ -31,7 +31,7 @@ async function playAtRandom(
   open: OpenNode,
   seed: number,
   steps: number,
-  stage?: Stage,
+  stage?: RunSetup,
 ): Promise<Schedule> {
   const random = randomFor(seed, 'by hand');
   const played = await openManualRun(part, open, stage);
@@ -64,7 +64,7 @@ test.each(playable)('the reference violates no rule under random choices: %s', a
     return {
       born: node.born,
       durable: node.durable,
-      step: (input) => node.stepInTurns(input),
+      step: (input) => node.stepAsync(input),
       close: () => node.close(),
     };
   };
@@ -82,7 +82,7 @@ const byzantineTolerantParts = playable.filter((part) => nodeFactoryOf(part).she
 
 test.each(byzantineTolerantParts)('the reference violates no rule when one server equivocates: %s', async (part) => {
   const program = await referenceNode(part);
-  const stage: Stage = { adversaries: { S1: { do: 'equivocate', to: [] } } };
+  const stage: RunSetup = { adversaries: { S1: { do: 'equivocate', to: [] } } };
   let forgedCount = 0;
   for (const seed of [1, 2, 3]) {
     const schedule = await playAtRandom(part, (init) => openLive(program, init, []), seed, 60, stage);

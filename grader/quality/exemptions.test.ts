@@ -17,9 +17,9 @@ test('splits survivors into exempt ones and gaps, and reports stale exemptions',
   writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify(exemptions));
   const other = { ...survivor, change: 'a > b → true' };
   const survivors = [survivor, other, { ...other, in: 'first' }];
-  const { correct, gaps } = classifyMutations(root, 'task-01-t', { found: [], survivors });
-  expect(correct.map(({ why }) => why)).toEqual(['never equal', 'never asked']);
-  expect(gaps).toEqual([other]);
+  const { exempt, unexplained } = classifyMutations(root, 'task-01-t', { killed: [], survivors });
+  expect(exempt.map(({ why }) => why)).toEqual(['never equal', 'never asked']);
+  expect(unexplained).toEqual([other]);
   expect(findStaleExemptions(root, 'task-01-t', survivors)).toEqual([{ at: 'gone', why: 'old' }]);
   // A mutation that is harmless in one design may be a bug in another.
   writeFileSync(
@@ -27,9 +27,10 @@ test('splits survivors into exempt ones and gaps, and reports stale exemptions',
     JSON.stringify([{ design: 'reference', change: survivor.change, why: 'never equal' }]),
   );
   expect(
-    classifyMutations(root, 'task-01-t', { found: [], survivors: [survivor, { ...survivor, design: 'sorted' }] }).gaps,
+    classifyMutations(root, 'task-01-t', { killed: [], survivors: [survivor, { ...survivor, design: 'sorted' }] })
+      .unexplained,
   ).toEqual([{ ...survivor, design: 'sorted' }]);
-  expect(classifyMutations(root, 'task-02-t', { found: [], survivors: [survivor] }).gaps).toEqual([survivor]);
+  expect(classifyMutations(root, 'task-02-t', { killed: [], survivors: [survivor] }).unexplained).toEqual([survivor]);
 });
 
 test('disputes a killed mutation only if an exemption names that exact edit', () => {
@@ -40,10 +41,10 @@ test('disputes a killed mutation only if an exemption names that exact edit', ()
     { design: 'reference', change: survivor.change, why: 'never equal' },
   ];
   writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify(exemptions));
-  const found = [survivor, { ...survivor, design: 'sorted' }, { ...survivor, change: 'a > b → true' }];
-  expect(classifyMutations(root, 'task-01-t', { found, survivors: [] })).toEqual({
-    correct: [],
-    gaps: [],
+  const killed = [survivor, { ...survivor, design: 'sorted' }, { ...survivor, change: 'a > b → true' }];
+  expect(classifyMutations(root, 'task-01-t', { killed, survivors: [] })).toEqual({
+    exempt: [],
+    unexplained: [],
     disputed: [{ ...survivor, why: 'never equal' }],
   });
 });

@@ -17,26 +17,26 @@ type ExemptMutation = DesignMutation & Pick<Exemption, 'why'>;
 
 export interface ClassifiedMutations {
   /** Survivors (mutations that pass all tests) that have an exemption. */
-  readonly correct: readonly ExemptMutation[];
+  readonly exempt: readonly ExemptMutation[];
   /** Survivors without an exemption: bugs that the suites miss, or mutations not yet reviewed. */
-  readonly gaps: readonly DesignMutation[];
+  readonly unexplained: readonly DesignMutation[];
   /** Mutations killed despite an exemption. Either the test or the exemption is wrong. */
   readonly disputed: readonly ExemptMutation[];
 }
 
-/** Checks a task's killed (`found`) and surviving mutations against its exemptions. */
+/** Checks a task's killed and surviving mutations against its exemptions. */
 export function classifyMutations(
   root: string,
   task: string,
-  { found, survivors }: MutationResults,
+  { killed, survivors }: MutationResults,
 ): ClassifiedMutations {
   const exemptions = readExemptions(root, task);
   return {
-    correct: findExempt(survivors, exemptions),
-    gaps: survivors.filter((survivor) => !exemptions.some((exemption) => covers(exemption, survivor))),
+    exempt: findExempt(survivors, exemptions),
+    unexplained: survivors.filter((survivor) => !exemptions.some((exemption) => covers(exemption, survivor))),
     // An exemption for a whole line or function applies only to its survivors.
     disputed: findExempt(
-      found,
+      killed,
       exemptions.filter(({ change }) => change !== undefined),
     ),
   };
@@ -46,11 +46,11 @@ export type MutationCount = 'killed' | 'exempt' | 'unexplained';
 
 /** Counts a task's mutations. A finding about a survivor includes the entry that would exempt it. */
 export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
-  const { correct, gaps, disputed } = classifyMutations(root, task, results);
+  const { exempt, unexplained, disputed } = classifyMutations(root, task, results);
   return {
-    counts: { killed: results.found.length, exempt: correct.length, unexplained: gaps.length },
+    counts: { killed: results.killed.length, exempt: exempt.length, unexplained: unexplained.length },
     findings: [
-      ...gaps.map(
+      ...unexplained.map(
         ({ design, line, at, change }) =>
           `${design}, line ${line}: this mutation survives without an exemption: \`\` ${JSON.stringify({ at, change, why: '' })} \`\``,
       ),

@@ -15,7 +15,7 @@ export interface DesignMutation extends Omit<Mutation, 'code'> {
 
 export interface MutationResults {
   /** Mutations that fail at least one hidden test. */
-  readonly found: readonly DesignMutation[];
+  readonly killed: readonly DesignMutation[];
   /** Mutations that pass all hidden tests. */
   readonly survivors: readonly DesignMutation[];
 }
@@ -79,7 +79,7 @@ async function gradeMutationsOf(
   const all = await mutateDesigns(designs, mutate);
   const mutations = isSample ? drawSample(all, sampleSize, `mutations ${id}`) : all;
   const inputs = await gradingInputs(root, id);
-  const found: DesignMutation[] = [];
+  const killed: DesignMutation[] = [];
   const survivors: DesignMutation[] = [];
   for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
     const batch = mutations.slice(from, from + BATCH_SIZE);
@@ -87,9 +87,9 @@ async function gradeMutationsOf(
       log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutations.length}`);
       return gradeMutations(root, id, reference.program, batch);
     });
-    for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? found : survivors).push(mutation);
+    for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? killed : survivors).push(mutation);
   }
-  return { found, survivors };
+  return { killed, survivors };
 }
 
 /** Returns whether each mutation is killed. Also grades the unmodified reference, and throws if that fails. */

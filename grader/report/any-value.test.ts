@@ -17,7 +17,7 @@ import { votesOn } from '../protocols/tendermint/script.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { summarizeStall, summarizeRun } from '../harness/transcript/narrate.ts';
 import { reachOf } from '../harness/transcript/reach.ts';
-import { buildScenes } from '../harness/transcript/scenes.ts';
+import { condenseTrace } from '../harness/transcript/scenes.ts';
 import { formatTranscript } from '../harness/transcript/transcript.ts';
 import { drawRun } from './diagram/draw-run.ts';
 import { readEvidence } from '../diagnosis/evidence.ts';
@@ -89,7 +89,7 @@ async function runWith({ part, parts, scenario, submit }: Protocol, value: Plain
 /** Passes the trace to every formatter, renderer and observer, to check that none throws. */
 function renderAll(events: readonly TraceEvent[]): void {
   formatTranscript(events);
-  buildScenes(events);
+  condenseTrace(events);
   summarizeRun(events);
   summarizeStall(events, ['S1', 'C1']);
   reachOf(events);

@@ -40,9 +40,9 @@ function throttle(ms: number): () => boolean {
 const isHeartbeatDue = throttle(HEARTBEAT_INTERVAL_MS);
 const isProgressDue = throttle(PROGRESS_INTERVAL_MS);
 
-/** Sends a rate-limited heartbeat, whose message kind is `sign`. */
+/** Sends a rate-limited heartbeat. */
 function sendHeartbeat(): void {
-  if (isHeartbeatDue()) writeLine({ kind: 'sign' });
+  if (isHeartbeatDue()) writeLine({ kind: 'heartbeat' });
 }
 
 /** With `untilFailure`: the indexes of submissions that have failed a test, whose remaining tests are skipped. */
@@ -60,7 +60,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
   const hosts =
     job.isolation &&
     hostsFor(unit, job, job.isolation, (kind) =>
-      kind === 'sign' ? sendHeartbeat() : writeLine({ kind, unit: unitIndex }),
+      kind === 'heartbeat' ? sendHeartbeat() : writeLine({ kind, unit: unitIndex }),
     );
   const logs = caseLogsFor(job, unit);
   const writeTestLine = (line: TestLine): void => {
@@ -100,7 +100,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
       // The search for the faulty lines may run tests that another process reports.
       if (!suite.tests.includes(line.test)) return;
       if (line.kind === 'alive' && !isProgressDue()) return;
-      if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.begin();
+      if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
       const isLast = line.kind === 'end' && --pendingTests === 0 && suite === unit.suites.at(-1);
       if (!isLast || !logs?.hasFailure) return writeTestLine(line);
@@ -154,7 +154,7 @@ type UnitHosts = Readonly<
   Record<'submissionHost', ChildCodeHost> & Partial<Record<'reference' | 'onTrial', ChildCodeHost>>
 >;
 
-let hosted: { readonly unit: JobUnit; readonly hosts: UnitHosts } | undefined;
+let currentHosts: { readonly unit: JobUnit; readonly hosts: UnitHosts } | undefined;
 
 /** Returns the hosts that all suites of a unit share, closing those of the previous unit. */
 function hostsFor(
@@ -163,8 +163,8 @@ function hostsFor(
   { host, limits }: Isolation,
   notify: ChildCodeHostOptions['onStatus'],
 ): UnitHosts {
-  if (hosted?.unit === unit) return hosted.hosts;
-  for (const one of Object.values(hosted?.hosts ?? {})) one.close();
+  if (currentHosts?.unit === unit) return currentHosts.hosts;
+  for (const one of Object.values(currentHosts?.hosts ?? {})) one.close();
   const [submitted, reference] = [readSubmissionCode(unit, references), readReference(unit, references)];
   // Auxiliary hosts forward only heartbeats: their loading must not be attributed to the submission.
   const createAuxiliaryHost = (hosted: HostedCode): ChildCodeHost =>
@@ -172,7 +172,7 @@ function hostsFor(
       host,
       limits,
       code: hosted,
-      onStatus: (event) => (event === 'sign' ? notify(event) : undefined),
+      onStatus: (event) => (event === 'heartbeat' ? notify(event) : undefined),
     });
   const hosts = {
     submissionHost: new ChildCodeHost({ host, limits, code: submitted, onStatus: notify }),
@@ -185,7 +185,7 @@ function hostsFor(
       }),
     }),
   };
-  hosted = { unit, hosts };
+  currentHosts = { unit, hosts };
   return hosts;
 }
 

@@ -13,8 +13,12 @@ import { writeLine } from './write-line.ts';
 // The thread starts before the job arrives, so that it loads the harness while the grader compiles the suites.
 const thread = new Worker(new URL('./suites-thread.js', import.meta.url));
 thread.on('error', (error: NodeJS.ErrnoException) => {
-  // Send the final message on the dead thread's behalf. `broken` lists suites that failed to load.
-  writeLine({ kind: 'over', died: error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'memory' : 'crashed', broken: [] });
+  // Send the final message on the dead thread's behalf.
+  writeLine({
+    kind: 'final',
+    died: error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'memory' : 'crashed',
+    suiteLoadErrors: [],
+  });
   process.exit(1);
 });
 thread.on('exit', () => process.exit(0));
@@ -28,7 +32,7 @@ stdin.on('data', (chunk: string) => {
   for (let end = received.indexOf('\n'); end >= 0; end = received.indexOf('\n')) {
     const line = received.slice(0, end);
     received = received.slice(end + 1);
-    if (line === REPORT_HANG) locateHang((stuck) => writeLine({ kind: 'stuck', stuck }));
+    if (line === REPORT_HANG) locateHang((hangReport) => writeLine({ kind: 'stuck', hangReport }));
     else thread.postMessage(line);
   }
 });

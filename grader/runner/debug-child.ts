@@ -14,7 +14,7 @@ import { writeLine } from './write-line.ts';
  */
 
 /**
- * The generated module (at the URL `debug.stopper`) whose `callYours` executes a `debugger` statement and then calls
+ * The generated module whose `callYours` executes a `debugger` statement and then calls
  * the learner's function.
  */
 interface BreakpointModule {
@@ -52,7 +52,7 @@ async function runJob(newJob: Job): Promise<void> {
     for (const { name } of unit.suites) await import(pathToFileURL(suiteFile(folder, index, name)).href);
   }
   for (const body of testBodies) await body();
-  writeLine({ kind: 'over', broken: [] });
+  writeLine({ kind: 'final', suiteLoadErrors: [] });
 }
 
 /**
@@ -69,7 +69,7 @@ async function observerFor(debug: DebugMode): Promise<CallObserver> {
       return undefined;
     };
   }
-  const { callYours } = (await import(debug.stopper)) as BreakpointModule;
+  const { callYours } = (await import(debug.breakpointUrl)) as BreakpointModule;
   return (callNumber) => {
     if (callNumber !== debug.call) return undefined;
     waitForDebugger(debug.port);

@@ -14,7 +14,7 @@ import { newWorkFolder } from './work-folder.ts';
 const interactiveLimits: Limits = {
   ...defaultLimits,
   startMsMax: 2 ** 31 - 1,
-  silenceMsMax: 2 ** 31 - 1,
+  heartbeatTimeoutMs: 2 ** 31 - 1,
   residentMbMax: Infinity,
 };
 
@@ -45,7 +45,7 @@ export interface DebugRun {
   /** The number of the first call in the last step that started. After a hang, it identifies the hanging step. */
   readonly lastCall: number | undefined;
   /** The process's output, if it exited before the test finished. */
-  readonly died?: string;
+  readonly exitOutput?: string;
 }
 
 /** Runs one test in a child process that either counts calls to the learner's code or pauses before one of them. */
@@ -90,7 +90,7 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
     const exit = await child.ended;
     if (exit.kind !== 'stopped') ledger.recordAbnormalExit(exit);
     const result = ledger.results().find(({ name, verdict }) => name === test.name && verdict !== 'not-run');
-    return { result, lastCall: readLastCall(callCountFile), ...(!result && { died: exit.output.trim() }) };
+    return { result, lastCall: readLastCall(callCountFile), ...(!result && { exitOutput: exit.output.trim() }) };
   } finally {
     signal.removeEventListener('abort', end);
     child.stop();
@@ -102,7 +102,7 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
 function prepareBreakpoint(folder: string, { call, port }: NonNullable<DebugRequest['stop']>): DebugMode {
   const file = join(folder, 'step-into-your-code.mjs');
   writeFileSync(file, BREAKPOINT_SOURCE);
-  return { do: 'stop', call, port, stopper: pathToFileURL(file).href };
+  return { do: 'stop', call, port, breakpointUrl: pathToFileURL(file).href };
 }
 
 function readLastCall(file: string): number | undefined {

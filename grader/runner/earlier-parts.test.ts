@@ -22,7 +22,7 @@ function ledgerOf(...names: string[]): TestLedger {
     exports: [],
     tests,
   } as const;
-  return createLedger(0, capstone, manifest, { stopsMax: 2, silenceMsMax: 10_000 });
+  return createLedger(0, capstone, manifest, { abnormalExitsMax: 2, heartbeatTimeoutMs: 10_000 });
 }
 
 /** Records a test's start and verdict. Returns false if the test will be retried. */
@@ -83,7 +83,7 @@ test('if no single part is at fault, a failure counts only if it recurs with ref
     true,
   ]);
   expect(ledger.retryTiming()).toBe('later');
-  ledger.finish({ kind: 'over', broken: [] });
+  ledger.finish({ kind: 'final', suiteLoadErrors: [] });
   expect(pendingTests(ledger)).toEqual(['a', 'b']);
   expect(begin(ledger)).toEqual([]);
   expect([finishTest(ledger, 'a', 'fail', {}), finishTest(ledger, 'b')]).toEqual([true, true]);
@@ -130,7 +130,7 @@ test('replaces only the part in which a hang was located', () => {
     const ledger = ledgerOf('a', 'b');
     begin(ledger);
     ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line: { kind: 'start', test: 'a' } });
-    ledger.recordAbnormalExit({ kind: 'silent', output: '', stuck: { location: { file, line: 1, column: 1 } } });
+    ledger.recordAbnormalExit({ kind: 'silent', output: '', hangReport: { location: { file, line: 1, column: 1 } } });
     return ledger;
   };
   expect(begin(hangsAt(`/${first}.ts`))).toEqual([second]);

@@ -15,7 +15,7 @@ export interface Job {
   readonly folder: string;
   readonly options: SuiteOptions;
   /** Load the suites, then wait for `GO`. Submissions may be recompiled until then. */
-  readonly waits?: boolean;
+  readonly waitsForStart?: boolean;
   /** If set, each submission runs in its own process instead of in the suite process. */
   readonly isolation?: Isolation;
   /** Set by `grade debug`, which runs a single test. */
@@ -29,8 +29,8 @@ export interface Job {
 export type DebugMode =
   /** Writes the number of each step's first call to `file`, where it survives a hang. */
   | { readonly do: 'count'; readonly file: string }
-  /** `stopper` is the URL of the module with the `debugger` statement. Port 0 picks a free port. */
-  | { readonly do: 'stop'; readonly call: number; readonly stopper: string; readonly port: number };
+  /** The module at `breakpointUrl` has the `debugger` statement. Port 0 picks a free port. */
+  | { readonly do: 'stop'; readonly call: number; readonly breakpointUrl: string; readonly port: number };
 
 /** The command and resource limits for the processes that execute submissions. */
 export interface Isolation {
@@ -64,9 +64,9 @@ export interface JobUnit {
 /** Command: start the tests of a waiting job. */
 export const GO = 'go';
 /** Command: warm up the JIT by running the tests on the reference solution until `GO` arrives. */
-export const WARM_UP = 'practise';
+export const WARM_UP = 'warm-up';
 /** Command: report where the suite thread hangs. */
-export const REPORT_HANG = 'what hangs?';
+export const REPORT_HANG = 'report-hang';
 
 export interface JobSuite {
   readonly name: string;
@@ -92,22 +92,22 @@ export type ChildLine =
   | { readonly kind: 'loaded'; readonly unit: number }
   /** The process is waiting for a debugger. `url` is absent if the inspector could not be opened. */
   | { readonly kind: 'waiting'; readonly unit: number; readonly url?: string }
-  /** Heartbeat: the code under test has responded recently, or runs in a separate process with its own timeout. */
-  | { readonly kind: 'sign' }
+  /** The code under test has responded recently, or runs in a separate process with its own timeout. */
+  | { readonly kind: 'heartbeat' }
   /** The reply to `REPORT_HANG`. */
-  | { readonly kind: 'stuck'; readonly stuck: HangReport }
+  | { readonly kind: 'stuck'; readonly hangReport: HangReport }
   /** Preloading is complete, and the process is waiting for `GO`. */
-  | { readonly kind: 'poised' }
+  | { readonly kind: 'preloaded' }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
   /** The faulty lines of a failed test. Sent before the `end` line of the unit's last test. */
   | { readonly kind: 'located'; readonly unit: number; readonly test: string; readonly findings: LineFindings }
   /** The final message. */
   | {
-      readonly kind: 'over';
+      readonly kind: 'final';
       /** Why the worker thread ended early, if it did. */
       readonly died?: 'memory' | 'crashed';
       /** Suites that threw while registering their tests, which is a bug in the suite. */
-      readonly broken: readonly { readonly unit: number; readonly suite: string; readonly message: string }[];
+      readonly suiteLoadErrors: readonly { readonly unit: number; readonly suite: string; readonly message: string }[];
     };
 
 /** A message about one unit. */

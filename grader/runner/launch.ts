@@ -19,12 +19,11 @@ const POLL_MS = 200;
  */
 export interface ChildExit {
   readonly kind: 'over' | 'silent' | 'output-limit' | 'memory' | 'crashed' | 'stopped';
-  /** The child's final message, if it sent one. */
-  readonly over?: Extract<ChildLine, { kind: 'over' }>;
+  readonly finalMessage?: Extract<ChildLine, { kind: 'final' }>;
   /** The tail of the child's stdout and stderr. */
   readonly output: string;
   /** After a timeout: where the code hung. */
-  readonly stuck?: HangReport;
+  readonly hangReport?: HangReport;
 }
 
 export interface SuiteProcess {
@@ -71,8 +70,8 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
     env: childEnvironment(),
   });
   let cause: ChildExit['kind'] | undefined;
-  let over: ChildExit['over'];
-  let stuck: HangReport | undefined;
+  let finalMessage: ChildExit['finalMessage'];
+  let hangReport: HangReport | undefined;
   let hangReportTimer: NodeJS.Timeout | undefined;
   const terminate = (kind: ChildExit['kind']): void => {
     cause ??= kind;
@@ -93,9 +92,9 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
       const line = parseLine(text);
       if (line === null) return;
       watchdog.recordHeartbeat(line.kind === 'test');
-      if (line.kind === 'over') over = line;
+      if (line.kind === 'final') finalMessage = line;
       if (line.kind === 'stuck') {
-        ({ stuck } = line);
+        ({ hangReport } = line);
         terminate('silent');
       }
       onLine(line);
@@ -115,8 +114,13 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
       if (running.size === 0) process.off('exit', stopAll);
       // Kill any descendants that are still running.
       killTree(child);
-      const kind = cause ?? (over ? 'over' : crashKind(output.tail()));
-      resolve({ kind, output: output.tail(), ...(over && { over }), ...(stuck && { stuck }) });
+      const kind = cause ?? (finalMessage ? 'over' : crashKind(output.tail()));
+      resolve({
+        kind,
+        output: output.tail(),
+        ...(finalMessage && { finalMessage }),
+        ...(hangReport && { hangReport }),
+      });
     });
   });
   // Writing fails if the child has died, which `ended` reports.
@@ -125,13 +129,13 @@ export function launchChild({ file, folder, limits, onLine }: LaunchOptions): Su
   return {
     pid: child.pid,
     run: (job) => {
-      watchdog.expect(true);
+      watchdog.setArmed(true);
       write(JSON.stringify(job));
     },
-    preload: (job) => write(JSON.stringify({ ...job, waits: true } satisfies Job)),
+    preload: (job) => write(JSON.stringify({ ...job, waitsForStart: true } satisfies Job)),
     warmUp: () => write(WARM_UP),
     start: () => {
-      watchdog.expect(true);
+      watchdog.setArmed(true);
       write(GO);
     },
     stop,

@@ -6,7 +6,7 @@ import { createLedger, type TestLedger } from './ledger.ts';
 
 const timedOut: ChildExit = { kind: 'silent', output: '' };
 
-const limits = { stopsMax: 2, silenceMsMax: 10_000 };
+const limits = { abnormalExitsMax: 2, heartbeatTimeoutMs: 10_000 };
 
 function manifestOf(...names: string[]): TaskManifest {
   const tests = names.map((name) => ({ name, suite: 'unit', points: 1, source: 'Raft §5' }));

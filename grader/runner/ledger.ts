@@ -27,13 +27,13 @@ export interface TestLedger {
    * retried.
    */
   readonly record: (line: UnitLine) => boolean;
-  /** Attributes a crash or exceeded limit to the running test. The others stay pending, up to `stopsMax` such exits. */
+  /** Attributes a crash or exceeded limit to the running test. The others stay pending until `abnormalExitsMax`. */
   readonly recordAbnormalExit: (exit: ChildExit) => void;
   /**
    * Records a normal exit, given the child's final message. Tests that should have reported a verdict but didn't become
    * grader errors.
    */
-  readonly finish: (finalMessage: NonNullable<ChildExit['over']>) => void;
+  readonly finish: (finalMessage: NonNullable<ChildExit['finalMessage']>) => void;
   /** Assigns this verdict to all tests that have none. */
   readonly giveUp: (verdict: 'not-run' | 'grader-error', summary?: string) => void;
   readonly pending: () => readonly JobSuite[];
@@ -68,7 +68,7 @@ export function createLedger(
   unitIndex: number,
   task: string,
   manifest: TaskManifest,
-  limits: Pick<Limits, 'stopsMax' | 'silenceMsMax'> & Pick<SuiteOptions, 'untilFailure'>,
+  limits: Pick<Limits, 'abnormalExitsMax' | 'heartbeatTimeoutMs'> & Pick<SuiteOptions, 'untilFailure'>,
   isSelected: (test: string) => boolean = () => true,
 ): TestLedger {
   const entries: readonly Entry[] = manifest.tests.map((test) => ({
@@ -171,7 +171,7 @@ export function createLedger(
     const { file } = manifest;
     const outcome = failureOfTermination({
       isLoading,
-      limitMs: limits.silenceMsMax,
+      limitMs: limits.heartbeatTimeoutMs,
       file,
       ...exit,
       kind: kindOf(exit),
@@ -184,17 +184,19 @@ export function createLedger(
     if (active && isLoading) giveUp('not-run', notRunAfterLoading(file).summary);
     if (active && limits.untilFailure) giveUp('not-run');
     abnormalExits += 1;
-    if (abnormalExits >= limits.stopsMax) giveUp('not-run', notRunAfterStops(abnormalExits).summary);
+    if (abnormalExits >= limits.abnormalExitsMax) giveUp('not-run', notRunAfterStops(abnormalExits).summary);
     loading = 0;
   };
 
-  const finish = (finalMessage: NonNullable<ChildExit['over']>): void => {
+  const finish = (finalMessage: NonNullable<ChildExit['finalMessage']>): void => {
     for (const entry of unsettled().filter(
       ({ test }) => !earlierParts.awaitsRetry(test.name) && !earlierParts.isDeferred(test.name),
     )) {
-      const broken = finalMessage.broken.find((one) => one.unit === unitIndex && one.suite === entry.test.suite);
-      const summary = broken
-        ? `The suite ${entry.test.suite} of ${task} failed to load: ${broken.message}`
+      const loadError = finalMessage.suiteLoadErrors.find(
+        (one) => one.unit === unitIndex && one.suite === entry.test.suite,
+      );
+      const summary = loadError
+        ? `The suite ${entry.test.suite} of ${task} failed to load: ${loadError.message}`
         : entry.registered
           ? `The suite ${entry.test.suite} of ${task} ended without reporting this test.`
           : `task.json of ${task} lists this test, but its suite ${entry.test.suite} has no test with that name.`;
@@ -236,7 +238,7 @@ function resultOf({ test, result, findings }: Entry): TestResult {
 }
 
 /** Classifies an abnormal exit, treating it as a crash if no other cause is known. */
-function kindOf({ kind, over }: ChildExit): TerminationKind {
-  const cause = over?.died ?? kind;
+function kindOf({ kind, finalMessage }: ChildExit): TerminationKind {
+  const cause = finalMessage?.died ?? kind;
   return cause === 'over' || cause === 'stopped' ? 'crashed' : cause;
 }

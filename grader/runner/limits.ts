@@ -2,8 +2,8 @@ import type { HostLimits } from '../isolate/host-limits.ts';
 import type { WatchdogLimits } from '../isolate/watchdog.ts';
 
 /**
- * The resource limits of a grading run. `startMsMax` applies until the first test begins, and the heartbeat timeout
- * `silenceMsMax` after that. In isolation, the submission runs in a separate process, the code host, instead of in the
+ * The resource limits of a grading run. `startMsMax` applies until the first test begins, and
+ * `heartbeatTimeoutMs` after that. In isolation, the submission runs in a separate process, the code host, instead of in the
  * process that runs the suites.
  */
 export interface Limits extends WatchdogLimits {
@@ -19,19 +19,19 @@ export interface Limits extends WatchdogLimits {
   /** In isolation: resident memory of the code host. */
   readonly hostMbMax: number;
   /** After this many crashes or exceeded limits, a submission's remaining tests are skipped. */
-  readonly stopsMax: number;
+  readonly abnormalExitsMax: number;
 }
 
 export const defaultLimits: Limits = {
   startMsMax: 60_000,
-  silenceMsMax: 10_000,
+  heartbeatTimeoutMs: 10_000,
   hangReportMsMax: 5000,
   heapMbMax: 1024,
   residentMbMax: 2048,
   outputBytesMax: 1024 * 1024,
   testMsMax: 120_000,
   hostMbMax: 512,
-  stopsMax: 4,
+  abnormalExitsMax: 4,
 };
 
 const SEEDS_PER_TIME_BUDGET = 50;
@@ -40,21 +40,21 @@ const SUITE_GRACE_MS = 10_000;
 
 /** The limits of an isolated code host. */
 export function codeHostLimits(
-  { startMsMax, silenceMsMax, testMsMax, hostMbMax, outputBytesMax, stopsMax }: Limits,
+  { startMsMax, heartbeatTimeoutMs, testMsMax, hostMbMax, outputBytesMax, abnormalExitsMax }: Limits,
   seeds: number | null,
 ): HostLimits {
   const scale = Math.max(1, Math.ceil((seeds ?? 1) / SEEDS_PER_TIME_BUDGET));
   return {
     startMsMax,
-    silenceMsMax,
+    heartbeatTimeoutMs,
     testMsMax: testMsMax * scale,
     residentMbMax: hostMbMax,
     outputBytesMax,
-    stopsMax,
+    abnormalExitsMax,
   };
 }
 
 /** The limits of the suite process. In isolation its timeout is longer, so that the code host times out first. */
 export function suiteProcessLimits(limits: Limits, isIsolated: boolean): Limits {
-  return isIsolated ? { ...limits, silenceMsMax: limits.silenceMsMax + SUITE_GRACE_MS } : limits;
+  return isIsolated ? { ...limits, heartbeatTimeoutMs: limits.heartbeatTimeoutMs + SUITE_GRACE_MS } : limits;
 }

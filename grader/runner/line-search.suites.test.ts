@@ -51,7 +51,7 @@ test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async ()
 
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {
   const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
-  const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { silenceMsMax: 2000 } });
+  const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { heartbeatTimeoutMs: 2000 } });
   const expected = await gradeCode('task-03-commitment', halfIsEnough);
   expect(failure?.frame).toBeUndefined();
   expect(result.tests.map(({ verdict, runs }) => [verdict, runs])).toEqual(
@@ -117,7 +117,7 @@ test.each([
   ['tables', /majority holds|more than half/],
   ['a cluster run', /Figure 8 when the old/],
 ])('stops an endless loop in %s, and marks it instead of the loop that it calls', async (_, names) => {
-  const request = { wanted: (name: string) => names.test(name), limits: { silenceMsMax: 600_000 } };
+  const request = { wanted: (name: string) => names.test(name), limits: { heartbeatTimeoutMs: 600_000 } };
   const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });

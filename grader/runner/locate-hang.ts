@@ -12,7 +12,7 @@ interface InspectorMessage {
  * Pauses the blocked suite thread through the inspector and reports where it is. Call from the main thread. The suite
  * thread is never resumed.
  */
-export function locateHang(report: (stuck: HangReport) => void): void {
+export function locateHang(report: (hangReport: HangReport) => void): void {
   const session = new Session();
   session.connect();
   session.on('NodeWorker.attachedToWorker', ({ params: { sessionId } }) => {

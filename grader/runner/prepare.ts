@@ -27,7 +27,7 @@ export interface Preparation {
    * For tasks whose tests also run the learner's earlier solutions (`own`): those that must be replaced by reference
    * solutions, by unit index.
    */
-  readonly standIns: ReadonlyMap<number, readonly ReplacedPart[]>;
+  readonly replacedAtCompileTime: ReadonlyMap<number, readonly ReplacedPart[]>;
 }
 
 export interface PrepareRequest {
@@ -88,14 +88,14 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
         remark === undefined ? [] : [[unit, remark] as const],
       ),
     );
-    const standIns = new Map(
+    const replacedAtCompileTime = new Map(
       [...earlierParts.entries()].map(([unit, compiledParts]) => [unit, compiledParts.standIns] as const),
     );
     return {
       job: { folder, options, ...(isolation && { isolation }), references, units },
       problems,
       remarks,
-      standIns,
+      replacedAtCompileTime,
     };
   };
 }

@@ -53,7 +53,7 @@ test('ends a hanging preview with the run', async () => {
     gate,
     'writeFileSync(gate + 1, String(process.pid)); writeFileSync(gate, ""); for (;;);',
   );
-  const { tasks } = await run({ ...request, limits: { silenceMsMax: 10_000_000 } });
+  const { tasks } = await run({ ...request, limits: { heartbeatTimeoutMs: 10_000_000 } });
   expect(tasks[0]?.points).toBe(2);
   expect(() => process.kill(Number(readFileSync(`${gate}1`, 'utf8')), 0)).toThrow('ESRCH');
 });

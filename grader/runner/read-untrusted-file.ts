@@ -23,7 +23,7 @@ export async function readUntrustedFile(file: string, displayPath: string): Prom
   // A case-insensitive file system would also open a differently cased name.
   if (!(await readdir(dirname(file))).includes(basename(file)))
     return missingFileProblem(displayPath, 'has a different name: file names are case-sensitive');
-  if (stats.isSymbolicLink()) return refusedFileProblem(displayPath, 'is a symbolic link');
+  if (stats.isSymbolicLink()) return rejectedFileProblem(displayPath, 'is a symbolic link');
   if (!stats.isFile())
     return missingFileProblem(displayPath, stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
@@ -32,7 +32,7 @@ export async function readUntrustedFile(file: string, displayPath: string): Prom
     // Check again on the open handle: the file may have been replaced since `lstat`.
     const opened = await handle.stat();
     if (!opened.isFile()) return missingFileProblem(displayPath, 'is not a regular file');
-    if (opened.nlink > 1) return refusedFileProblem(displayPath, 'is a file with more than one hard link');
+    if (opened.nlink > 1) return rejectedFileProblem(displayPath, 'is a file with more than one hard link');
     if (opened.size > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(SOURCE_BYTES_MAX + 1), 0, SOURCE_BYTES_MAX + 1, 0);
     return bytesRead > SOURCE_BYTES_MAX
@@ -44,6 +44,6 @@ export async function readUntrustedFile(file: string, displayPath: string): Prom
 }
 
 /** The problem for a file that is unsafe or impossible to read, such as a link. */
-export function refusedFileProblem(displayPath: string, reason: string): LoadProblem {
+export function rejectedFileProblem(displayPath: string, reason: string): LoadProblem {
   return { kind: 'missing', message: `${displayPath} ${reason}, and was not read: submit a copy of the file itself.` };
 }

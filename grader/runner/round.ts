@@ -188,8 +188,7 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
     markReady = resolve;
   });
   const child = launch((line) => {
-    // `poised` means that the child has finished preloading.
-    if (line.kind === 'poised') markReady();
+    if (line.kind === 'preloaded') markReady();
     if (!('unit' in line)) return;
     const unit = units.find(({ index }) => index === line.unit);
     if (!unit) return;
@@ -222,9 +221,8 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
 
 function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined, listener: RunListener): void {
   if (exit.kind === 'stopped') return;
-  // `over` is the child's final message, if it sent one.
-  const { over } = exit;
-  if (over && !over.died) for (const { ledger } of units) ledger.finish(over);
+  const { finalMessage } = exit;
+  if (finalMessage && !finalMessage.died) for (const { ledger } of units) ledger.finish(finalMessage);
   else if (lastUnit) {
     lastUnit.ledger.recordAbnormalExit(exit);
     listener.onAbnormalExit?.(lastUnit.task);

@@ -70,7 +70,7 @@ test('a hang or crash fails only the running test', async () => {
       ),
       callingTask('export const fine = () => {};', ['fine'], 'task-02-fixture'),
     ],
-    { limits: { silenceMsMax: 800, hangReportMsMax: 0, stopsMax: 9 } },
+    { limits: { heartbeatTimeoutMs: 800, hangReportMsMax: 0, abnormalExitsMax: 9 } },
   );
   expect(graded.verdicts).toEqual([
     'before: pass',
@@ -87,14 +87,14 @@ test('a hang or crash fails only the running test', async () => {
 test('skips the remaining tests after too many crashes', async () => {
   const names = ['one', 'two', 'three'];
   const exit = names.map((name) => `export const ${name} = () => (process as any).reallyExit(0);`).join('\n');
-  const graded = await grade([callingTask(exit, names)], { limits: { stopsMax: 2 } });
+  const graded = await grade([callingTask(exit, names)], { limits: { abnormalExitsMax: 2 } });
   expect(graded.verdicts).toEqual(['one: crashed', 'two: crashed', 'three: not-run']);
   expect(failureOf(graded, 'three')?.summary).toContain('2 earlier tests');
 });
 
 test('a file that hangs while loading times out only once', async () => {
   const graded = await grade([callingTask('export const one = 1, two = 2; for (;;);', ['one', 'two'])], {
-    limits: { silenceMsMax: 1000, hangReportMsMax: 0 },
+    limits: { heartbeatTimeoutMs: 1000, hangReportMsMax: 0 },
   });
   expect(graded.verdicts).toEqual(['one: timeout', 'two: not-run']);
   expect(failureOf(graded, 'one')?.summary).toContain('part.ts was being loaded');

@@ -233,7 +233,7 @@ function mergeResults(groupLedgers: readonly TestLedger[]): readonly TestResult[
 function runResult(
   { root, tasks, options, host }: RunnerRequest,
   units: Round['units'],
-  { problems, remarks, standIns }: Partial<Preparation>,
+  { problems, remarks, replacedAtCompileTime }: Partial<Preparation>,
   graderError: string | null,
 ): RunResult {
   const errors = new Set([
@@ -248,8 +248,7 @@ function runResult(
       const replaced = new Map(
         ledgers.flatMap((ledger) => ledger.replacedParts().map((one) => [one.task, one] as const)),
       );
-      // The learner's earlier solutions that references replaced, at compile time (`standIns`) or after a failure.
-      const replacedParts = [...(standIns?.get(index) ?? []), ...replaced.values()];
+      const replacedParts = [...(replacedAtCompileTime?.get(index) ?? []), ...replaced.values()];
       const remark = remarks?.get(index);
       return {
         ...taskResult(root, task, mergeResults(ledgers), problems?.get(index), replacedParts),

@@ -9,7 +9,7 @@ import { writeLine } from './write-line.ts';
  * still report where.
  */
 
-type FinalMessage = Extract<ChildLine, { kind: 'over' }>;
+type FinalMessage = Extract<ChildLine, { kind: 'final' }>;
 
 /**
  * Uses vitest's runner without its server: the suites are already compiled, and most run in less time than the server
@@ -52,7 +52,7 @@ async function runSuites(): Promise<FinalMessage> {
   process.setSourceMapsEnabled(true);
   const job = await receiveJob();
   const runner = createRunner(job);
-  const broken: FinalMessage['broken'][number][] = [];
+  const suiteLoadErrors: FinalMessage['suiteLoadErrors'][number][] = [];
   for (const [unit, { suites }] of job.units.entries()) {
     // A unit is one submission with its suites. They all load before its first test, so a process that waits at that
     // test has preloaded them all.
@@ -62,10 +62,10 @@ async function runSuites(): Promise<FinalMessage> {
     );
     for (const [i, { name }] of suites.entries()) {
       const message = collectionError(files[i]);
-      if (message !== undefined) broken.push({ unit, suite: name, message });
+      if (message !== undefined) suiteLoadErrors.push({ unit, suite: name, message });
     }
   }
-  return { kind: 'over', broken };
+  return { kind: 'final', suiteLoadErrors };
 }
 
 function collectionError(file: File | undefined): string | undefined {

@@ -3,7 +3,7 @@ import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '..
 import { pathIn } from '../support/path-in.ts';
 
 /**
- * Builds a task's result from its test results so far. `standIns` lists the learner's earlier solutions that were
+ * Builds a task's result from its test results so far. `replacedParts` lists the learner's earlier solutions that were
  * replaced by reference solutions in these tests.
  */
 export function taskResult(
@@ -11,7 +11,7 @@ export function taskResult(
   task: Task,
   tests: readonly TestResult[],
   compileProblem: LoadProblem | undefined,
-  standIns: readonly ReplacedPart[] = [],
+  replacedParts: readonly ReplacedPart[] = [],
 ): TaskResult {
   const problem = compileProblem ?? findLoadProblem(tests);
   const sum = (list: readonly { readonly points: number }[]): number =>
@@ -21,7 +21,7 @@ export function taskResult(
     title: task.manifest.title,
     file: pathIn(root, task.submission),
     ...(problem && { problem }),
-    ...(standIns.length > 0 && { standIns }),
+    ...(replacedParts.length > 0 && { standIns: replacedParts }),
     ...(task.manifest.steps && { steps: task.manifest.steps }),
     tests,
     points: sum(tests.filter(({ verdict }) => verdict === 'pass')),

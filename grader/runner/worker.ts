@@ -18,9 +18,9 @@ let calls = 0;
  */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   const job = currentJob();
-  if (!job.waits) return bindUnit(job, unitIndex, suiteName, (test, body) => registerTest(test, body));
-  // A preloaded job reports that it is ready (`poised`), and its tests wait for the start command.
-  const begin = (): Promise<void> => waitForStart({ onReady: () => writeLine({ kind: 'poised' }), warmUp });
+  if (!job.waitsForStart) return bindUnit(job, unitIndex, suiteName, (test, body) => registerTest(test, body));
+  // A preloaded job reports that it is ready, and its tests wait for the start command.
+  const begin = (): Promise<void> => waitForStart({ onReady: () => writeLine({ kind: 'preloaded' }), warmUp });
   const binding = bindUnit(job, unitIndex, suiteName, (test, body, warmUpTest) => {
     warmUpTests.push(warmUpTest);
     registerTest(test, () => begin().then(body));

@@ -16,7 +16,7 @@ export interface StoredReviews {
 export async function readReviews(root: string): Promise<StoredReviews> {
   const file = reviewsPath(root);
   const document = openTaskStore(file, isReviewsOfTask);
-  const [reviews, broken] = await Promise.all([document.read(), document.isBroken()]);
+  const [reviews, broken] = await Promise.all([document.read(), document.isDamaged()]);
   return {
     reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id) ?? {}, slug),
     problem: broken

@@ -10,8 +10,8 @@ test.runIf(hasBrowser())('detects script errors, external requests and accessibi
     file,
     '<!doctype html><title>Bad</title><img src="missing.png"><script>throw new Error("oh no")</script>',
   );
-  const { page, complaints } = await openPage(file);
-  expect(complaints.join('\n')).toMatch(/asks for file:.*missing\.png/);
-  expect(complaints.join('\n')).toContain('oh no');
+  const { page, problems } = await openPage(file);
+  expect(problems.join('\n')).toMatch(/asks for file:.*missing\.png/);
+  expect(problems.join('\n')).toContain('oh no');
   expect((await accessibilityProblems(page)).join('\n')).toMatch(/image-alt: img/);
 });

@@ -50,7 +50,7 @@ function launchBrowser(): Promise<Browser> {
 export interface OpenedPage {
   readonly page: Page;
   /** Console errors and warnings, uncaught errors and external requests. Empty for a working, self-contained page. */
-  readonly complaints: readonly string[];
+  readonly problems: readonly string[];
 }
 
 /** Opens a page from disk and closes it when the test ends. One browser serves a test file. */
@@ -59,19 +59,19 @@ export async function openPage(file: string, options: BrowserContextOptions = {}
   const page = await (await started).newPage(options);
   onTestFinished(() => page.close());
   const url = pathToFileURL(file).href;
-  const complaints: string[] = [];
-  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  const problems: string[] = [];
+  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && problems.push(message.text()));
+  page.on('pageerror', (error) => problems.push(String(error)));
   // Blob URLs refer to data within the page.
   page.on(
     'request',
     (request) =>
       request.url().split('#')[0] !== url &&
       !request.url().startsWith('blob:') &&
-      complaints.push(`asks for ${request.url()}`),
+      problems.push(`asks for ${request.url()}`),
   );
   await page.goto(url);
-  return { page, complaints };
+  return { page, problems };
 }
 
 /** Runs axe and returns each violation with its rule and element. */

@@ -9,7 +9,7 @@ import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../download.ts';
 import { gradeClass } from '../grade-class.ts';
 import { groupHolds } from '../notices.ts';
-import { planClass, rosterFitOf } from '../plan-class.ts';
+import { planClass, createRosterMatchScorer } from '../plan-class.ts';
 import { parseRosterTable } from '../roster-table.ts';
 import { writeResults } from '../write-results.ts';
 import { readScores, requestFor } from './fake-class.ts';
@@ -46,19 +46,24 @@ export async function runClass(files: Files, options: Options = {}) {
     deadline: resolveDeadline(options, undefined),
   };
   const { entrants, ...plan } = planClass(
-    await readDownload(folder, ['one.ts', 'two.ts'], rosterFitOf(baseSettings.roster)),
+    await readDownload(folder, ['one.ts', 'two.ts'], createRosterMatchScorer(baseSettings.roster)),
     baseSettings,
   );
-  // Collects the source of each file that the fake runner grades.
-  const judged: string[] = [];
-  const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: baseSettings.tasks };
+  const gradedSources: string[] = [];
+  const request = {
+    ...(await requestFor(folder, out, gradedSources)),
+    root,
+    entrants,
+    tasks,
+    chosen: baseSettings.tasks,
+  };
   await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });
   const settings = { ...request.options, shard: null, ...baseSettings, ...plan };
   const { gradebook, results } = await writeResults({ ...request, settings, formats: parseFormats(options.format) });
   const scores = readScores(out);
   return {
     out,
-    judged,
+    gradedSources,
     scores,
     gradebook,
     rows: results.rows,

@@ -48,11 +48,13 @@ function resolveDocument({ root, cwd }: Session, name: unknown, destination: unk
   if (typeof destination !== 'string') throw new UsageError(`${option} can be given only once.`);
   const format = requireFormat(name);
   if (destination === '-' || (destination === '' && format.kind !== 'page')) return { format, file: null, option };
-  if (destination === '') return { format, file: join(root, '.grade', `report${format.ending}`), option };
+  if (destination === '') return { format, file: join(root, '.grade', `report${format.extension}`), option };
   // Require the extension: the value may really be a task name, or a learner's file that must not be overwritten.
-  if (extname(destination).toLowerCase() !== format.ending) {
+  if (extname(destination).toLowerCase() !== format.extension) {
     const advice = option === '--out' ? '' : ` Put the tasks before the option: grade task-03 ${option}.`;
-    throw new UsageError(`${option} needs a file name that ends in ${format.ending}, not \`${destination}\`.${advice}`);
+    throw new UsageError(
+      `${option} needs a file name that ends in ${format.extension}, not \`${destination}\`.${advice}`,
+    );
   }
   return { format, file: resolve(cwd, destination), option };
 }

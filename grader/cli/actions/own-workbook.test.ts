@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { refuseOtherWorkbook } from './own-workbook.ts';
+import { rejectOtherWorkbook } from './own-workbook.ts';
 
 test('refuses to run when the working directory is in another workbook', () => {
   const outer = scratchFolder();
@@ -12,9 +12,9 @@ test('refuses to run when the working directory is in another workbook', () => {
     mkdirSync(join(root, 'tasks/task-01-one'), { recursive: true });
     writeFileSync(join(root, 'grader/bin/grade.js'), '');
   }
-  expect(() => refuseOtherWorkbook({ root: outer, cwd: join(inner, 'tasks/task-01-one') })).toThrow(
+  expect(() => rejectOtherWorkbook({ root: outer, cwd: join(inner, 'tasks/task-01-one') })).toThrow(
     `You are in the workbook ${inner}`,
   );
   for (const cwd of [outer, join(outer, 'submissions'), join(outer, 'tasks/task-01-one'), '/'])
-    expect(() => refuseOtherWorkbook({ root: outer, cwd })).not.toThrow();
+    expect(() => rejectOtherWorkbook({ root: outer, cwd })).not.toThrow();
 });

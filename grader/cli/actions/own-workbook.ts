@@ -20,7 +20,7 @@ export function requireWorkbook({ root, cwd }: Folders, argv: readonly string[])
  * Throws if the working directory belongs to another workbook. npm searches parent folders for commands, so in a nested
  * workbook that isn't installed yet, `npx grade` would grade the outer workbook's files.
  */
-export function refuseOtherWorkbook({ root, cwd }: Folders): void {
+export function rejectOtherWorkbook({ root, cwd }: Folders): void {
   const current = findEnclosingWorkbook(cwd);
   // The native realpath normalizes case, such as `c:` and `C:` on Windows.
   if (current === null || realpathSync.native(current) === realpathSync.native(root)) return;

@@ -1,7 +1,7 @@
 import { manualRunNodes } from '../../harness/protocol/manual-run.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, playableTasks } from '../../harness/protocol/registry.ts';
-import type { Stage } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/stage.ts';
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
 import { compareTaskIds, shortId, taskNumber } from '../../workbook/task-id.ts';
@@ -18,7 +18,7 @@ export function whyUnplayable({ id, manifest }: Pick<Task, 'id' | 'manifest'>): 
   return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${formatTaskNumbers(playableTasks())}.`;
 }
 
-export function refuseUnplayable(task: Pick<Task, 'id' | 'manifest'>): void {
+export function requirePlayable(task: Pick<Task, 'id' | 'manifest'>): void {
   const reason = whyUnplayable(task);
   if (reason !== undefined) throw new UsageError(reason);
 }
@@ -37,10 +37,10 @@ interface StageArguments {
 export function resolveStage(
   task: Pick<Task, 'id' | 'manifest'>,
   { servers: count, byzantine }: StageArguments,
-): Stage | undefined {
+): RunSetup | undefined {
   const { part } = task.manifest;
   const { serversMin = 1 } = nodeFactoryOf(part).byHand?.(part) ?? {};
-  const size: Stage | undefined =
+  const size: RunSetup | undefined =
     count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMin, NODES_MAX) };
   return byzantine === undefined ? size : { ...size, ...byzantineStage(task, byzantine, size) };
 }
@@ -52,8 +52,8 @@ export function resolveStage(
 function byzantineStage(
   { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
   byzantineServer: string,
-  size: Stage | undefined,
-): Stage {
+  size: RunSetup | undefined,
+): RunSetup {
   // `shell` configures the wrapper that makes a node Byzantine. Only protocols with signed messages qualify.
   const supportsByzantine = ({ shell }: NodeFactory): boolean => shell?.isSigned === true;
   if (!supportsByzantine(nodeFactoryOf(part)))

@@ -34,12 +34,12 @@ export async function reportFooter(
     return ['', ...proseLines(await readTaskGoal(task), options), ...introductionLines(progress, options)];
   const changed = (await findChangedTasks(root, tasks, progress)).filter((id) => id !== task.id);
   // Include the current result, which has not been saved yet.
-  const standings = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
-  const next = nextTask(standings);
+  const statuses = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
+  const next = nextTask(statuses);
   const goal = next ? await readTaskGoal(next.task) : '';
   return solvedLines(
     solvedView(root, task.id, await readQuestions([task])),
-    { standings, next, goal },
+    { statuses, next, goal },
     hasKeys,
     options,
   );

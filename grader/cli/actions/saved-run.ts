@@ -8,7 +8,7 @@ import type { Puzzle } from '../../workbook/puzzle.ts';
 import type { RunToReplay } from '../../play/with-replay-task.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { refuseUnplayable } from './playable.ts';
+import { requirePlayable } from './playable.ts';
 import { requirePuzzle } from '../commands/puzzle.ts';
 import type { Session } from '../session.ts';
 
@@ -33,7 +33,7 @@ export async function readSavedRun(
   task: Task,
   { schedule: pathOrFragment, seed, test }: SavedRunArguments,
 ): Promise<SavedRun> {
-  refuseUnplayable(task);
+  requirePlayable(task);
   if (seed !== undefined || test !== undefined)
     throw new UsageError(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",

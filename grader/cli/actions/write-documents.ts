@@ -54,7 +54,7 @@ function createRenderer(
             file,
             ...(format.name === 'html' && {
               // Paths of the interactive pages for failing runs, which the report links to.
-              players: await writePlayPages(session, graded.result),
+              playPages: await writePlayPages(session, graded.result),
               discovery: await session.loadTasks(),
             }),
           };
@@ -74,8 +74,9 @@ export async function writeDocument(
   try {
     const text = await render();
     if (file === null) {
-      // `inert` escapes a character in this format, so that GitHub Actions can't read the output as commands.
-      if (text !== null) terminal.printRaw(format.inert ? escapeWorkflowCommands(text, format.inert) : text);
+      // Escape the output, so that GitHub Actions can't read it as commands.
+      if (text !== null)
+        terminal.printRaw(format.escapeCharacter ? escapeWorkflowCommands(text, format.escapeCharacter) : text);
       return null;
     }
     await mkdir(dirname(file), { recursive: true });

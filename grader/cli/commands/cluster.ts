@@ -100,15 +100,14 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
       }
       const prepared = await compileTaskNode(session, args.task ?? '');
       if (!prepared) return finish(exitCodes.notLoaded);
-      // `held` describes the compiled code, and `remove` deletes its files.
-      const { held, remove } = prepared;
+      const { compiledCode, remove } = prepared;
       const command: ClusterSettings['command'] = (_id, dir) => ({
         program: process.execPath,
         args: [
           `--max-old-space-size=${NODE_MB_MAX}`,
           session.toolkit.node,
           // `isKept` preserves the node's disk contents across restarts.
-          JSON.stringify({ held, settings: { dir, isKept: true, seed } }),
+          JSON.stringify({ compiledCode, settings: { dir, isKept: true, seed } }),
         ],
       });
       try {

@@ -150,19 +150,19 @@ test('pauses before a call that never returns', async () => {
   const hanging = found?.manifest.tests.find(({ name }) => name.includes('when the new entry'));
   if (!found || !hanging) throw new Error('There is no such test.');
   const { terminal, screen, waitForText } = createFakeTerminal();
-  const silenceMsMax = 1500;
+  const heartbeatTimeoutMs = 1500;
   const ended = debugTest(
     createSession({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
     found,
     { test: hanging, seed: 1 },
     0,
-    { silenceMsMax, hangReportMsMax: 0 },
+    { heartbeatTimeoutMs, hangReportMsMax: 0 },
   );
   await waitForText(/ws:[^]*Ctrl-C/);
   expect(screen()).toContain('that did not return');
   const client = await connectInspector(/ws:\/\/\S+/.exec(screen())?.[0] ?? '');
   // Wait past the wall-clock timeout (three times the CPU limit) to show that it is disabled while debugging.
-  await setTimeout(3 * silenceMsMax + 500);
+  await setTimeout(3 * heartbeatTimeoutMs + 500);
   const stop = await stepIntoLearnerCode(client);
   expect(await evaluate(client, stop, 'view.currentTerm')).toBe(4);
   process.kill((await evaluate(client, stop, 'process.pid')) as number, 'SIGKILL');

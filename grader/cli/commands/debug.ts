@@ -73,7 +73,7 @@ interface DebugTarget {
   readonly test: ManifestTest;
   readonly seed: number;
   /** If the test passes, pause at the last call of the learner's code. */
-  readonly orLastStep?: boolean;
+  readonly pausesIfPassing?: boolean;
 }
 
 interface TargetArguments {
@@ -145,7 +145,7 @@ async function debugSavedRun(
   return withReplayTask(task, run, (singleTestTask) => {
     const [test] = singleTestTask.manifest.tests;
     if (!test) throw new Error('Expected one test for the saved run, but found none.');
-    return debugTest(session, singleTestTask, { test, seed: 1, orLastStep: true }, port);
+    return debugTest(session, singleTestTask, { test, seed: 1, pausesIfPassing: true }, port);
   });
 }
 
@@ -153,7 +153,7 @@ async function debugSavedRun(
 export async function debugTest(
   session: Session,
   task: Task,
-  { test, seed, orLastStep = false }: DebugTarget,
+  { test, seed, pausesIfPassing = false }: DebugTarget,
   port: number,
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
@@ -172,13 +172,15 @@ export async function debugTest(
   try {
     return await interruptible(async (signal) => {
       terminal.status(`${shortId(task.id)}  finding the failing step`);
-      const { problem, result, lastCall, died } = await debugRun({ ...common, signal });
+      const { problem, result, lastCall, exitOutput } = await debugRun({ ...common, signal });
       terminal.status(null);
       if (signal.aborted) return exitCodes.interrupted;
       if (problem) return reportLoadError(session, problem);
       if (!result)
-        throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` Output: ${died}`}`);
-      const call = callToStopBefore(session, task, result, { seed, lastCall, orLastStep });
+        throw new Error(
+          `The test could not be run.${exitOutput === undefined || exitOutput === '' ? '' : ` Output: ${exitOutput}`}`,
+        );
+      const call = callToStopBefore(session, task, result, { seed, lastCall, pausesIfPassing });
       if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
       const outcome = { isPortTaken: false };
       const onWaiting = (url: string | null): void => {
@@ -220,12 +222,12 @@ function callToStopBefore(
   session: Session,
   { id, submission }: Task,
   result: TestResult,
-  { seed, lastCall, orLastStep }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
+  { seed, lastCall, pausesIfPassing }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
 ): number | null {
   const { root, terminal } = session;
   const { verdict, failure } = result;
   if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test produced no verdict.');
-  if (verdict === 'pass' && orLastStep && lastCall !== undefined) return lastCall;
+  if (verdict === 'pass' && pausesIfPassing && lastCall !== undefined) return lastCall;
   if (verdict === 'pass') {
     printMessage(
       session,

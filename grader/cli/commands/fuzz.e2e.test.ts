@@ -93,7 +93,12 @@ test('reports the seed of a case that hangs, even after the time is up', async (
   const [task] = (await discover(book.root)).tasks.map(withFuzzTest);
   if (!task) throw new Error('The task is missing.');
   const search = { workers: 1, firstSeed: 7, seeds: null, savedSeeds: [], isTimeUp: () => true };
-  const { failingSeed, result } = await searchForFailure({ ...book, ...search, task, limits: { silenceMsMax: 1500 } });
+  const { failingSeed, result } = await searchForFailure({
+    ...book,
+    ...search,
+    task,
+    limits: { heartbeatTimeoutMs: 1500 },
+  });
   expect(failingSeed).toBe(7);
   expect(result.tasks[0]?.tests.at(-1)?.verdict).toBe('timeout');
 });

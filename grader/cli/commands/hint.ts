@@ -80,9 +80,9 @@ async function showHintForRun(
     terminal.print(allHintLines(result, hints, options));
     return;
   }
-  const { step, unsaved } = await advanceHintLevel(root, task.id, hints.id);
+  const { step, saveWarning } = await advanceHintLevel(root, task.id, hints.id);
   terminal.print(hintLevelLines(result, hints, step, options, inWatchMode));
-  if (unsaved !== null) terminal.note(unsaved);
+  if (saveWarning !== null) terminal.note(saveWarning);
 }
 
 /**

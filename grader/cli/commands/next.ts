@@ -45,22 +45,21 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean, c
     terminal.note(warning);
   if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
   const changed = await findChangedTasks(root, tasks, progress);
-  const standings = taskStatuses(tasks, progress, changed);
-  const electives = electiveStatuses(standings);
+  const statuses = taskStatuses(tasks, progress, changed);
+  const electives = electiveStatuses(statuses);
   const chosenElective = electives.find(({ task, isDone }) => task.id === chosenId && !isDone);
-  const next = chosenElective ?? nextTask(standings);
+  const next = chosenElective ?? nextTask(statuses);
   const now = new Date();
   const questions = await readQuestions(tasks);
   const suggestion = {
     next,
     changed,
-    missing: next ? unmetPrerequisites(next, standings) : [],
+    missing: next ? unmetPrerequisites(next, statuses) : [],
     goal: next ? await readTaskGoal(next.task) : '',
     due: questions.filter((one) => isDue(reviewOf(one), now)).length,
   };
   const options = reportOptions(root, terminal);
   if (json) terminal.printRaw(jsonNext(suggestion, electives));
-  else
-    terminal.print([...nextLines(suggestion, options), ...(chosenElective ? [] : electiveLines(standings, options))]);
+  else terminal.print([...nextLines(suggestion, options), ...(chosenElective ? [] : electiveLines(statuses, options))]);
   return broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
 }

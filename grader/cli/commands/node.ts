@@ -47,7 +47,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         isKept: args.dir !== undefined,
         seed,
       };
-      // `held` describes the compiled code, whose files are removed once it has loaded.
-      finish(await runTaskNode(prepared.held, settings, prepared.remove));
+      // The compiled files are removed once the code has loaded.
+      finish(await runTaskNode(prepared.compiledCode, settings, prepared.remove));
     },
   );

@@ -37,7 +37,7 @@ describe.runIf(hasBrowser())('the play page', () => {
   test("runs the learner's code, shows the violated rule and replays with the same trace in the terminal", async () => {
     write(forgetful);
     expect(await grade('play', '5')).toMatchObject({ code: 0, err: '' });
-    const { page: tab, complaints } = await openPage(page, { viewport: { width: 1280, height: 800 } });
+    const { page: tab, problems } = await openPage(page, { viewport: { width: 1280, height: 800 } });
     for (const choice of [
       'S1 election',
       'S1 write',
@@ -91,7 +91,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       expect(await readTraceHash(tab)).toBe(start);
     }
     expect(await tab.locator('.ending').textContent()).toContain('One vote');
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   test('updates the URL by the time a step is shown', async () => {
@@ -111,12 +111,12 @@ describe.runIf(hasBrowser())('the play page', () => {
       'console.count("campaigns"); console.log(new Map([[ctx.id, undefined]])); process.stdout.write("x");';
     write(reference.replace('state.votesGranted = [ctx.id];', `$& ${prints}`));
     await grade('play', '5');
-    const { page: tab, complaints } = await openPage(page);
+    const { page: tab, problems } = await openPage(page);
     await choose(tab, 'S1 election');
     expect(await tab.locator('.told').textContent()).toMatch(
       /S1 prints: campaigns: 1.*S1 prints: Map\(1\) \{ 'S1' => undefined \}.*S1 prints: x/s,
     );
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   test("stays usable when the learner's code hangs", async () => {
@@ -127,7 +127,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       ),
     );
     await grade('play', '5');
-    const { page: tab, complaints } = await openPage(page);
+    const { page: tab, problems } = await openPage(page);
     for (const choice of ['S1 election', 'S1 write']) await choose(tab, choice);
     const before = await readTraceHash(tab);
     await tab.locator('.deliver').first().click();
@@ -137,7 +137,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     await tab.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
     expect(await readTraceHash(tab)).toBe(before);
     await choose(tab, 'S2 crash');
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   test('--failure opens the last failing run before its final step, and saves it with its servers', async () => {
@@ -158,7 +158,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       );
     await gradeAndSave();
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
-    const { page: tab, complaints } = await openPage(page);
+    const { page: tab, problems } = await openPage(page);
     await readTraceHash(tab);
     expect(await tab.locator('.told').textContent()).toContain('failed in your last grading');
     expect(await tab.locator('.ending').count()).toBe(0);
@@ -171,7 +171,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     await saved.saveAs(join(root, 'run.json'));
     const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
     expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
 
     // The HTML report links to the same run.
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
@@ -202,7 +202,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       join(book.root, 'tasks', capstone, 'linearizable-kv.ts'),
     );
     await grade('play', '10');
-    const { page: tab, complaints } = await openPage(page);
+    const { page: tab, problems } = await openPage(page);
     for (const choice of [
       'S1 election',
       'S1 write',
@@ -215,7 +215,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     ])
       await choose(tab, choice);
     expect(await tab.locator('.ending').textContent()).toContain('One vote');
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   test.each(['light', 'dark'] as const)('is accessible on a phone in the %s colour scheme', async (colorScheme) => {

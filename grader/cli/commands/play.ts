@@ -14,7 +14,7 @@ import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
 import { fuzzOption } from '../options.ts';
 import { pickUnsolvedPuzzle, listPuzzles, requirePuzzle } from './puzzle.ts';
-import { refuseUnplayable, resolveStage } from '../actions/playable.ts';
+import { requirePlayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -61,7 +61,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const task = args.task === undefined ? undefined : await resolveFailedTask(session, args, EXAMPLE);
-      if (task) refuseUnplayable(task);
+      if (task) requirePlayable(task);
       if (args.list) {
         await listPuzzles(session, task);
         return finish(exitCodes.passed);

@@ -42,7 +42,7 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
       err: '',
       out: expect.stringContaining('par 11') as unknown,
     });
-    const { page: tab, complaints } = await openPage(page, { viewport: { width: 390, height: 844 } });
+    const { page: tab, problems } = await openPage(page, { viewport: { width: 390, height: 844 } });
     for (const choice of solutionSteps.slice(0, 2)) await press(tab, choice);
     for (const hint of [
       /Election Safety \(Raft §5\.2/,
@@ -58,7 +58,7 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
     expect(await solved.textContent()).toContain('par 11, you took 11');
     expect(await accessibilityProblems(tab)).toEqual([]);
     const line = (await solved.locator('code').textContent()) ?? '';
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
 
     const replay = await grade(...line.split(' ').slice(2));
     expect(replay).toMatchObject({ code: 0, err: expect.stringMatching(/^Solved: par 11, you took 11\./) as unknown });

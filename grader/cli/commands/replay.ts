@@ -206,7 +206,11 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   if (args.json) terminal.printRaw(jsonReport(result, root));
   else
     terminal.print(
-      formatReplay(withCauses, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }),
+      formatReplay(withCauses, reference, {
+        ...reportOptions(root, terminal),
+        isFull: args.all,
+        showsAllRuns: args.whole,
+      }),
     );
   if (page)
     terminal.note(

@@ -91,7 +91,7 @@ test('clears the screen and regrades on each save', async () => {
 
 test('recovers from an infinite loop by timeout or on the next save', async () => {
   const { waitForText, screen, press } = await startWatch(hanging, {
-    limits: { silenceMsMax: 1000, hangReportMsMax: 0 },
+    limits: { heartbeatTimeoutMs: 1000, hangReportMsMax: 0 },
   });
   await waitForText(/✗ The code did not respond[^]*Test: part/);
   expect(screen()).toContain('1 of 2 tests');
@@ -100,7 +100,7 @@ test('recovers from an infinite loop by timeout or on the next save', async () =
   await waitForText('2 of 2 tests');
   press('q');
   // With this timeout, only a save can end the run.
-  const withoutTimeout = await startWatch(hanging, { limits: { silenceMsMax: 10_000_000 } });
+  const withoutTimeout = await startWatch(hanging, { limits: { heartbeatTimeoutMs: 10_000_000 } });
   const marker = join(book.root, 'looping');
   save(
     `import { writeFileSync } from 'node:fs';\n${hanging.replace('{ for', `{ writeFileSync(${JSON.stringify(marker)}, ''); for`)}`,

@@ -190,8 +190,8 @@ function isYes(answer: Confirmation): boolean {
   return answer === 'yes';
 }
 
-/** Excludes file events: a save of the learner's file (`saved`) or of one of its dependencies (`around`). */
-function isKeyOrSignal(event: WatchEvent): event is Exclude<WatchEvent, { kind: 'saved' | 'around' }> {
+/** Excludes file events. */
+function isKeyOrSignal(event: WatchEvent): event is Exclude<WatchEvent, { kind: 'saved' | 'dependency-changed' }> {
   return event.kind === 'key' || event.kind === 'signal';
 }
 

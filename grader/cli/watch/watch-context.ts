@@ -9,8 +9,8 @@ import type { FileWatchRequest } from './watch-file.ts';
 export type WatchEvent =
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'saved' }
-  /** A dependency was saved: the manifest, the contract, a suite or an earlier task's file. */
-  | { readonly kind: 'around' }
+  /** A dependency is the manifest, the contract, a suite or an earlier task's file. */
+  | { readonly kind: 'dependency-changed' }
   /** The process received a shutdown signal. */
   | { readonly kind: 'signal' };
 

@@ -72,12 +72,13 @@ export async function openWatchSession(
     ...(hasKeys && { lastResults: () => lastResults }),
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
-  // A `saved` event is for the learner's file, and an `around` event for one of its dependencies.
-  const watchPath = (path: string, kind: 'saved' | 'around'): Promise<FileWatch> =>
+  const watchPath = (path: string, kind: 'saved' | 'dependency-changed'): Promise<FileWatch> =>
     watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
   const watcher = await watchPath(file, 'saved');
-  const dependencyWatchers = await Promise.all(dependencyFiles(task).map((path) => watchPath(path, 'around')));
-  inbox.drop(({ kind }) => kind === 'around');
+  const dependencyWatchers = await Promise.all(
+    dependencyFiles(task).map((path) => watchPath(path, 'dependency-changed')),
+  );
+  inbox.drop(({ kind }) => kind === 'dependency-changed');
   const read = (): Promise<string | null> => readFile(file, 'utf8').catch(() => null);
   let gradedText: string | null = null;
   let last: RunResult | null = null;
@@ -91,7 +92,7 @@ export async function openWatchSession(
   };
   const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
     if (kind !== 'saved') return { kind };
-    if (text === null) return { kind: 'gone' };
+    if (text === null) return { kind: 'deleted' };
     return {
       kind,
       lines:

@@ -29,7 +29,7 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
     let task = first;
     let outcome = await watchTask(context, task, 'first');
     while (typeof outcome !== 'number') {
-      const kind = outcome.id === task.id ? 'around' : 'first';
+      const kind = outcome.id === task.id ? 'dependency-changed' : 'first';
       task = outcome;
       outcome = await watchTask(context, task, kind);
     }
@@ -40,11 +40,12 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
   }
 }
 
-/**
- * Watches one task, and returns the next task to watch or an exit code. `kind` is the reason for the initial grading:
- * the task was just opened (`first`), or a file that it depends on changed (`around`).
- */
-async function watchTask(context: WatchContext, task: Task, kind: 'first' | 'around'): Promise<Task | ExitCode> {
+/** Watches one task, and returns the next task to watch or an exit code. `kind` is the first grading's trigger. */
+async function watchTask(
+  context: WatchContext,
+  task: Task,
+  kind: 'first' | 'dependency-changed',
+): Promise<Task | ExitCode> {
   const { terminal } = context.session;
   terminal.status(`${shortId(task.id)}  starting`);
   const watchSession = await openWatchSession(context, task);
@@ -69,7 +70,7 @@ async function handleEvent(
     await watchSession.grade('saved');
     return null;
   }
-  if (event.kind === 'around') return reloadTask(context, watchSession);
+  if (event.kind === 'dependency-changed') return reloadTask(context, watchSession);
   try {
     return (await keyActions[event.key]?.(context, watchSession)) ?? null;
   } catch (error) {

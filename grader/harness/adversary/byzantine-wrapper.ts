@@ -58,7 +58,7 @@ export function wrapByzantine(
   if (behaviour.do === 'puppet') return { fresh: () => ({}), durable: [], step: () => undefined };
   const { afterStep } = program;
   const createWrapper = (state: object, context: Context): ByzantineWrapper =>
-    new ByzantineWrapper((state as WrappedState).shell, behaviour, { lore: forgery, words: strategy }, context);
+    new ByzantineWrapper((state as WrappedState).shell, behaviour, { forgery, strategy }, context);
   return {
     ...program,
     handlesTimer: () => true,
@@ -81,26 +81,26 @@ export function wrapByzantine(
   };
 }
 
-/** Intercepts one step of the wrapped program. Takes the forgery options as `lore` and the strategy as `words`. */
+/** Intercepts one step of the wrapped program. */
 class ByzantineWrapper {
   /** The intercepting context passed to the wrapped program. */
   readonly context: Context;
-  readonly #memory: WrapperState;
+  readonly #state: WrapperState;
   readonly #behaviour: Behaviour;
   readonly #strategy: ShellPart;
   readonly #forgery: ForgeryOptions;
   readonly #realContext: Context;
 
   constructor(
-    memory: WrapperState,
+    state: WrapperState,
     behaviour: Behaviour,
-    { lore, words }: { readonly lore: ForgeryOptions; readonly words: ShellPart },
+    { forgery, strategy }: { readonly forgery: ForgeryOptions; readonly strategy: ShellPart },
     realContext: Context,
   ) {
-    this.#memory = memory;
+    this.#state = state;
     this.#behaviour = behaviour;
-    this.#strategy = words;
-    this.#forgery = lore;
+    this.#strategy = strategy;
+    this.#forgery = forgery;
     this.#realContext = realContext;
     this.context = this.#createContext(realContext);
   }
@@ -110,7 +110,7 @@ class ByzantineWrapper {
    * is to be bypassed.
    */
   receive({ from, message }: Extract<NodeEvent, { kind: 'message' }>): unknown {
-    const { heard, asked } = this.#memory;
+    const { heard, asked } = this.#state;
     const { request } = this.#realContext;
     if (request !== undefined) asked[request] = from;
     const isNew =
@@ -129,7 +129,7 @@ class ByzantineWrapper {
   }
 
   sendDelayed(timer: string): void {
-    const { held } = this.#memory;
+    const { held } = this.#state;
     const delayed = held[timer];
     Reflect.deleteProperty(held, timer);
     if (delayed) this.#realContext.send(delayed.to, delayed.message);
@@ -166,20 +166,20 @@ class ByzantineWrapper {
 
   #strategyContext(): View {
     const { id, peers } = this.#realContext;
-    const memory = this.#memory;
+    const state = this.#state;
     // The counter is part of the state. Incrementing it needlessly would make equivalent states look different.
-    const count = this.#behaviour.do === 'bit-flip' ? memory.count++ : memory.count;
-    return { self: id, peers, count, lies: createForger(this.#forgery, id, memory.heard) };
+    const count = this.#behaviour.do === 'bit-flip' ? state.count++ : state.count;
+    return { self: id, peers, count, lies: createForger(this.#forgery, id, state.heard) };
   }
 
   #delay(to: NodeId, message: Message, byMs: Milliseconds): void {
-    const timer = `${DELAY_TIMER_PREFIX}${this.#memory.count++}`;
-    this.#memory.held[timer] = { to, message };
+    const timer = `${DELAY_TIMER_PREFIX}${this.#state.count++}`;
+    this.#state.held[timer] = { to, message };
     this.#realContext.setTimer(timer, byMs);
   }
 
   #sendOnce(message: Message, to: NodeId): void {
-    const { said } = this.#memory;
+    const { said } = this.#state;
     const key = canonicalText([message, to]);
     if (said.includes(key)) return;
     said.push(key);
@@ -202,7 +202,7 @@ class ByzantineWrapper {
 
   #reply(response: unknown, request: RequestId | undefined = this.#realContext.request): void {
     if (request === undefined) return;
-    const { asked } = this.#memory;
+    const { asked } = this.#state;
     const rewritten = this.#rewriteReply(asked[request], response);
     Reflect.deleteProperty(asked, request);
     if (rewritten !== undefined) this.#realContext.reply(rewritten, request);

@@ -19,7 +19,7 @@ export function takeAsyncCalls(): readonly AsyncCall[] {
   return taken;
 }
 
-/** Records the calls of those named functions that are async, also within the module. */
+/** Records the calls of each async function listed in `names`, including calls from within the module. */
 export function trackAsyncCalls(module: Module, names: readonly string[]): Module {
   const tracked = names.filter((name) => isAsyncFunction(valueAt(module, name)));
   if (tracked.length === 0) return module;
@@ -55,8 +55,8 @@ function track(original: Callable, name: string): Callable {
 }
 
 /**
- * Describes how a call went beyond its contract, if it did. `isWriting` says whether a write is pending: waiting for
- * one is harmless.
+ * Returns a caveat if the call's result wasn't awaited, or if the call is still suspended. A suspended call is harmless
+ * while a write is pending (`isWriting`).
  */
 export function describeAsyncCall({ name, isAwaited, outcome }: AsyncCall, isWriting: boolean): Caveat | undefined {
   if (outcome === 'value' && !isAwaited)

@@ -6,7 +6,7 @@
 import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
 
 /** The call before which the debugger should stop. */
-export interface StopBefore {
+export interface Breakpoint {
   /** The call's 1-based number within the process. */
   readonly call: number;
   /**
@@ -79,7 +79,7 @@ export function restoreStepOf(effect: object): void {
 }
 
 /** Returns the breakpoint for the current step, to be spread into a failure. Empty unless debugging. */
-export function currentBreakpoint(): { readonly stopBefore?: StopBefore } {
+export function currentBreakpoint(): { readonly stopBefore?: Breakpoint } {
   const call = step.first ?? lastFirstCall;
   return observer && call !== undefined ? { stopBefore: { call, isExact: step.first !== undefined } } : {};
 }

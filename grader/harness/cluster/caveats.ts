@@ -3,7 +3,7 @@ import { FAULT_NAME_LENGTH_MAX } from './fault.ts';
 import { isSleep, type Caveat } from './hosted-node.ts';
 import { describeAsyncCall, takeAsyncCalls, type AsyncCall } from './async-calls.ts';
 
-/** The first caveat of the current step or call. These never overlap. */
+/** The first caveat of the current step or call. One variable is enough, because steps and calls never overlap. */
 let reported: Caveat | undefined;
 
 export function reportCaveat(caveat: Caveat): void {

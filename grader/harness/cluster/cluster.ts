@@ -33,6 +33,7 @@ export interface ClusterOptions extends FleetOptions {
 
 /** The limit that a run exceeded, which indicates a message storm or a livelock. */
 export interface RunLimitExceeded {
+  /** The name of the limit. */
   readonly ceiling: keyof RunLimits;
   readonly limit: number;
 }
@@ -56,11 +57,11 @@ export class Cluster implements FleetEnvironment {
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Envelope>;
   #now: Milliseconds = 0;
-  #messages = 0;
+  #messageCount = 0;
   /** The number of events handled before virtual time last advanced to an event. */
-  #handledEarlier = 0;
+  #handledBeforeThisInstant = 0;
   /** Manual timers that have been set and are withheld from the queue. */
-  readonly #manualTimers: { readonly afterMs: Milliseconds; readonly due: PendingEvent }[] = [];
+  readonly #manualTimers: { readonly afterMs: Milliseconds; readonly pending: PendingEvent }[] = [];
   #areTimersAutomatic = false;
 
   constructor(options: ClusterOptions, hostedNodes: readonly HostedNode[]) {
@@ -96,7 +97,7 @@ export class Cluster implements FleetEnvironment {
         this.#now = Math.max(this.#now, untilMs);
         return false;
       }
-      if (this.#queue.nextTime > this.#now) this.#handledEarlier = fleet.handled;
+      if (this.#queue.nextTime > this.#now) this.#handledBeforeThisInstant = fleet.handled;
       this.#now = this.#queue.nextTime;
       this.#handle(this.#queue.pop() as Scheduled);
       this.#checkLimits();
@@ -109,16 +110,16 @@ export class Cluster implements FleetEnvironment {
     const { events, queue, messages = Infinity, simultaneous = Infinity } = this.#options.ceilings;
     if (this.fleet.handled > events) this.ceiling = { ceiling: 'events', limit: events };
     else if (this.#queue.size > queue) this.ceiling = { ceiling: 'queue', limit: queue };
-    else if (this.#messages > messages) this.ceiling = { ceiling: 'messages', limit: messages };
-    else if (this.fleet.handled - this.#handledEarlier > simultaneous)
+    else if (this.#messageCount > messages) this.ceiling = { ceiling: 'messages', limit: messages };
+    else if (this.fleet.handled - this.#handledBeforeThisInstant > simultaneous)
       this.ceiling = { ceiling: 'simultaneous', limit: simultaneous };
   }
 
-  #handle(due: Scheduled): void {
-    if (due.kind === 'call') return due.run();
-    if (due.kind === 'envelope' && this.#network.isCut(due.envelope.from, due.envelope.to))
-      return this.#recordNetworkEvent('cut', due.envelope);
-    this.fleet.handle(due);
+  #handle(pending: Scheduled): void {
+    if (pending.kind === 'call') return pending.run();
+    if (pending.kind === 'envelope' && this.#network.isCut(pending.envelope.from, pending.envelope.to))
+      return this.#recordNetworkEvent('cut', pending.envelope);
+    this.fleet.handle(pending);
   }
 
   // The `FleetEnvironment` implementation: `post` sends a message and `plan` schedules an event.
@@ -128,22 +129,24 @@ export class Cluster implements FleetEnvironment {
   }
 
   post(envelope: Envelope): void {
-    this.#messages++;
-    const fate = this.#network.fateOf(envelope);
-    if (fate.kind !== 'delays') return this.#recordNetworkEvent(fate.kind, envelope);
-    if (fate.delaysMs.length === 0) this.#recordNetworkEvent('lost', envelope);
+    this.#messageCount++;
+    const decision = this.#network.decideDelivery(envelope);
+    if (decision.kind !== 'delays') return this.#recordNetworkEvent(decision.kind, envelope);
+    if (decision.delaysMs.length === 0) this.#recordNetworkEvent('lost', envelope);
     // Client requests are delivered at most once, as over a connection; otherwise no rejection could be definite. A
     // request forwarded by a server can be duplicated like any message.
     const delaysMs =
-      isClient(envelope.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
+      isClient(envelope.from) && this.#options.doublesClients !== true
+        ? decision.delaysMs.slice(0, 1)
+        : decision.delaysMs;
     if (delaysMs.length > 1) this.#recordNetworkEvent('doubled', envelope);
     for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'envelope', envelope });
   }
 
-  plan(afterMs: Milliseconds, due: PendingEvent): void {
-    if (!this.#areTimersAutomatic && due.kind === 'timer' && this.#options.manualTimers.includes(due.name))
-      this.#manualTimers.push({ afterMs, due });
-    else this.#queue.push(this.#now + afterMs, due);
+  plan(afterMs: Milliseconds, pending: PendingEvent): void {
+    if (!this.#areTimersAutomatic && pending.kind === 'timer' && this.#options.manualTimers.includes(pending.name))
+      this.#manualTimers.push({ afterMs, pending });
+    else this.#queue.push(this.#now + afterMs, pending);
   }
 
   #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Envelope): void {
@@ -160,7 +163,7 @@ export class Cluster implements FleetEnvironment {
   /** Makes manual timers fire automatically from now on. Those already set restart with their full duration. */
   freeTimers(): void {
     this.#areTimersAutomatic = true;
-    for (const { afterMs, due } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, due);
+    for (const { afterMs, pending } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, pending);
   }
 
   /** Switches to the default network, disks and state machines. Work in progress keeps its delay. */

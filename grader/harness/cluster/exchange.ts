@@ -12,10 +12,10 @@ export type FunctionWrapper = (original: Callable, name: string) => Callable;
  * The name of the hook that a compiled submission exports for replacing its functions, including for calls within the
  * module.
  */
-export const EXCHANGE = '$exchange';
+export const REPLACE_FUNCTIONS_HOOK = '$exchange';
 
 export function wrapModuleFunctions(module: Module, wrap: FunctionWrapper): Module {
-  const hook = module[EXCHANGE];
+  const hook = module[REPLACE_FUNCTIONS_HOOK];
   if (typeof hook !== 'function')
     return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, wrapExport(value, name, wrap)]));
   (hook as Callable)((value: unknown, name: string) => wrapExport(value, name, wrap));

@@ -54,5 +54,5 @@ export type PendingEvent =
 export interface FleetEnvironment {
   now(): Milliseconds;
   post(envelope: Envelope): void;
-  plan(afterMs: Milliseconds, due: PendingEvent): void;
+  plan(afterMs: Milliseconds, pending: PendingEvent): void;
 }

@@ -7,7 +7,7 @@ import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Message, type Milliseconds, type NodeEvent, type NodeId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
-import { currentBreakpoint, type StopBefore } from './calls.ts';
+import { currentBreakpoint, type Breakpoint } from './calls.ts';
 import { EffectDispatcher } from './effect-dispatcher.ts';
 import { shapeFault, type Fault } from './fault.ts';
 import type { NodeInit, HostedNode, OpenNode, Settlement, StepInput, StepOutput } from './hosted-node.ts';
@@ -51,7 +51,7 @@ export interface NodeError {
   /** Console output of the failing step. */
   readonly output: readonly string[];
   /** Set only when debugging. */
-  readonly stopBefore?: StopBefore;
+  readonly stopBefore?: Breakpoint;
 }
 
 /** Creates the first incarnation of every node. An incarnation lasts from a start to the next crash. */
@@ -221,41 +221,41 @@ export class Fleet {
     this.#record(event);
   }
 
-  handle(due: PendingEvent): void {
-    if (!this.isAwaited(due)) return;
-    switch (due.kind) {
+  handle(pending: PendingEvent): void {
+    if (!this.isAwaited(pending)) return;
+    switch (pending.kind) {
       case 'envelope':
-        return this.#arrive(due.envelope);
+        return this.#arrive(pending.envelope);
       case 'timer':
-        return this.fire(due.node.id, due.name, due.isInstant);
+        return this.fire(pending.node.id, pending.name, pending.isInstant);
       case 'give-up':
         return this.#deliver(
-          due.node,
-          { do: 'give-up', ...due.name },
-          { event: { kind: 'timer', name: 'rpc timeout' }, settle: { kind: 'timeout', id: due.id } },
+          pending.node,
+          { do: 'give-up', ...pending.name },
+          { event: { kind: 'timer', name: 'rpc timeout' }, settle: { kind: 'timeout', id: pending.id } },
         );
       case 'written':
-        return this.#completeWrite(due);
+        return this.#completeWrite(pending);
     }
   }
 
   /**
    * Whether a pending event still applies, rather than being obsolete after a crash, a timer reset or a finished RPC.
    */
-  isAwaited(due: PendingEvent): boolean {
-    switch (due.kind) {
+  isAwaited(pending: PendingEvent): boolean {
+    switch (pending.kind) {
       case 'envelope': {
-        const { to, id, reply } = due.envelope;
+        const { to, id, reply } = pending.envelope;
         const host = this.node(to);
         // A reply only reaches the incarnation that sent the request. Duplicate and late RPC replies are dropped.
         return host.isUp && (!reply || (host.incarnation === reply.incarnation && host.rpcs.get(id) !== false));
       }
       case 'timer':
-        return due.node.timers.get(due.name) === due.setting;
+        return pending.node.timers.get(pending.name) === pending.setting;
       case 'give-up':
-        return due.node.incarnation === due.life && due.node.rpcs.get(due.id) === true;
+        return pending.node.incarnation === pending.life && pending.node.rpcs.get(pending.id) === true;
       case 'written':
-        return due.node.incarnation === due.life;
+        return pending.node.incarnation === pending.life;
     }
   }
 

@@ -49,7 +49,7 @@ export class StepLimitError extends Error {
 }
 
 /** The error classes that the guard throws into node code. */
-export const sharedErrors = [NondeterminismError, ExitError, SearchError, StepLimitError] as const;
+export const guardErrorClasses = [NondeterminismError, ExitError, SearchError, StepLimitError] as const;
 
 const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
@@ -100,7 +100,7 @@ const { setImmediate } = globalThis;
 const runTicks = (process as unknown as { readonly _tickCallback?: () => void })._tickCallback;
 
 /** Whether microtasks can be drained synchronously. False in browsers. */
-export const canDrain = runTicks !== undefined;
+export const canDrainMicrotasks = runTicks !== undefined;
 
 /** Whether the current code was called directly by the event loop rather than from a microtask. */
 let isOutsideMicrotask = false;
@@ -110,7 +110,7 @@ let isOutsideMicrotask = false;
  * Nested calls are synchronous, so a whole run can execute in one turn.
  */
 export function outsideMicrotasks<T>(work: () => T): T | Promise<T> {
-  if (isOutsideMicrotask || !canDrain) return work();
+  if (isOutsideMicrotask || !canDrainMicrotasks) return work();
   return new Promise((resolve, reject) => {
     setImmediate(() => {
       isOutsideMicrotask = true;
@@ -138,7 +138,7 @@ export function drainMicrotasks(): void {
   }
 }
 
-/** The asynchronous alternative to `drainMicrotasks`, for when `canDrain` is false. */
+/** The asynchronous alternative to `drainMicrotasks`, for when `canDrainMicrotasks` is false. */
 export function waitForMicrotasks(): Promise<void> {
   return inAsyncNodeCode(() => new Promise((resolve) => void setImmediate(resolve)));
 }

@@ -121,12 +121,12 @@ export function isSleep(timer: string): boolean {
 }
 
 /**
- * Something that code did and its task doesn't support, such as setting a timer that no handler receives. That may be
- * harmless, so a caveat never fails a test. It explains one that fails.
+ * A warning that the code did something that its task doesn't support, such as setting a timer that no handler
+ * receives. That may be harmless, so a caveat never fails a test. It is only used to explain a failure.
  */
 export interface Caveat {
   readonly text: string;
-  /** The function at fault, if its promise was taken for its result. */
+  /** The function at fault, if it returned a promise where its caller expected a value. */
   readonly function?: string;
 }
 

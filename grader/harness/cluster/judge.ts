@@ -1,7 +1,7 @@
 import { CheckerSet, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
-import { currentBreakpoint, type StopBefore } from './calls.ts';
+import { currentBreakpoint, type Breakpoint } from './calls.ts';
 
 /** A violated rule. `step` is the 1-based number of the trace event at which it was detected. */
 export interface RunViolation {
@@ -11,7 +11,7 @@ export interface RunViolation {
   /** True if a checker found it. False for a failed expectation or a missed deadline. */
   readonly isInvariant: boolean;
   /** Set only when debugging. */
-  readonly stopBefore?: StopBefore;
+  readonly stopBefore?: Breakpoint;
 }
 
 /** Records a run's trace, passes each event to the checkers, and stores the first violation. */

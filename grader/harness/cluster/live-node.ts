@@ -17,7 +17,7 @@ import { CaveatFinder, checkTimer, takeCaveat } from './caveats.ts';
 import { setOutputSource, takeOutput } from './console/output.ts';
 import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
 import {
-  canDrain,
+  canDrainMicrotasks,
   drainMicrotasks,
   inNodeCode,
   waitForMicrotasks,
@@ -106,8 +106,7 @@ export class LiveNode implements HostedNode {
   /** Resolves when the last queued exclusive task has finished. */
   #exclusiveTail: Promise<unknown> = Promise.resolve();
   #lastId = 0;
-  /** The number of handlers whose promise has not settled. */
-  #unsettled = 0;
+  #pendingHandlerCount = 0;
   #fault: Fault | undefined;
   /** A frozen copy of the state, as of the last persist or the last step. */
   #snapshot: StateCopy;
@@ -131,7 +130,7 @@ export class LiveNode implements HostedNode {
   }
 
   step(input: StepInput): StepOutput | Promise<StepOutput> {
-    return canDrain ? outsideMicrotasks(() => this.#step(input)) : this.stepInTurns(input);
+    return canDrainMicrotasks ? outsideMicrotasks(() => this.#step(input)) : this.stepAsync(input);
   }
 
   #step(input: StepInput): StepOutput {
@@ -143,7 +142,7 @@ export class LiveNode implements HostedNode {
   }
 
   /** Like `step`, but yields to the event loop to run promises, as browsers require. */
-  async stepInTurns(input: StepInput): Promise<StepOutput> {
+  async stepAsync(input: StepInput): Promise<StepOutput> {
     const before = this.#begin(input);
     await waitForMicrotasks();
     if (this.#afterStep(before)) await waitForMicrotasks();
@@ -179,7 +178,7 @@ export class LiveNode implements HostedNode {
 
   /** Whether a handler, an RPC or a sleep is pending. */
   #isWaiting(): boolean {
-    return this.#unsettled > 0 || this.#rpcs.size > 0 || this.#sleepers.size > 0;
+    return this.#pendingHandlerCount > 0 || this.#rpcs.size > 0 || this.#sleepers.size > 0;
   }
 
   /** Runs the program's `afterStep` hook, if any, and returns whether it ran. */
@@ -217,10 +216,10 @@ export class LiveNode implements HostedNode {
   }
 
   #await(promise: PromiseLike<unknown>, request: RequestId | undefined): void {
-    this.#unsettled++;
+    this.#pendingHandlerCount++;
     promise.then(
       (result) => {
-        this.#unsettled--;
+        this.#pendingHandlerCount--;
         if (result === undefined || request === undefined) return;
         try {
           this.reply(request, result);
@@ -229,7 +228,7 @@ export class LiveNode implements HostedNode {
         }
       },
       (thrown: unknown) => {
-        this.#unsettled--;
+        this.#pendingHandlerCount--;
         // A handler is allowed to end with an uncaught RPC timeout.
         if (!isRpcTimeout(thrown)) this.#fail(thrown);
       },
@@ -262,7 +261,7 @@ export class LiveNode implements HostedNode {
     const digest = this.#digest();
     const result: Mutable<StepOutput> = { effects, after: this.#snapshot, output: takeOutput() };
     if (digest !== undefined) result.digest = digest;
-    if (this.#isWaiting()) result.pending = this.#unsettled > 0 ? 'handler' : 'other';
+    if (this.#isWaiting()) result.pending = this.#pendingHandlerCount > 0 ? 'handler' : 'other';
     if (this.#calls) result.calls = this.#calls.take();
     if (actions) result.doings = actions;
     if (caveat) result.caveat = caveat;
@@ -301,7 +300,7 @@ export class LiveNode implements HostedNode {
 
   // Operations called by `NodeContext`.
 
-  add(effect: Effect): void {
+  addEffect(effect: Effect): void {
     if (this.isClosed) return;
     checkEffectCount(this.#effects.length + 1);
     this.#effects.push(effect);
@@ -311,7 +310,7 @@ export class LiveNode implements HostedNode {
   }
 
   reply(request: RequestId, response: unknown): void {
-    this.add({ kind: 'reply', request, reply: frozenCopy(response, undefined, 'the reply') });
+    this.addEffect({ kind: 'reply', request, reply: frozenCopy(response, undefined, 'the reply') });
   }
 
   nextId(): RequestId {
@@ -327,7 +326,7 @@ export class LiveNode implements HostedNode {
     let nth = 1;
     while (this.#sleepers.has(`${purpose} ${nth}`)) nth++;
     const name = `${purpose} ${nth}`;
-    this.add({ kind: 'timer', name, ...(afterMs !== undefined && { afterMs }) });
+    this.addEffect({ kind: 'timer', name, ...(afterMs !== undefined && { afterMs }) });
     return new Promise((resolve) => {
       this.#sleepers.set(name, resolve);
     });
@@ -364,7 +363,7 @@ export class LiveNode implements HostedNode {
     // Code of a crashed incarnation may still be running, and must not write to the disk.
     if (this.isClosed) return new Promise(() => undefined);
     this.#snapshot = frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state');
-    this.add({ kind: 'persist', contents: durablePart(this.#program, this.#snapshot) });
+    this.addEffect({ kind: 'persist', contents: durablePart(this.#program, this.#snapshot) });
     return new Promise((resolve) => {
       this.#writes.push(resolve);
     });

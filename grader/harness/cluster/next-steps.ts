@@ -20,11 +20,15 @@ export type RequestsAfter = (requestCount: number) => readonly unknown[];
  * Returns a conflicting message that `from` could send, given the messages it has received. Undefined if there is none
  * or `from` is a correct server.
  */
-export type Contradict = (from: NodeId, message: Message, heard: readonly Message[]) => Message | undefined;
+export type ForgeConflictingMessage = (
+  from: NodeId,
+  message: Message,
+  received: readonly Message[],
+) => Message | undefined;
 
 /** A pending event and the time at which it is due. */
 export interface PlannedEvent {
-  readonly due: PendingEvent;
+  readonly pending: PendingEvent;
   readonly at: Milliseconds;
 }
 
@@ -33,15 +37,14 @@ export interface RunSnapshot {
   /** The run's nodes. */
   readonly fleet: Fleet;
   readonly now: Milliseconds;
-  /** The steps taken so far. */
-  readonly played: Schedule;
+  readonly takenSteps: Schedule;
   /** Deliverable messages, including those already delivered once. */
   readonly envelopes: readonly Envelope[];
   /** Pending events that still apply. */
   readonly planned: readonly PlannedEvent[];
   readonly isCut: (a: NodeId, b: NodeId) => boolean;
   readonly requests: RequestsAfter;
-  readonly contradict: Contradict;
+  readonly contradict: ForgeConflictingMessage;
   readonly neverCrashes: boolean;
 }
 
@@ -50,19 +53,21 @@ export interface RunSnapshot {
  * client requests (`ask`), immediate crashes, cancelling a scheduled crash (`disarm`) and recovery.
  */
 export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
-  const { fleet, played, envelopes, planned, isCut, neverCrashes } = snapshot;
-  const requests = snapshot.requests(played.filter(({ choice }) => choice.do === 'ask').length);
+  const { fleet, takenSteps, envelopes, planned, isCut, neverCrashes } = snapshot;
+  const requests = snapshot.requests(takenSteps.filter(({ choice }) => choice.do === 'ask').length);
   const timeOf = (node: NodeId, timer: string): Milliseconds | undefined =>
-    planned.find(({ due }) => due.kind === 'timer' && due.node.id === node && due.name === timer)?.at;
-  const hasArrived = deliveredPredicate(played);
+    planned.find(({ pending }) => pending.kind === 'timer' && pending.node.id === node && pending.name === timer)?.at;
+  const hasArrived = deliveredPredicate(takenSteps);
   const createStep = stepFactory(snapshot);
   return [
     ...envelopes
       .filter((envelope) => !hasArrived(envelope))
       .map((envelope) => ({ step: createStep({ do: 'deliver', ...envelope.name }), node: envelope.to, envelope })),
     ...possibleForgeries(snapshot).map((forgery) => ({ step: createStep(forgery), node: forgery.to })),
-    ...planned.flatMap(({ due, at }) =>
-      due.kind === 'give-up' ? [{ step: createStep({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [],
+    ...planned.flatMap(({ pending, at }) =>
+      pending.kind === 'give-up'
+        ? [{ step: createStep({ do: 'give-up', ...pending.name }, at), node: pending.node.id }]
+        : [],
     ),
     ...[...fleet.nodes.values()].flatMap(({ id: node, isUp, isWriting, timers, effectsUntilCrash }) => {
       const canAsk = isUp && (isClient(node) ? fleet.isFree(node) : fleet.nodes.size === fleet.servers.length);
@@ -85,36 +90,35 @@ export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
  */
 function possibleForgeries({
   envelopes,
-  played,
+  takenSteps,
   contradict,
 }: RunSnapshot): readonly Extract<Choice, { do: 'inject' }>[] {
   const messages = envelopes.filter(({ reply }) => !reply);
   const all = messages.flatMap(({ from, to, message }) => {
-    const other = contradict(
+    const forged = contradict(
       from,
       message,
       messages.filter((one) => one.to === from).map((one) => one.message),
     );
-    return other ? [{ do: 'inject', from, to, message: other } as const] : [];
+    return forged ? [{ do: 'inject', from, to, message: forged } as const] : [];
   });
-  const pastChoices = played.map(({ choice }) => choice);
+  const pastChoices = takenSteps.map(({ choice }) => choice);
   return all.filter((forgery, i) => ![...pastChoices, ...all.slice(0, i)].some((one) => isEqual(one, forgery)));
 }
 
 /** Lists the other possible steps: partitions, mid-step crashes, message loss and duplication. */
 export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
-  const { fleet, played, envelopes, isCut, neverCrashes } = snapshot;
-  const hasArrived = deliveredPredicate(played);
+  const { fleet, takenSteps, envelopes, isCut, neverCrashes } = snapshot;
+  const hasArrived = deliveredPredicate(takenSteps);
   const createStep = stepFactory(snapshot);
   return [
     ...fleet.servers.flatMap((node) => {
       const { isUp, effectsUntilCrash } = fleet.node(node);
       const canCrash = isUp && effectsUntilCrash === Infinity && !neverCrashes;
-      // The servers that are still connected to this one.
-      const heard = fleet.servers.filter((from) => from !== node && !isCut(node, from));
+      const connectedServers = fleet.servers.filter((from) => from !== node && !isCut(node, from));
       const steps = [
-        ...(heard.length > 1 ? [createStep({ do: 'cut', node })] : []),
-        ...heard.map((from) => createStep({ do: 'cut', node, from })),
+        ...(connectedServers.length > 1 ? [createStep({ do: 'cut', node })] : []),
+        ...connectedServers.map((from) => createStep({ do: 'cut', node, from })),
         ...(canCrash ? [1, 2, 3].map((afterEffects) => createStep({ do: 'crash', node, afterEffects })) : []),
       ];
       return steps.map((step) => ({ step, node }));
@@ -134,8 +138,8 @@ function stepFactory({ fleet, now }: RunSnapshot): (choice: Choice, notBefore?: 
   return (choice, notBefore = 0) => ({ id: fleet.nextStep, at: Math.max(now + 1, notBefore), choice });
 }
 
-function deliveredPredicate(played: Schedule): (envelope: Envelope) => boolean {
-  const arrived = new Set(played.flatMap(({ choice }) => (choice.do === 'deliver' ? [messageKey(choice)] : [])));
+function deliveredPredicate(takenSteps: Schedule): (envelope: Envelope) => boolean {
+  const arrived = new Set(takenSteps.flatMap(({ choice }) => (choice.do === 'deliver' ? [messageKey(choice)] : [])));
   return ({ name }) => arrived.has(messageKey(name));
 }
 

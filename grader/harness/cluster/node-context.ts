@@ -13,7 +13,7 @@ interface NodeOperations {
   readonly disk: StateCopy;
   readonly now: Milliseconds;
   readonly random: Random;
-  add(effect: Effect): void;
+  addEffect(effect: Effect): void;
   nextId(): RequestId;
   reply(request: RequestId, response: unknown): void;
   openRpc(id: RequestId, to: NodeId, type: string, timeoutMs: Milliseconds): Promise<unknown>;
@@ -41,17 +41,17 @@ export function bindOperations(node: NodeOperations): BoundOperations {
     work: () => node.sleep('work'),
     runExclusive: (task) => node.runExclusive(task),
     setTimer: (name, afterMs) =>
-      node.add({
+      node.addEffect({
         kind: 'timer',
         name: validateTimerName(name, 'ctx.setTimer'),
         afterMs: toWholeMs(afterMs, 'ctx.setTimer'),
       }),
-    cancelTimer: (name) => node.add({ kind: 'cancel', name: validateTimerName(name, 'ctx.cancelTimer') }),
+    cancelTimer: (name) => node.addEffect({ kind: 'cancel', name: validateTimerName(name, 'ctx.cancelTimer') }),
     now: () => node.now,
     random: () => node.random.next() / 2 ** 32,
     apply: (index, entry, result) =>
-      node.add({ kind: 'apply', ...frozenCopy({ index, entry, result }, undefined, 'the applied entry') }),
-    decide: (value) => node.add({ kind: 'decide', value: frozenCopy(value, undefined, 'the decided value') }),
+      node.addEffect({ kind: 'apply', ...frozenCopy({ index, entry, result }, undefined, 'the applied entry') }),
+    decide: (value) => node.addEffect({ kind: 'decide', value: frozenCopy(value, undefined, 'the decided value') }),
   };
 }
 
@@ -125,7 +125,7 @@ function sendRequest(node: NodeOperations, to: NodeId, message: Message, timeout
     throw new TypeError(`A message must be an object with a \`type\` field, but got ${printable(message)}`);
   const id = node.nextId();
   const copy = frozenCopy(message, undefined, 'the message');
-  node.add(
+  node.addEffect(
     timeoutMs === undefined
       ? { kind: 'send', to, message: copy, id }
       : { kind: 'send', to, message: copy, id, timeoutMs },

@@ -11,7 +11,7 @@ import {
   messageKey,
   nextSteps,
   possibleFaults,
-  type Contradict,
+  type ForgeConflictingMessage,
   type NextStep,
   type PlannedEvent,
   type RequestsAfter,
@@ -33,7 +33,7 @@ export interface StepwiseRunOptions extends Pick<
   readonly atOnce?: { readonly mayFire: (timer: string) => boolean };
   readonly requests?: RequestsAfter;
   /** Forges the conflicting messages that Byzantine servers may send. */
-  readonly contradict?: Contradict;
+  readonly contradict?: ForgeConflictingMessage;
   /** Disables crash steps. */
   readonly neverCrashes?: true;
 }
@@ -63,7 +63,7 @@ export class StepwiseRun implements FleetEnvironment {
   /** The steps that were not skipped. */
   readonly #takenSteps: ScheduleStep[] = [];
   /** The current step, and the length of the fleet's schedule before it. */
-  #current: { readonly step: ScheduleStep; readonly before: number } | undefined;
+  #current: { readonly step: ScheduleStep; readonly scheduleLengthBefore: number } | undefined;
   #now: Milliseconds = 0;
   /** Sent messages. Each can be delivered at any time, any number of times. */
   readonly #envelopes = new Map<string, Extract<PendingEvent, { kind: 'envelope' }>>();
@@ -125,13 +125,13 @@ export class StepwiseRun implements FleetEnvironment {
   get #snapshot(): RunSnapshot {
     const { requests = () => [], contradict = () => undefined, neverCrashes = false } = this.#options;
     const envelopes = [...this.#envelopes.values()]
-      .filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.envelope.from, due.envelope.to))
+      .filter((pending) => this.#fleet.isAwaited(pending) && !this.#isCut(pending.envelope.from, pending.envelope.to))
       .map(({ envelope }) => envelope);
-    const planned = this.#planned.filter(({ due }) => this.#fleet.isAwaited(due));
+    const planned = this.#planned.filter(({ pending }) => this.#fleet.isAwaited(pending));
     return {
       fleet: this.#fleet,
       now: this.#now,
-      played: this.#takenSteps,
+      takenSteps: this.#takenSteps,
       envelopes,
       planned,
       isCut: (a, b) => this.#isCut(a, b),
@@ -155,7 +155,7 @@ export class StepwiseRun implements FleetEnvironment {
       const next = steps.next();
       if (next.done) return false;
       const step = next.value;
-      this.#current = { step, before: fleet.schedule.length };
+      this.#current = { step, scheduleLengthBefore: fleet.schedule.length };
       this.#now = step.at;
       fleet.nextStep = step.id;
       this.#perform(step);
@@ -164,7 +164,8 @@ export class StepwiseRun implements FleetEnvironment {
 
   /** Finishes the current step, recording it unless it was skipped. */
   #commitStep(): void {
-    if (this.#current && this.#fleet.schedule.length > this.#current.before) this.#takenSteps.push(this.#current.step);
+    if (this.#current && this.#fleet.schedule.length > this.#current.scheduleLengthBefore)
+      this.#takenSteps.push(this.#current.step);
     this.#current = undefined;
   }
 
@@ -214,13 +215,13 @@ export class StepwiseRun implements FleetEnvironment {
   }
 
   /** As in a simulation, a message in flight when its link was cut can arrive after the link heals. */
-  #deliver(due: Extract<PendingEvent, { kind: 'envelope' }> | undefined): void {
-    if (due && !this.#isCut(due.envelope.from, due.envelope.to)) this.#fleet.handle(due);
+  #deliver(pending: Extract<PendingEvent, { kind: 'envelope' }> | undefined): void {
+    if (pending && !this.#isCut(pending.envelope.from, pending.envelope.to)) this.#fleet.handle(pending);
   }
 
-  #lose(due: Extract<PendingEvent, { kind: 'envelope' }> | undefined, choice: Choice): void {
-    if (due && this.#envelopes.delete(messageKey(due.envelope.name)))
-      this.#fleet.pass(choice, this.#networkEvent('lost', due.envelope));
+  #lose(pending: Extract<PendingEvent, { kind: 'envelope' }> | undefined, choice: Choice): void {
+    if (pending && this.#envelopes.delete(messageKey(pending.envelope.name)))
+      this.#fleet.pass(choice, this.#networkEvent('lost', pending.envelope));
   }
 
   #networkEvent(what: 'lost' | 'cut', { from, to, label }: Envelope): Extract<TraceEvent, { kind: 'network' }> {
@@ -240,14 +241,14 @@ export class StepwiseRun implements FleetEnvironment {
     return this.#cutLinks.some((link) => link.includes(a) && link.includes(b));
   }
 
-  #handle(due: PendingEvent | undefined): void {
-    if (due) this.#fleet.handle(due);
+  #handle(pending: PendingEvent | undefined): void {
+    if (pending) this.#fleet.handle(pending);
   }
 
   #finishWrite(node: NodeId): void {
-    const due = this.#writes.get(node);
+    const pending = this.#writes.get(node);
     this.#writes.delete(node);
-    if (due) this.#fleet.handle(this.#options.atOnce ? { ...due, isInstant: true } : due);
+    if (pending) this.#fleet.handle(this.#options.atOnce ? { ...pending, isInstant: true } : pending);
   }
 
   #finishInstantEvent(): void {
@@ -268,16 +269,16 @@ export class StepwiseRun implements FleetEnvironment {
   }
 
   /** Called when a node starts a timer, an RPC timeout (`give-up`) or a disk write. */
-  plan(afterMs: Milliseconds, due: PendingEvent): void {
-    this.#planned.push({ due, at: this.#now + afterMs });
-    if (due.kind === 'written') this.#writes.set(due.node.id, due);
+  plan(afterMs: Milliseconds, pending: PendingEvent): void {
+    this.#planned.push({ pending, at: this.#now + afterMs });
+    if (pending.kind === 'written') this.#writes.set(pending.node.id, pending);
     if (
-      due.kind === 'timer' &&
-      isImmediateTimer(due.name) &&
+      pending.kind === 'timer' &&
+      isImmediateTimer(pending.name) &&
       this.#options.atOnce &&
-      !this.#options.atOnce.mayFire(due.name)
+      !this.#options.atOnce.mayFire(pending.name)
     )
-      this.#immediateTimers.push(due);
-    if (due.kind === 'give-up') this.#rpcTimeouts.set(messageKey(due.name), due);
+      this.#immediateTimers.push(pending);
+    if (pending.kind === 'give-up') this.#rpcTimeouts.set(messageKey(pending.name), pending);
   }
 }

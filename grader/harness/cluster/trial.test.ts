@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { EXCHANGE } from './exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK } from './exchange.ts';
 import { setActiveTrialCalls, TrialCalls, trialModule } from './trial.ts';
 
 // Test files share a process, and a run in an earlier file may have left its trial active.
@@ -22,7 +22,7 @@ test('intercepts the internal calls of a compiled module', () => {
   let add = (_a: number, _b: number): unknown => 0;
   const compiled = {
     twice: (a: number) => add(a, a),
-    [EXCHANGE]: (wrap: (value: unknown, name: string) => unknown) => {
+    [REPLACE_FUNCTIONS_HOOK]: (wrap: (value: unknown, name: string) => unknown) => {
       add = wrap(add, 'add') as typeof add;
     },
   };

@@ -27,7 +27,7 @@ export class TrialCalls {
   }
 
   /** Counts a call and returns whether to delegate it to the reference. */
-  isForReference(name: string): boolean {
+  shouldDelegate(name: string): boolean {
     const number = numberOfNextCall();
     this.#calls.push({ function: name, ...(number !== undefined && { number }) });
     // `own` lists the functions that keep the learner's code, and `call` is the number of one call to delegate anyway.
@@ -102,22 +102,22 @@ function wrapExtraHandler(original: Callable, name: string): Callable {
 /** Wraps the module's functions so that the active trial can delegate calls to the reference. */
 export function trialModule(module: Module, reference: Module): Module {
   return wrapModuleFunctions(module, (original, name) => {
-    const { owner, answer } = findFunction(reference, name);
-    if (!answer) return HANDLER.test(name) ? wrapExtraHandler(original, name) : original;
+    const { owner, implementation } = findFunction(reference, name);
+    if (!implementation) return HANDLER.test(name) ? wrapExtraHandler(original, name) : original;
     return function (this: unknown, ...args: unknown[]): unknown {
       const calls = activeCalls;
       if (!calls) return original.apply(this, args);
-      return calls.isForReference(name)
-        ? answer.apply(owner, args)
+      return calls.shouldDelegate(name)
+        ? implementation.apply(owner, args)
         : calls.invoke((callArgs) => original.apply(this, callArgs), args);
     };
   });
 }
 
 /** Looks up a path such as `log.termAt`. Returns the function (`answer`) and, for a method, its object (`owner`). */
-function findFunction(module: Module, path: string): { readonly owner?: unknown; readonly answer?: Callable } {
+function findFunction(module: Module, path: string): { readonly owner?: unknown; readonly implementation?: Callable } {
   const [first = '', method] = path.split('.');
   const owner = method === undefined ? undefined : module[first];
-  const answer = method === undefined ? module[first] : (owner as Module | undefined)?.[method];
-  return typeof answer === 'function' ? { owner, answer: answer as Callable } : {};
+  const implementation = method === undefined ? module[first] : (owner as Module | undefined)?.[method];
+  return typeof implementation === 'function' ? { owner, implementation: implementation as Callable } : {};
 }

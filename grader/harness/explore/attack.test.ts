@@ -65,7 +65,7 @@ const threeReplicas = (quorum: number): Partial<Model> => ({
 /** Replays the counterexample on real nodes and returns the id of the violated rule. */
 async function replayCounterexample(
   model: Model,
-  { found, locals }: Exploration,
+  { found, graph }: Exploration,
   open: OpenNode,
   rules = checkers,
 ): Promise<string | undefined> {
@@ -73,13 +73,13 @@ async function replayCounterexample(
   const run = await replay({
     schedule: found?.schedule ?? [],
     seed: 1,
-    servers: locals.servers,
+    servers: graph.servers,
     clients: ['C1', 'C2'],
     adversaries,
     start,
     open,
     checkers: rules,
-    atOnce: locals,
+    atOnce: graph,
   });
   return run.broken?.rule.id;
 }

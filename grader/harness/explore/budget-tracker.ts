@@ -7,10 +7,10 @@ export interface Budget {
   readonly limit: number;
 }
 
-/** An input that can occur at a node now, and the budgets (`counts`) that it is charged to. */
+/** An input that can occur at a node now, and the budgets that it is charged to. */
 export interface EnabledInput {
   readonly inputId: number;
-  readonly counts: readonly Budget[];
+  readonly budgets: readonly Budget[];
 }
 
 /** Tracks how much of each budget is used. The usage of all budgets together is interned as one id. */

@@ -2,31 +2,31 @@ import { canonicalText } from '../kernel/plain.ts';
 import { Broken, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
-import type { Move } from './local-state.ts';
+import type { Transition } from './local-state.ts';
 import { PairTable } from './pair-table.ts';
 
-/** A rule that was violated by a move (one node's transition during model checking). */
+/** A rule that was violated by one node's transition during model checking. */
 export interface BrokenRule {
   readonly rule: Rule;
   readonly violation: Violation;
 }
 
 /**
- * Interns the combined memory (state) of all checkers as one id. Each checker processes a move's events at most once
- * per distinct memory.
+ * Interns the combined memory (state) of all checkers as one id. Each checker processes a transition's events at most
+ * once per distinct memory.
  */
 export class CheckerMemories {
-  readonly #moves: readonly Move[];
+  readonly #transitions: readonly Transition[];
   readonly #checkers: readonly MemoizedChecker[];
   /** Tuples of one memory id per checker. */
   readonly #tuples = new Interner<readonly number[]>();
   readonly #failures: (BrokenRule | undefined)[] = [];
-  /** Maps (tuple, move) to `2 * nextTuple`, or to `2 * index + 1` for an index into the list of failures. */
+  /** Maps (tuple, transition) to `2 * nextTuple`, or to `2 * index + 1` for an index into the list of failures. */
   readonly #next = new PairTable();
 
-  /** The caller may keep appending to `moves`. */
-  constructor(checkers: readonly Checker[], moves: readonly Move[]) {
-    this.#moves = moves;
+  /** The caller may keep appending to `transitions`. */
+  constructor(checkers: readonly Checker[], transitions: readonly Transition[]) {
+    this.#transitions = transitions;
     this.#checkers = checkers.map((checker) => new MemoizedChecker(checker));
   }
 
@@ -35,12 +35,12 @@ export class CheckerMemories {
     return this.#tupleOf(this.#checkers.map((checker) => checker.begin(event)));
   }
 
-  /** Returns the memory id after a move. On a violation or code failure, returns a negative id to pass to `broken`. */
-  after(memory: number, move: number): number {
-    let next = this.#next.get(memory, move);
+  /** Returns the memory id after a transition. On a violation or code failure, returns a negative id for `broken`. */
+  after(memory: number, transitionId: number): number {
+    let next = this.#next.get(memory, transitionId);
     if (next < 0) {
-      next = this.#fold(memory, move);
-      this.#next.add(memory, move, next);
+      next = this.#fold(memory, transitionId);
+      this.#next.add(memory, transitionId, next);
     }
     return (next & 1) === 0 ? next >> 1 : -1 - (next >> 1);
   }
@@ -50,15 +50,15 @@ export class CheckerMemories {
     return this.#failures[-1 - failureId];
   }
 
-  #fold(memory: number, move: number): number {
-    const { events, fault, isEndless } = this.#moves[move] as Move;
+  #fold(memory: number, transitionId: number): number {
+    const { events, fault, isLivelocked } = this.#transitions[transitionId] as Transition;
     const results = this.#tuples
       .item(memory)
-      .map((memoryId, i) => (this.#checkers[i] as MemoizedChecker).after(memoryId, move, events));
+      .map((memoryId, i) => (this.#checkers[i] as MemoizedChecker).after(memoryId, transitionId, events));
     const broken = results.filter((result) => typeof result !== 'number');
     // The earliest violation wins. Ties go to the checker listed first.
     const [first] = broken.sort((a, b) => a.at - b.at);
-    if (first || fault || isEndless) return 2 * (this.#failures.push(first?.broken) - 1) + 1;
+    if (first || fault || isLivelocked) return 2 * (this.#failures.push(first?.broken) - 1) + 1;
     return 2 * this.#tupleOf(results as number[]);
   }
 
@@ -92,12 +92,12 @@ class MemoizedChecker {
     return this.#idOf(this.#checker.start);
   }
 
-  after(memory: number, move: number, events: readonly TraceEvent[]): number | BrokenAt {
-    let next = this.#next.get(memory, move);
+  after(memory: number, transitionId: number, events: readonly TraceEvent[]): number | BrokenAt {
+    let next = this.#next.get(memory, transitionId);
     if (next < 0) {
       const result = this.#fold(memory, events);
       next = typeof result === 'number' ? 2 * result : 2 * (this.#failures.push(result) - 1) + 1;
-      this.#next.add(memory, move, next);
+      this.#next.add(memory, transitionId, next);
     }
     return (next & 1) === 0 ? next >> 1 : (this.#failures[next >> 1] as BrokenAt);
   }
@@ -115,7 +115,7 @@ class MemoizedChecker {
       }
       memory = next.memory;
     }
-    // Most moves leave the memory unchanged, and serializing it is the dominant cost.
+    // Most transitions leave the memory unchanged, and serializing it is the dominant cost.
     return memory === start ? id : this.#idOf(memory);
   }
 

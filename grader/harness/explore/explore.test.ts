@@ -144,7 +144,7 @@ describe('message reordering, loss and duplication', () => {
     };
     const { verdict, found } = await exploreAndCompare(model({ may: [askS1(1), askS1(2)] }), throwing);
     expect(verdict).toBe('violated');
-    expect(found?.move.fault?.summary).toContain('I had 2 already');
+    expect(found?.transition.fault?.summary).toContain('I had 2 already');
     expect(found?.schedule.map(({ choice }) => choice.do)).toEqual(['start', 'start', 'ask', 'deliver', 'deliver']);
   });
 
@@ -156,7 +156,7 @@ describe('message reordering, loss and duplication', () => {
     };
     const { verdict, found } = await exploreAndCompare(model({ may: [askS1(1)] }), busy);
     expect(verdict).toBe('violated');
-    expect(found?.move.isEndless).toBe(true);
+    expect(found?.transition.isLivelocked).toBe(true);
   });
 
   test('stops at the state limit with the verdict cut', async () => {
@@ -230,9 +230,9 @@ describe('model options', () => {
         { do: 'fire', timer: 'tick' },
       ],
     });
-    const { locals, verdict, found } = await explore({ model: testModel, checkers: [below(700)], open: open(clock) });
+    const { graph, verdict, found } = await explore({ model: testModel, checkers: [below(700)], open: open(clock) });
     expect(verdict).toBe('violated');
-    expect(locals.states.items.map(({ state }) => `${String(state['kept'])} ${String(state['lost'])}`)).toEqual(
+    expect(graph.states.items.map(({ state }) => `${String(state['kept'])} ${String(state['lost'])}`)).toEqual(
       expect.arrayContaining(['0 0', '700 0', '0 700']),
     );
     expect((await replaySchedule(testModel, clock, [below(700)], found?.schedule ?? [])).broken?.rule.id).toBe('BELOW');
@@ -297,10 +297,10 @@ describe('crashes', () => {
       confirmedIsDurable,
     ]);
     expect(found.verdict).toBe('complete');
-    const midStepCrashes = found.locals.moves.filter(({ afterEffects }) => afterEffects !== undefined);
+    const midStepCrashes = found.graph.transitions.filter(({ afterEffects }) => afterEffects !== undefined);
     // One crash point before the write and one before the reply.
     expect(new Set(midStepCrashes.map(({ afterEffects }) => afterEffects))).toEqual(new Set([0, 1]));
-    expect(midStepCrashes.map(({ to }) => found.locals.states.item(to).disk['kept'])).toContain(1);
+    expect(midStepCrashes.map(({ to }) => found.graph.states.item(to).disk['kept'])).toContain(1);
   });
 
   test('expose a reply sent before its write, and appear in the schedule', async () => {
@@ -346,8 +346,8 @@ describe('crashes', () => {
       storeHighest,
     );
     expect(found.verdict).toBe('complete');
-    const received = found.locals.states.items.filter(
-      ({ nodeIndex, life, state }) => nodeIndex === 0 && life === 1 && state['lost'] === 1,
+    const received = found.graph.states.items.filter(
+      ({ nodeIndex, incarnation, state }) => nodeIndex === 0 && incarnation === 1 && state['lost'] === 1,
     );
     // These are replies to the new incarnation, which can also receive the client request.
     expect(received.length).toBeGreaterThan(0);
@@ -386,7 +386,7 @@ describe('async handlers', () => {
         sumReplies,
       );
       expect(found.verdict).toBe('complete');
-      const sums = found.locals.states.items
+      const sums = found.graph.states.items
         .filter(({ nodeIndex }) => nodeIndex === 0)
         .map(({ state }) => state['lost'] as number);
       expect(Math.max(...sums)).toBe(22);
@@ -398,8 +398,8 @@ describe('async handlers', () => {
       if (event.kind === 'start') state['list'] = [1, 2, 3];
       return sumReplies(state, event, ctx);
     };
-    const { locals } = await exploreAndCompare(model({ servers: 3, may: [askS1('add')] }), listing);
-    const steps = locals.moves.flatMap(({ events }) => events).filter((event) => event.kind === 'step');
+    const { graph } = await exploreAndCompare(model({ servers: 3, may: [askS1('add')] }), listing);
+    const steps = graph.transitions.flatMap(({ events }) => events).filter((event) => event.kind === 'step');
     const changing = steps.filter(({ changed }) => changed.includes('list'));
     expect(changing.every(({ event }) => event.kind === 'start')).toBe(true);
     expect(steps.some(({ event }) => event.kind === 'reply')).toBe(true);
@@ -421,13 +421,13 @@ describe('async handlers', () => {
       };
     const may = [askS1(1), askS1(2)];
     const hasSuspendedState = async (step: Step, extra: Model['may'] = []): Promise<boolean> => {
-      const { locals, verdict } = await explore({
+      const { graph, verdict } = await explore({
         model: model({ servers: 1, may: [...may, ...extra] }),
         checkers: [],
         open: open(step),
       });
       expect(verdict).toBe('complete');
-      return locals.states.items.some(({ state }) => state['kept'] !== state['lost']);
+      return graph.states.items.some(({ state }) => state['kept'] !== state['lost']);
     };
     expect(await hasSuspendedState(sleeping(0))).toBe(false);
     expect(
@@ -463,10 +463,10 @@ describe('async handlers', () => {
   test('gives the same result when nodes run concurrently', async () => {
     const testModel = model({ servers: 3, may: [askS1('add'), { do: 'crash', times: 1 }, { do: 'restart' }] });
     const [single, many] = await Promise.all(
-      [1, 16].map((atOnce) => explore({ model: testModel, checkers: [], open: open(sumReplies), atOnce })),
+      [1, 16].map((concurrency) => explore({ model: testModel, checkers: [], open: open(sumReplies), concurrency })),
     );
     expect(many?.states).toBe(single?.states);
-    expect(many?.locals.moves.map(({ to }) => to)).toEqual(single?.locals.moves.map(({ to }) => to));
+    expect(many?.graph.transitions.map(({ to }) => to)).toEqual(single?.graph.transitions.map(({ to }) => to));
   });
 });
 
@@ -577,7 +577,7 @@ test('merges equivalent states without changing verdicts when checkers read only
       statesMax: 3000,
     });
     const step = randomProtocol(seed, 'nothing');
-    const found = await explore({ model: testModel, checkers: [ofEffects], open: open(step), joinFrom: 0 });
+    const found = await explore({ model: testModel, checkers: [ofEffects], open: open(step), mergeThreshold: 0 });
     // The baseline without merging, which the previous test compares with naive search.
     const baseline = await explore({ model: testModel, checkers: [confirmedIsDurable], open: open(step) });
     if (baseline.verdict === 'cut') continue;
@@ -625,7 +625,7 @@ test('is deterministic', async () => {
     await explore({ model: testModel, checkers: [], open: open(storeHighest) }),
     await explore({ model: testModel, checkers: [], open: open(storeHighest) }),
   ];
-  const [first, second] = results.map(({ states, depth, locals }) => ({ states, depth, moves: locals.moves }));
+  const [first, second] = results.map(({ states, depth, graph }) => ({ states, depth, moves: graph.transitions }));
   expect(second).toEqual(first);
 });
 

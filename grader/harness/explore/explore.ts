@@ -5,7 +5,7 @@ import type { Checker } from '../trace/checker.ts';
 import { Cells, type Edge } from './cells.ts';
 import { StateEquivalence } from './state-equivalence.ts';
 import { BudgetTracker } from './budget-tracker.ts';
-import type { Move } from './local-state.ts';
+import type { Transition } from './local-state.ts';
 import { LocalStateGraph } from './local-state-graph.ts';
 import { CheckerMemories, type BrokenRule } from './checker-memories.ts';
 import { withForgedMessages, type Goal, type Model } from './model.ts';
@@ -19,11 +19,11 @@ export interface ExploreOptions {
   /** Instantiates a node's code. */
   readonly open: OpenNode;
   /** How many node steps to run concurrently. Use 1 if the code runs in this realm. */
-  readonly atOnce?: number;
+  readonly concurrency?: number;
   /** Called periodically with the number of states found so far. */
   readonly onProgress?: (states: number) => void;
   /** The state count at which the search restarts with equivalent states merged. */
-  readonly joinFrom?: number;
+  readonly mergeThreshold?: number;
 }
 
 const DEFAULT_MERGE_THRESHOLD = 20_000;
@@ -34,7 +34,7 @@ export interface Counterexample {
   /** Absent if the code threw, livelocked, or produced data that made a checker throw. */
   readonly broken?: BrokenRule;
   /** The failing transition. */
-  readonly move: Move;
+  readonly transition: Transition;
 }
 
 export interface Exploration {
@@ -50,11 +50,11 @@ export interface Exploration {
   /** The first unreachable goal. Only set if the search is complete. */
   readonly missed?: Goal;
   /** Every distinct local transition that was taken. */
-  readonly moves: readonly Move[];
+  readonly transitions: readonly Transition[];
   /** The nodes' local states and transitions. */
-  readonly locals: LocalStateGraph;
+  readonly graph: LocalStateGraph;
   /** The id of each node's local state before it starts. */
-  readonly unborn: readonly number[];
+  readonly unstarted: readonly number[];
 }
 
 /**
@@ -63,17 +63,17 @@ export interface Exploration {
  * without it.
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
-  const { checkers, open, atOnce = 1, joinFrom = DEFAULT_MERGE_THRESHOLD } = options;
+  const { checkers, open, concurrency = 1, mergeThreshold = DEFAULT_MERGE_THRESHOLD } = options;
   const model = withSleepTimers(withForgedMessages(options.model));
-  const locals = new LocalStateGraph(model, open, atOnce);
-  if (!canMergeStates(model, checkers)) return new Explorer({ ...options, model }, locals, null).run();
+  const graph = new LocalStateGraph(model, open, concurrency);
+  if (!canMergeStates(model, checkers)) return new Explorer({ ...options, model }, graph, null).run();
   const unmerged = await new Explorer(
-    { ...options, model: { ...model, statesMax: Math.min(model.statesMax, joinFrom) } },
-    locals,
+    { ...options, model: { ...model, statesMax: Math.min(model.statesMax, mergeThreshold) } },
+    graph,
     null,
   ).run();
-  if (unmerged.verdict !== 'cut' || unmerged.states < joinFrom) return unmerged;
-  return new Explorer({ ...options, model }, locals, await computeEquivalence(model, locals)).run();
+  if (unmerged.verdict !== 'cut' || unmerged.states < mergeThreshold) return unmerged;
+  return new Explorer({ ...options, model }, graph, await computeEquivalence(model, graph)).run();
 }
 
 /** Merging equivalent states requires a reordering network and checkers that read only effects. */
@@ -81,25 +81,26 @@ function canMergeStates({ network }: Model, checkers: readonly Checker[]): boole
   return network === 'reordering' && checkers.length > 0 && checkers.every(({ ofEffects }) => ofEffects);
 }
 
-async function computeEquivalence(model: Model, locals: LocalStateGraph): Promise<StateEquivalence | null> {
-  const cells = new Cells(model, locals, new BudgetTracker(), null);
-  const { runs } = locals;
-  const start = await setUp(model, locals);
+async function computeEquivalence(model: Model, graph: LocalStateGraph): Promise<StateEquivalence | null> {
+  const cells = new Cells(model, graph, new BudgetTracker(), null);
+  const { runs } = graph;
+  const start = await setUp(model, graph);
   const equivalence = await StateEquivalence.compute({
-    locals,
-    start: start.locals,
-    underWay: start.underWay,
-    spontaneousIn: (local) => cells.spontaneousIn(local),
-    crashesIn: (local) => cells.crashesIn(local),
-    labelOf: (local) => (model.goals ?? []).map((goal) => (satisfiesGoal(goal, local, locals) ? 'x' : '-')).join(''),
+    graph,
+    start: start.localStateIds,
+    inFlight: start.inFlight,
+    spontaneousIn: (localStateId) => cells.spontaneousIn(localStateId),
+    crashesIn: (localStateId) => cells.crashesIn(localStateId),
+    labelOf: (localStateId) =>
+      (model.goals ?? []).map((goal) => (satisfiesGoal(goal, localStateId, graph) ? 'x' : '-')).join(''),
   });
   // The analysis doesn't count against the exploration's run limit.
-  locals.runs = runs;
+  graph.runs = runs;
   return equivalence;
 }
 
-function satisfiesGoal({ node, when }: Goal, local: number, { nodes, states }: LocalStateGraph): boolean {
-  const { nodeIndex, isUp, state } = states.item(local);
+function satisfiesGoal({ node, when }: Goal, localStateId: number, { nodes, states }: LocalStateGraph): boolean {
+  const { nodeIndex, isUp, state } = states.item(localStateId);
   return isUp && nodes[nodeIndex] === node && when.every((one) => conditionHolds(one, state));
 }
 
@@ -134,33 +135,33 @@ function withSleepTimers(model: Model): Model {
 
 class Explorer {
   readonly #options: ExploreOptions;
-  readonly #locals: LocalStateGraph;
+  readonly #graph: LocalStateGraph;
   readonly #budgets = new BudgetTracker();
   readonly #cells: Cells;
   readonly #memories: CheckerMemories;
   readonly #nodeCount: number;
   readonly #isOrdered: boolean;
   readonly #rows: RowSet;
-  /** For each row, its parent row and the move (one node's transition) that led to it; -1 for a dropped message. */
+  /** For each row, its parent row and the transition that led to it; -1 for a dropped message. */
   #parents = new Int32Array(1024);
-  #moves = new Int32Array(1024);
+  #transitionIds = new Int32Array(1024);
   readonly #row: Int32Array;
   readonly #next: Int32Array;
-  /** Whether each move was taken from some global state. */
+  /** Whether each transition was taken from some global state. */
   readonly #taken: boolean[] = [];
-  #setupMoves: readonly number[] = [];
+  #setupTransitionIds: readonly number[] = [];
   #unstarted: readonly number[] = [];
   /** The nodes' states after the setup. */
-  #startLocals: readonly number[] = [];
+  #startStateIds: readonly number[] = [];
   #counterexample: Counterexample | undefined;
 
-  constructor(options: ExploreOptions, locals: LocalStateGraph, equivalence: StateEquivalence | null) {
+  constructor(options: ExploreOptions, graph: LocalStateGraph, equivalence: StateEquivalence | null) {
     const { checkers, model } = options;
     this.#options = options;
-    this.#locals = locals;
-    this.#cells = new Cells(model, locals, this.#budgets, equivalence);
-    this.#memories = new CheckerMemories(checkers, this.#locals.moves);
-    this.#nodeCount = this.#locals.nodes.length;
+    this.#graph = graph;
+    this.#cells = new Cells(model, graph, this.#budgets, equivalence);
+    this.#memories = new CheckerMemories(checkers, this.#graph.transitions);
+    this.#nodeCount = this.#graph.nodes.length;
     this.#isOrdered = model.network === 'immediate';
     const width = this.#nodeCount + COLUMNS;
     this.#rows = new RowSet(width);
@@ -186,9 +187,9 @@ class Explorer {
       verdict,
       states: this.#rows.size,
       depth,
-      moves: this.#locals.moves.filter((_, move) => this.#taken[move]),
-      locals: this.#locals,
-      unborn: this.#unstarted,
+      transitions: this.#graph.transitions.filter((_, transitionId) => this.#taken[transitionId]),
+      graph: this.#graph,
+      unstarted: this.#unstarted,
       ...(this.#counterexample && { found: this.#counterexample }),
       ...(missed && { missed }),
     };
@@ -196,10 +197,10 @@ class Explorer {
 
   /** A goal concerns one node, so it is enough to check the local states that were visited. */
   #isReached(goal: Goal): boolean {
-    const { moves } = this.#locals;
+    const { transitions } = this.#graph;
     return (
-      this.#startLocals.some((local) => satisfiesGoal(goal, local, this.#locals)) ||
-      moves.some(({ to }, move) => this.#taken[move] && satisfiesGoal(goal, to, this.#locals))
+      this.#startStateIds.some((localStateId) => satisfiesGoal(goal, localStateId, this.#graph)) ||
+      transitions.some(({ to }, transitionId) => this.#taken[transitionId] && satisfiesGoal(goal, to, this.#graph))
     );
   }
 
@@ -213,25 +214,25 @@ class Explorer {
 
   async #begin(): Promise<void> {
     const { model } = this.#options;
-    const start = await setUp(model, this.#locals);
-    this.#unstarted = start.unborn;
-    this.#startLocals = start.locals;
+    const start = await setUp(model, this.#graph);
+    this.#unstarted = start.unstarted;
+    this.#startStateIds = start.localStateIds;
     const nodes = this.#nodeCount;
     const row = this.#next;
-    for (const [nodeIndex, local] of start.locals.entries())
-      row[nodeIndex] = this.#cells.cellOf(local, this.#cells.noInbox);
+    for (const [nodeIndex, localStateId] of start.localStateIds.entries())
+      row[nodeIndex] = this.#cells.cellOf(localStateId, this.#cells.noInbox);
     row[nodes + QUEUE] = this.#cells.noQueue;
     row[nodes + BUDGET_USAGE] = this.#budgets.start;
-    this.#addMessages(start.underWay);
+    this.#addMessages(start.inFlight);
     let memory = this.#memories.begin(start.begin);
-    for (const [i, move] of start.moves.entries()) {
-      this.#setupMoves = start.moves.slice(0, i);
-      this.#taken[move] = true;
-      memory = this.#memories.after(memory, move);
-      if (memory < 0) return this.#report(-1, move, memory);
+    for (const [i, transitionId] of start.transitionIds.entries()) {
+      this.#setupTransitionIds = start.transitionIds.slice(0, i);
+      this.#taken[transitionId] = true;
+      memory = this.#memories.after(memory, transitionId);
+      if (memory < 0) return this.#report(-1, transitionId, memory);
     }
     row[nodes + MEMORY] = memory;
-    this.#setupMoves = start.moves;
+    this.#setupTransitionIds = start.transitionIds;
     this.#add(-1, -1);
   }
 
@@ -256,9 +257,9 @@ class Explorer {
     }
     const pairs = [...wanted.values()];
     for (let done = 0; done < pairs.length; done += RUNS_PER_REPORT) {
-      if (this.#locals.runs >= runsMax) return false;
+      if (this.#graph.runs >= runsMax) return false;
       this.#options.onProgress?.(this.#rows.size);
-      await this.#locals.run(pairs.slice(done, done + RUNS_PER_REPORT));
+      await this.#graph.run(pairs.slice(done, done + RUNS_PER_REPORT));
     }
     return true;
   }
@@ -296,12 +297,12 @@ class Explorer {
     const nodes = this.#nodeCount;
     const memory = row[nodes + MEMORY] as number;
     const usage = row[nodes + BUDGET_USAGE] as number;
-    for (const { move, toCell, messageIds, cost, isIdle } of edges) {
+    for (const { transitionId, toCell, messageIds, cost, isIdle } of edges) {
       const nextUsage = cost === 0 ? usage : this.#budgets.spend(usage, cost);
       if (nextUsage < 0) continue;
-      const nextMemory = this.#memories.after(memory, move);
-      this.#taken[move] = true;
-      if (nextMemory < 0) return this.#report(index, move, nextMemory);
+      const nextMemory = this.#memories.after(memory, transitionId);
+      this.#taken[transitionId] = true;
+      if (nextMemory < 0) return this.#report(index, transitionId, nextMemory);
       // Fast path: most deliveries are duplicates that change nothing.
       if (isIdle && nextMemory === memory && queue === row[nodes + QUEUE]) continue;
       for (let i = 0; i < row.length; i++) next[i] = row[i] as number;
@@ -310,7 +311,7 @@ class Explorer {
       next[nodes + MEMORY] = nextMemory;
       next[nodes + BUDGET_USAGE] = nextUsage;
       this.#addMessages(messageIds);
-      this.#add(index, move);
+      this.#add(index, transitionId);
     }
   }
 
@@ -328,27 +329,27 @@ class Explorer {
     }
   }
 
-  #add(parent: number, move: number): void {
+  #add(parent: number, transitionId: number): void {
     const index = this.#rows.size;
     if (!this.#rows.add(this.#next)) return;
     if (index >= this.#parents.length) {
       this.#parents = doubleCapacity(this.#parents);
-      this.#moves = doubleCapacity(this.#moves);
+      this.#transitionIds = doubleCapacity(this.#transitionIds);
     }
     this.#parents[index] = parent;
-    this.#moves[index] = move;
+    this.#transitionIds[index] = transitionId;
   }
 
   #report(from: number, last: number, memory: number): void {
     const broken = this.#memories.broken(memory);
     const path = [last];
     for (let index = from; index > 0; index = this.#parents[index] as number) {
-      const move = this.#moves[index] as number;
-      if (move >= 0) path.push(move);
+      const transitionId = this.#transitionIds[index] as number;
+      if (transitionId >= 0) path.push(transitionId);
     }
     this.#counterexample = {
-      schedule: scheduleOf([...this.#setupMoves, ...path.reverse()], this.#locals),
-      move: this.#locals.moves[last] as Move,
+      schedule: scheduleOf([...this.#setupTransitionIds, ...path.reverse()], this.#graph),
+      transition: this.#graph.transitions[last] as Transition,
       ...(broken && { broken }),
     };
   }

@@ -18,9 +18,9 @@ const model: Model = {
 async function detect(evaluate: () => Step, testModel: Model = model): Promise<HiddenStateEvidence | undefined> {
   const open = (): OpenNode => openWith(nodeOf(evaluate()));
   const explored = open();
-  const { locals, unborn, verdict } = await explore({ model: testModel, checkers: [], open: explored });
+  const { graph, unstarted, verdict } = await explore({ model: testModel, checkers: [], open: explored });
   expect(verdict).toBe('complete');
-  return findHiddenState(locals, unborn, { walks: 200, stepsMax: 12, open: explored, openApart: open() });
+  return findHiddenState(graph, unstarted, { walks: 200, stepsMax: 12, open: explored, openInOtherInstance: open() });
 }
 
 const counting: Step = (state, event, ctx) => {

@@ -6,7 +6,7 @@ import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Milliseconds, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
-import type { NodeInput, LocalState, Move, Envelope, Request, Suspension } from './local-state.ts';
+import type { NodeInput, LocalState, Transition, Envelope, Request, Suspension } from './local-state.ts';
 import type { Model, Stale } from './model.ts';
 import { NodeRun, type Caller, type CrashPoint, type Sent } from './node-run.ts';
 import { PairTable } from './pair-table.ts';
@@ -18,8 +18,8 @@ import { PairTable } from './pair-table.ts';
 export const SEED = 1;
 
 /**
- * The model checker's graph of per-node states and moves (transitions). A `local` is the interned id of a `LocalState`.
- * Node code runs once per state and input, on a node created in that state, and the resulting moves are cached.
+ * The model checker's graph of per-node states and transitions.
+ * Node code runs once per state and input, on a node created in that state, and the resulting transitions are cached.
  */
 export class LocalStateGraph {
   /** Server ids followed by client ids. */
@@ -29,7 +29,7 @@ export class LocalStateGraph {
   readonly states = new Interner<LocalState>();
   readonly envelopes = new Interner<Envelope>();
   readonly inputs = new Interner<NodeInput>();
-  readonly moves: Move[] = [];
+  readonly transitions: Transition[] = [];
   /** The number of times node code has been run. */
   runs = 0;
   readonly #open: OpenNode;
@@ -43,8 +43,8 @@ export class LocalStateGraph {
   readonly #mayCrash: (node: NodeId) => boolean;
   readonly #isPassive: (node: NodeId) => boolean;
   readonly #stale: readonly Stale[];
-  readonly #moveLists: (readonly number[])[] = [];
-  readonly #moveListIndex = new PairTable();
+  readonly #transitionLists: (readonly number[])[] = [];
+  readonly #transitionListIndex = new PairTable();
   readonly #arrivals: number[] = [];
   /** Cache for `requestOf`. */
   readonly #requests: number[] = [];
@@ -72,7 +72,7 @@ export class LocalStateGraph {
     node.close();
     return this.#idOf({
       nodeIndex,
-      life: 0,
+      incarnation: 0,
       now: 0,
       isUp: true,
       state: node.born,
@@ -83,9 +83,9 @@ export class LocalStateGraph {
   }
 
   /** Returns the same local state with its clock advanced. */
-  advanceClock(local: number, ms: Milliseconds): number {
-    const before = this.states.item(local);
-    return ms === 0 ? local : this.#idOf({ ...before, now: before.now + ms });
+  advanceClock(localStateId: number, ms: Milliseconds): number {
+    const before = this.states.item(localStateId);
+    return ms === 0 ? localStateId : this.#idOf({ ...before, now: before.now + ms });
   }
 
   inputIdOf(input: Exclude<NodeInput, { kind: 'arrive' }>): number {
@@ -106,8 +106,8 @@ export class LocalStateGraph {
     if (details.kind !== 'reply') return undefined;
     const known = this.#requests[messageId];
     if (known !== undefined) return known;
-    const { from, to, message, life, rpc } = details;
-    const request = this.#messageIdOf({ kind: 'request', from: to, to: from, message, life, rpc });
+    const { from, to, message, incarnation, rpc } = details;
+    const request = this.#messageIdOf({ kind: 'request', from: to, to: from, message, incarnation, rpc });
     this.#requests[messageId] = request;
     return request;
   }
@@ -117,78 +117,86 @@ export class LocalStateGraph {
   }
 
   /**
-   * Returns the input id for the arrival of an injected message. No node sent it, so its sender's incarnation (`life`)
-   * is -1 and any reply is discarded.
+   * Returns the input id for the arrival of an injected message. No node sent it, so its sender's incarnation is -1
+   * and any reply is discarded.
    */
   injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): number {
-    return this.arrival({ kind: 'request', from, to, message, life: -1, rpc: undefined });
+    return this.arrival({ kind: 'request', from, to, message, incarnation: -1, rpc: undefined });
   }
 
   /** Whether the message can be delivered to a node in this state. */
-  canReceive(local: number, messageId: number): boolean {
-    const { isUp, life, waiting } = this.states.item(local);
+  canReceive(localStateId: number, messageId: number): boolean {
+    const { isUp, incarnation, waiting } = this.states.item(localStateId);
     if (!isUp) return false;
     const envelope = this.envelopes.item(messageId);
     // Don't deliver duplicates to a suspended node: each would create a new state.
     if (waiting?.inputIds.includes(this.arrivalOf(messageId))) return false;
     if (envelope.kind !== 'reply') return true;
-    if (envelope.life !== life) return false;
+    if (envelope.incarnation !== incarnation) return false;
     if (envelope.rpc === undefined) return true;
     return waiting?.rpcs.some(({ id, message }) => id === envelope.rpc && isEqual(message, envelope.message)) ?? false;
   }
 
   /**
-   * The moves for an input: the complete step first, then one per mid-step crash point. Undefined until it has been
-   * run.
+   * The transitions for an input: the complete step first, then one per mid-step crash point. Undefined until the input
+   * has been run.
    */
-  movesOf(local: number, inputId: number): readonly number[] | undefined {
-    return this.#moveLists[this.#moveListIndex.get(local, inputId)];
+  transitionIdsOf(localStateId: number, inputId: number): readonly number[] | undefined {
+    return this.#transitionLists[this.#transitionListIndex.get(localStateId, inputId)];
   }
 
   /** The inputs that have been run in this state. */
-  exploredAt(local: number): readonly number[] {
-    return this.#exploredAt[local] ?? [];
+  exploredAt(localStateId: number): readonly number[] {
+    return this.#exploredAt[localStateId] ?? [];
   }
 
-  /** Runs node code for each pair, in concurrent batches, and caches the moves. */
-  async run(pairs: readonly (readonly [local: number, inputId: number])[]): Promise<void> {
+  /** Runs node code for each pair, in concurrent batches, and caches the transitions. */
+  async run(pairs: readonly (readonly [localStateId: number, inputId: number])[]): Promise<void> {
     for (let from = 0; from < pairs.length; from += this.#concurrency) {
       const batch = pairs.slice(from, from + this.#concurrency);
       const runs = await Promise.all(
-        batch.map(async ([local, inputId]) =>
-          this.#isCrash(inputId) ? undefined : this.runOnNewNode(local, inputId, this.#open, SEED),
+        batch.map(async ([localStateId, inputId]) =>
+          this.#isCrash(inputId) ? undefined : this.runOnNewNode(localStateId, inputId, this.#open, SEED),
         ),
       );
       // Store in input order, so that ids don't depend on which run finishes first.
-      for (const [i, [local, inputId]] of batch.entries()) this.#storeMoves(local, inputId, runs[i]);
+      for (const [i, [localStateId, inputId]] of batch.entries())
+        this.#storeTransitions(localStateId, inputId, runs[i]);
     }
   }
 
-  #storeMoves(local: number, inputId: number, run: NodeRun | undefined): void {
-    const moves = run ? this.#buildMoves(local, inputId, run) : [this.#buildCrashMove(local, inputId)];
-    const first = this.moves.length;
-    this.moves.push(...moves);
-    this.#moveListIndex.add(local, inputId, this.#moveLists.length);
-    this.#moveLists.push(moves.map((_, n) => first + n));
-    (this.#exploredAt[local] ??= []).push(inputId);
+  #storeTransitions(localStateId: number, inputId: number, run: NodeRun | undefined): void {
+    const transitions = run
+      ? this.#buildTransitions(localStateId, inputId, run)
+      : [this.#buildCrashTransition(localStateId, inputId)];
+    const first = this.transitions.length;
+    this.transitions.push(...transitions);
+    this.#transitionListIndex.add(localStateId, inputId, this.#transitionLists.length);
+    this.#transitionLists.push(transitions.map((_, n) => first + n));
+    (this.#exploredAt[localStateId] ??= []).push(inputId);
   }
 
   /** Runs an input on a new node restored to this state. */
-  async runOnNewNode(local: number, inputId: number, open: OpenNode, seed: number): Promise<NodeRun> {
+  async runOnNewNode(localStateId: number, inputId: number, open: OpenNode, seed: number): Promise<NodeRun> {
     this.runs++;
-    const node = await this.open(local, inputId, open, seed);
-    // Restore a suspended node by replaying its inputs (`told`) from its initial state (`born`).
+    const node = await this.open(localStateId, inputId, open, seed);
+    // Restore a suspended node by replaying its inputs from its initial state (`born`).
     let state = node.born;
-    for (const input of this.states.item(local).waiting?.told ?? []) state = (await node.step(input)).after;
-    const run = await this.runOn(node, state, local, inputId);
+    for (const input of this.states.item(localStateId).waiting?.inputs ?? []) state = (await node.step(input)).after;
+    const run = await this.runOn(node, state, localStateId, inputId);
     node.close();
     return run;
   }
 
   /** Opens a node in the state in which it was last idle. */
-  open(local: number, inputId: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
-    const { nodeIndex, life } = this.states.item(local);
-    return open({ life, seed, contents: this.#contentsOf(local, inputId), ...this.#commonInit(nodeIndex) });
+  open(localStateId: number, inputId: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
+    const { nodeIndex, incarnation } = this.states.item(localStateId);
+    return open({
+      life: incarnation,
+      seed,
+      contents: this.#contentsOf(localStateId, inputId),
+      ...this.#commonInit(nodeIndex),
+    });
   }
 
   /** The `NodeInit` fields shared by all incarnations of a node. */
@@ -199,18 +207,24 @@ export class LocalStateGraph {
     return { node, servers: this.servers, ...(clients.length > 0 && { clients }), ...(adversary && { adversary }) };
   }
 
-  #contentsOf(local: number, inputId: number): StateCopy {
-    const { disk, state, waiting } = this.states.item(local);
-    return this.inputs.item(inputId).kind === 'restart' ? disk : (waiting?.contents ?? state);
+  #contentsOf(localStateId: number, inputId: number): StateCopy {
+    const { disk, state, waiting } = this.states.item(localStateId);
+    return this.inputs.item(inputId).kind === 'restart' ? disk : (waiting?.idleState ?? state);
   }
 
   /**
-   * Runs an input on a node that is already in the state `local`. `state` is that node's own snapshot, whose
+   * Runs an input on a node that is already in the given local state. `state` is that node's own snapshot, whose
    * unchanged parts the next snapshot shares. `idsBefore` is the number of request ids it had used when it was last
    * idle.
    */
-  async runOn(node: HostedNode, state: StateCopy, local: number, inputId: number, idsBefore = 0): Promise<NodeRun> {
-    const { nodeIndex, now, disk, timers, waiting } = this.states.item(local);
+  async runOn(
+    node: HostedNode,
+    state: StateCopy,
+    localStateId: number,
+    inputId: number,
+    idsBefore = 0,
+  ): Promise<NodeRun> {
+    const { nodeIndex, now, disk, timers, waiting } = this.states.item(localStateId);
     const details = this.inputs.item(inputId);
     const id = this.nodes[nodeIndex] as NodeId;
     const run = new NodeRun(node, {
@@ -256,49 +270,54 @@ export class LocalStateGraph {
     return this.inputs.item(inputId).kind === 'crash';
   }
 
-  #buildCrashMove(local: number, inputId: number): Move {
-    const before = this.states.item(local);
+  #buildCrashTransition(localStateId: number, inputId: number): Transition {
+    const before = this.states.item(localStateId);
     const events: TraceEvent[] = [
       { kind: 'crash', at: 0, node: this.nodes[before.nodeIndex] as NodeId, unsent: 0, disk: before.disk },
     ];
-    return { from: local, inputId, to: this.#idOf(crashedState(before, before.disk)), messageIds: [], events };
+    return { from: localStateId, inputId, to: this.#idOf(crashedState(before, before.disk)), messageIds: [], events };
   }
 
-  #buildMoves(local: number, inputId: number, run: NodeRun): Move[] {
-    const completeMove = this.buildMove(local, inputId, run);
-    const before = this.states.item(local);
-    if (completeMove.fault || completeMove.isEndless || !this.#mayCrash(this.nodes[before.nodeIndex] as NodeId))
-      return [completeMove];
+  #buildTransitions(localStateId: number, inputId: number, run: NodeRun): Transition[] {
+    const completeTransition = this.buildTransition(localStateId, inputId, run);
+    const before = this.states.item(localStateId);
+    if (
+      completeTransition.fault ||
+      completeTransition.isLivelocked ||
+      !this.#mayCrash(this.nodes[before.nodeIndex] as NodeId)
+    )
+      return [completeTransition];
     return [
-      completeMove,
-      ...run.crashPoints.map((crashPoint) => this.#buildMidStepCrash(crashPoint, before, completeMove, run)),
+      completeTransition,
+      ...run.crashPoints.map((crashPoint) => this.#buildMidStepCrash(crashPoint, before, completeTransition, run)),
     ];
   }
 
   /**
-   * Builds the move for a complete run. `likely` is the expected target state, which is cheaper to compare with than to
-   * serialize the new state.
+   * Builds the transition for a complete run. Comparing the new state with `likelyTarget` is cheaper than serializing
+   * it.
    */
-  buildMove(local: number, inputId: number, run: NodeRun, likely?: number): Move {
+  buildTransition(localStateId: number, inputId: number, run: NodeRun, likelyTarget?: number): Transition {
     const { events, fault } = run;
-    const common = { from: local, inputId, events };
-    if (fault) return { ...common, to: local, messageIds: [], fault };
-    if (run.isEndless) return { ...common, to: local, messageIds: [], isEndless: true };
-    const messageIds = run.sent.flatMap((sent) => this.#internSent(this.states.item(local), sent));
-    const after = this.#stateAfter(local, inputId, run);
+    const common = { from: localStateId, inputId, events };
+    if (fault) return { ...common, to: localStateId, messageIds: [], fault };
+    if (run.isLivelocked) return { ...common, to: localStateId, messageIds: [], isLivelocked: true };
+    const messageIds = run.sent.flatMap((sent) => this.#internSent(this.states.item(localStateId), sent));
+    const after = this.#stateAfter(localStateId, inputId, run);
     return {
-      to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after),
+      to:
+        likelyTarget !== undefined && isEqual(after, this.states.item(likelyTarget)) ? likelyTarget : this.#idOf(after),
       messageIds,
       ...common,
     };
   }
 
-  #stateAfter(local: number, inputId: number, run: NodeRun): LocalState {
-    const { nodeIndex, life, now, waiting: before } = this.states.item(local);
+  #stateAfter(localStateId: number, inputId: number, run: NodeRun): LocalState {
+    const { nodeIndex, incarnation, now, waiting: before } = this.states.item(localStateId);
     const timers = [...run.timers].filter(this.mayFire);
     const after: LocalState = {
       nodeIndex,
-      life,
+      incarnation,
       now,
       isUp: true,
       state: run.state,
@@ -307,22 +326,27 @@ export class LocalStateGraph {
       waiting: null,
     };
     if (!run.isPending && run.rpcs.length === 0) return after;
-    const past = before ?? { told: [], inputIds: [] };
+    const past = before ?? { inputs: [], inputIds: [] };
     const waiting: Suspension = {
-      contents: this.#contentsOf(local, inputId),
-      told: [...past.told, ...run.inputs],
+      idleState: this.#contentsOf(localStateId, inputId),
+      inputs: [...past.inputs, ...run.inputs],
       inputIds: [...past.inputIds, inputId],
       rpcs: run.rpcs,
     };
     return { ...after, waiting };
   }
 
-  #buildMidStepCrash(crashPoint: CrashPoint, before: LocalState, completeMove: Move, run: NodeRun): Move {
+  #buildMidStepCrash(
+    crashPoint: CrashPoint,
+    before: LocalState,
+    completeTransition: Transition,
+    run: NodeRun,
+  ): Transition {
     const node = this.nodes[before.nodeIndex] as NodeId;
     const crash: TraceEvent = { kind: 'crash', at: 0, node, unsent: crashPoint.unsent, disk: crashPoint.disk };
     const sent = run.sent.slice(0, crashPoint.sent).flatMap((one) => this.#internSent(before, one));
     return {
-      ...completeMove,
+      ...completeTransition,
       to: this.#idOf(crashedState(before, crashPoint.disk)),
       messageIds: sent,
       events: [...run.events.slice(0, crashPoint.events), crash],
@@ -331,20 +355,22 @@ export class LocalStateGraph {
   }
 
   /** Interns a sent message. Returns an empty list if its recipient would ignore it. */
-  #internSent({ nodeIndex, life }: LocalState, sent: Sent): number[] {
+  #internSent({ nodeIndex, incarnation }: LocalState, sent: Sent): number[] {
     const from = this.nodes[nodeIndex] as NodeId;
     if (sent.kind === 'request' && this.#isPassive(sent.to)) return [];
     if (sent.kind === 'request')
-      return [this.#messageIdOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
+      return [
+        this.#messageIdOf({ kind: 'request', from, to: sent.to, message: sent.message, incarnation, rpc: sent.rpc }),
+      ];
     const request = this.envelopes.item(sent.request);
-    if (request.kind !== 'request' || request.life < 0) return [];
+    if (request.kind !== 'request' || request.incarnation < 0) return [];
     return [
       this.#messageIdOf({
         kind: 'reply',
         from,
         to: request.from,
         message: request.message,
-        life: request.life,
+        incarnation: request.incarnation,
         rpc: request.rpc,
         reply: sent.reply,
       }),
@@ -356,15 +382,15 @@ export class LocalStateGraph {
     return this.envelopes.idOf(canonicalText(envelope), () => frozenCopy(envelope));
   }
 
-  #idOf(local: LocalState): number {
-    const { waiting, state } = local;
+  #idOf(localState: LocalState): number {
+    const { waiting, state } = localState;
     // Suspended nodes with equal state but different inputs may behave differently, so the inputs are part of the key.
     const text = canonicalText({
-      ...local,
+      ...localState,
       state: this.#withoutStaleFields(state),
-      waiting: waiting && [waiting.contents, waiting.inputIds],
+      waiting: waiting && [waiting.idleState, waiting.inputIds],
     });
-    return this.states.idOf(text, () => local);
+    return this.states.idOf(text, () => localState);
   }
 
   #withoutStaleFields(state: StateCopy): StateCopy {
@@ -375,8 +401,8 @@ export class LocalStateGraph {
 }
 
 /** The local state after a crash, in which only the disk survives. */
-function crashedState({ nodeIndex, life, now }: LocalState, disk: StateCopy): LocalState {
-  return { nodeIndex, life: life + 1, now, isUp: false, state: {}, disk, timers: [], waiting: null };
+function crashedState({ nodeIndex, incarnation, now }: LocalState, disk: StateCopy): LocalState {
+  return { nodeIndex, incarnation: incarnation + 1, now, isUp: false, state: {}, disk, timers: [], waiting: null };
 }
 
 /**

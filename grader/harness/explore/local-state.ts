@@ -8,8 +8,8 @@ import type { Rpc } from './node-run.ts';
 export interface LocalState {
   /** Index into the list of nodes. */
   readonly nodeIndex: number;
-  /** The incarnation number: how many times the node has crashed. */
-  readonly life: number;
+  /** How many times the node has crashed. */
+  readonly incarnation: number;
   /** The node's clock. */
   readonly now: Milliseconds;
   readonly isUp: boolean;
@@ -23,12 +23,12 @@ export interface LocalState {
 
 /**
  * A node's inputs since it was last idle. Promises can't be copied, so a suspended node is restored by replaying these
- * inputs (`told`).
+ * inputs.
  */
 export interface Suspension {
   /** The node's state when it was last idle. */
-  readonly contents: StateCopy;
-  readonly told: readonly StepInput[];
+  readonly idleState: StateCopy;
+  readonly inputs: readonly StepInput[];
   readonly inputIds: readonly number[];
   readonly rpcs: readonly Rpc[];
 }
@@ -40,7 +40,7 @@ export interface Request {
   readonly to: NodeId;
   readonly message: Message;
   /** The sender's incarnation, or -1 for an injected message, whose reply is discarded. */
-  readonly life: number;
+  readonly incarnation: number;
   /** For an RPC, its id, counted from when the sender was last idle. */
   readonly rpc: RequestId | undefined;
 }
@@ -60,7 +60,7 @@ export type NodeInput =
 /**
  * A local transition: the result of one input in one local state. States, inputs and messages are interned ids.
  */
-export interface Move {
+export interface Transition {
   readonly from: number;
   readonly inputId: number;
   readonly to: number;
@@ -70,6 +70,5 @@ export interface Move {
   /** Set if the node crashed after emitting this many effects. */
   readonly afterEffects?: number;
   readonly fault?: Fault;
-  /** Set if the node livelocked. */
-  readonly isEndless?: true;
+  readonly isLivelocked?: true;
 }

@@ -81,7 +81,7 @@ export class NodeRun {
   isPending = false;
   fault: Fault | undefined;
   // Whether the node exceeded `MAX_STEPS_PER_EVENT`.
-  isEndless = false;
+  isLivelocked = false;
   /** The highest request id used in this run. */
   lastId: RequestId = 0;
   readonly #node: HostedNode;
@@ -110,7 +110,7 @@ export class NodeRun {
     if (this.fault === undefined) await this.#step(first);
     while ((this.#writing !== undefined || this.#immediateTimers.length > 0) && this.fault === undefined) {
       if (this.inputs.length >= MAX_STEPS_PER_EVENT) {
-        this.isEndless = true;
+        this.isLivelocked = true;
         break;
       }
       const name = this.#immediateTimers.shift();

@@ -1,30 +1,30 @@
 import type { Choice, MessageRef, Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
-import type { NodeInput, Move, Envelope } from './local-state.ts';
+import type { NodeInput, Transition, Envelope } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 
 /**
- * Converts a path found by the model checker to a schedule that can be replayed on real nodes. A move is one node's
- * transition, caused by an input event. The steps are spaced 10 ms apart.
+ * Converts a path found by the model checker to a schedule that can be replayed on real nodes. The steps are spaced
+ * 10 ms apart.
  */
-export function scheduleOf(moves: readonly number[], locals: LocalStateGraph): Schedule {
+export function scheduleOf(transitionIds: readonly number[], graph: LocalStateGraph): Schedule {
   const steps: ScheduleStep[] = [];
   /** Maps each message id to its most recent send: the step, the recipient and its position. */
-  const names = new Map<number, MessageRef>();
+  const messageRefs = new Map<number, MessageRef>();
   const add = (choice: Choice, now: Milliseconds): void =>
     void steps.push({ id: steps.length + 1, at: now + 10 * steps.length, choice });
-  for (const moveId of moves) {
-    const move = locals.moves[moveId] as Move;
-    const input = locals.inputs.item(move.inputId);
-    const { nodeIndex, now } = locals.states.item(move.from);
-    const node = locals.nodes[nodeIndex] as NodeId;
+  for (const transitionId of transitionIds) {
+    const transition = graph.transitions[transitionId] as Transition;
+    const input = graph.inputs.item(transition.inputId);
+    const { nodeIndex, now } = graph.states.item(transition.from);
+    const node = graph.nodes[nodeIndex] as NodeId;
     // A mid-step crash must be scheduled before the step.
-    if (move.afterEffects !== undefined) add({ do: 'crash', node, afterEffects: move.afterEffects }, now);
-    add(choiceOf(input, node, names, locals), now);
+    if (transition.afterEffects !== undefined) add({ do: 'crash', node, afterEffects: transition.afterEffects }, now);
+    add(choiceOf(input, node, messageRefs, graph), now);
     const recipients: NodeId[] = [];
-    for (const messageId of move.messageIds) {
-      const { to } = locals.envelopes.item(messageId);
-      names.set(messageId, { cause: steps.length, to, nth: recipients.filter((other) => other === to).length });
+    for (const messageId of transition.messageIds) {
+      const { to } = graph.envelopes.item(messageId);
+      messageRefs.set(messageId, { cause: steps.length, to, nth: recipients.filter((other) => other === to).length });
       recipients.push(to);
     }
   }
@@ -34,8 +34,8 @@ export function scheduleOf(moves: readonly number[], locals: LocalStateGraph): S
 function choiceOf(
   input: NodeInput,
   node: NodeId,
-  names: ReadonlyMap<number, MessageRef>,
-  locals: LocalStateGraph,
+  messageRefs: ReadonlyMap<number, MessageRef>,
+  graph: LocalStateGraph,
 ): Choice {
   switch (input.kind) {
     case 'start':
@@ -45,13 +45,13 @@ function choiceOf(
     case 'fire':
       return { do: 'fire', node, timer: input.timer };
     case 'arrive':
-      return arrivalOf(locals.envelopes.item(input.messageId), names.get(input.messageId));
+      return arrivalOf(graph.envelopes.item(input.messageId), messageRefs.get(input.messageId));
   }
 }
 
-function arrivalOf(envelope: Envelope, name: MessageRef | undefined): Choice {
+function arrivalOf(envelope: Envelope, messageRef: MessageRef | undefined): Choice {
   if (envelope.kind === 'client') return { do: 'ask', node: envelope.to, message: envelope.message };
-  if (name) return { do: 'deliver', ...name };
+  if (messageRef) return { do: 'deliver', ...messageRef };
   const { from, to, message } = envelope;
   return { do: 'inject', from, to, message };
 }

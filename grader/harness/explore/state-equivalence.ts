@@ -2,7 +2,7 @@ import { canonicalText } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
 import { BudgetTracker, type Budget, type EnabledInput } from './budget-tracker.ts';
-import type { Move } from './local-state.ts';
+import type { Transition } from './local-state.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 
 /** The analysis is abandoned after this many runs of node code. */
@@ -12,29 +12,26 @@ const ENTRIES_MAX = 4000;
 /** Limits the inputs that must be replayed to restore a suspended node, which could otherwise grow without bound. */
 const MAX_REPLAYED_INPUTS = 12;
 
-/**
- * A node's state (`local`), and how much of the model's event budgets this node alone used to reach it (`page`). Both
- * are interned ids.
- */
+/** A node's state, and how much of the model's event budgets this node alone used to reach it, as interned ids. */
 interface Entry {
-  readonly local: number;
-  readonly page: number;
+  readonly localStateId: number;
+  readonly usage: number;
   /** The ids of the input events already explored from this entry. */
   readonly tried: Set<number>;
 }
 
 /** The information about a model needed to analyse each node separately. */
 export interface EquivalenceOptions {
-  readonly locals: LocalStateGraph;
-  /** The nodes' local states after the setup. `underWay` lists the messages then in flight. */
+  readonly graph: LocalStateGraph;
+  /** The nodes' local states after the setup. */
   readonly start: readonly number[];
-  readonly underWay: readonly number[];
+  readonly inFlight: readonly number[];
   /** The inputs enabled in a local state, other than arrivals of sent messages. */
-  readonly spontaneousIn: (local: number) => readonly EnabledInput[];
+  readonly spontaneousIn: (localStateId: number) => readonly EnabledInput[];
   /** The budgets charged for a mid-step crash: one list per model entry that allows it. */
-  readonly crashesIn: (local: number) => readonly (readonly Budget[])[];
+  readonly crashesIn: (localStateId: number) => readonly (readonly Budget[])[];
   /** Encodes the goals that a state satisfies. States with different labels are never merged. */
-  readonly labelOf: (local: number) => string;
+  readonly labelOf: (localStateId: number) => string;
 }
 
 /**
@@ -71,40 +68,40 @@ export class StateEquivalence {
     const closure = new Closure(options);
     if (!(await closure.compute())) return null;
     const reached = closure.reached();
-    const transitions = new Map(reached.map((local) => [local, closure.transitionsFrom(local)]));
-    const classes = refinePartition(reached, transitions, (local) =>
+    const transitions = new Map(reached.map((localStateId) => [localStateId, closure.transitionsFrom(localStateId)]));
+    const classes = refinePartition(reached, transitions, (localStateId) =>
       canonicalText([
-        nodeAndStatus(options.locals, local),
-        options.spontaneousIn(local),
-        options.crashesIn(local),
-        options.labelOf(local),
+        nodeAndStatus(options.graph, localStateId),
+        options.spontaneousIn(localStateId),
+        options.crashesIn(localStateId),
+        options.labelOf(localStateId),
       ]),
     );
     const representatives: number[] = [];
-    for (const local of reached) representatives[classes.get(local) as number] ??= local;
+    for (const localStateId of reached) representatives[classes.get(localStateId) as number] ??= localStateId;
     return new StateEquivalence(classes, representatives, findLiveMessages(representatives, transitions, classes));
   }
 
   /** Returns the representative of this state's class. */
-  representativeOf(local: number): number {
-    const found = this.#classes.get(local);
-    return found === undefined ? local : (this.#representatives[found] as number);
+  representativeOf(localStateId: number): number {
+    const found = this.#classes.get(localStateId);
+    return found === undefined ? localStateId : (this.#representatives[found] as number);
   }
 
   /** Whether the message can have an effect in this state or a later one. */
-  isLive(local: number, messageId: number): boolean {
-    const found = this.#classes.get(local);
+  isLive(localStateId: number, messageId: number): boolean {
+    const found = this.#classes.get(localStateId);
     return found === undefined || (this.#live[found] as ReadonlySet<number>).has(messageId);
   }
 }
 
-function nodeAndStatus({ states }: LocalStateGraph, local: number): readonly [number, boolean] {
-  const { nodeIndex, isUp } = states.item(local);
+function nodeAndStatus({ states }: LocalStateGraph, localStateId: number): readonly [number, boolean] {
+  const { nodeIndex, isUp } = states.item(localStateId);
   return [nodeIndex, isUp];
 }
 
 /** A transition from a local state. Self-loops without observable effects are omitted. */
-interface Transition {
+interface LabelledTransition {
   /** The id of the arriving message, or -1 for other inputs. */
   readonly messageId: number;
   readonly inputId: number;
@@ -134,8 +131,8 @@ class Closure {
   constructor(options: EquivalenceOptions) {
     this.#options = options;
     this.#effects.idOf('', () => null);
-    for (const local of options.start) this.#enter(local, this.#budgets.start);
-    for (const messageId of options.underWay) {
+    for (const localStateId of options.start) this.#enter(localStateId, this.#budgets.start);
+    for (const messageId of options.inFlight) {
       this.#send(messageId);
       this.#markSentInSetup(messageId);
     }
@@ -143,13 +140,13 @@ class Closure {
 
   /** Explores until no new state or message appears. Returns false if a limit is exceeded. */
   async compute(): Promise<boolean> {
-    const { locals } = this.#options;
-    const before = locals.runs;
+    const { graph } = this.#options;
+    const before = graph.runs;
     for (let hasGrown = true; hasGrown;) {
       const wanted = this.#missing();
       for (let done = 0; done < wanted.length; done += RUN_BATCH_SIZE) {
-        if (locals.runs - before > RUNS_MAX || this.#entries.length > ENTRIES_MAX || this.#isUnbounded) return false;
-        await locals.run(wanted.slice(done, done + RUN_BATCH_SIZE));
+        if (graph.runs - before > RUNS_MAX || this.#entries.length > ENTRIES_MAX || this.#isUnbounded) return false;
+        await graph.run(wanted.slice(done, done + RUN_BATCH_SIZE));
       }
       hasGrown = this.#advance();
     }
@@ -160,76 +157,77 @@ class Closure {
     return [...this.#reached];
   }
 
-  transitionsFrom(local: number): readonly Transition[] {
-    const { locals } = this.#options;
-    const transitions: Transition[] = [];
-    for (const inputId of this.#tried.get(local) ?? []) {
-      const details = locals.inputs.item(inputId);
-      for (const move of locals.movesOf(local, inputId) ?? []) {
-        const { to, messageIds, events, fault, isEndless } = locals.moves[move] as Move;
+  transitionsFrom(localStateId: number): readonly LabelledTransition[] {
+    const { graph } = this.#options;
+    const transitions: LabelledTransition[] = [];
+    for (const inputId of this.#tried.get(localStateId) ?? []) {
+      const details = graph.inputs.item(inputId);
+      for (const transitionId of graph.transitionIdsOf(localStateId, inputId) ?? []) {
+        const { to, messageIds, events, fault, isLivelocked } = graph.transitions[transitionId] as Transition;
         // Skip crashes that no budget allows.
         if (!this.#reached.has(to)) continue;
         const observable = events.filter(isObservable);
-        const isQuiet = messageIds.length === 0 && observable.length === 0 && !fault && !isEndless;
+        const isQuiet = messageIds.length === 0 && observable.length === 0 && !fault && !isLivelocked;
         const effect = isQuiet
           ? 0
-          : this.#effects.idOf(canonicalText([messageIds, observable, fault, isEndless]), () => null);
-        if (effect !== 0 || to !== local)
+          : this.#effects.idOf(canonicalText([messageIds, observable, fault, isLivelocked]), () => null);
+        if (effect !== 0 || to !== localStateId)
           transitions.push({ messageId: details.kind === 'arrive' ? details.messageId : -1, inputId, effect, to });
       }
     }
     return transitions.sort((a, b) => a.inputId - b.inputId);
   }
 
-  #nodeIndexOf(local: number): number {
-    return this.#options.locals.states.item(local).nodeIndex;
+  #nodeIndexOf(localStateId: number): number {
+    return this.#options.graph.states.item(localStateId).nodeIndex;
   }
 
-  #enter(local: number, usage: number): void {
-    const key = `${local} ${usage}`;
+  #enter(localStateId: number, usage: number): void {
+    const key = `${localStateId} ${usage}`;
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
-    if ((this.#options.locals.states.item(local).waiting?.told.length ?? 0) > MAX_REPLAYED_INPUTS)
+    if ((this.#options.graph.states.item(localStateId).waiting?.inputs.length ?? 0) > MAX_REPLAYED_INPUTS)
       this.#isUnbounded = true;
-    this.#reached.add(local);
-    this.#entries.push({ local, page: usage, tried: new Set() });
+    this.#reached.add(localStateId);
+    this.#entries.push({ localStateId, usage, tried: new Set() });
   }
 
   #send(messageId: number): void {
     if (this.#known.has(messageId)) return;
     this.#known.add(messageId);
-    const { locals } = this.#options;
-    (this.#messageIds[locals.nodes.indexOf(locals.envelopes.item(messageId).to)] ??= []).push(messageId);
+    const { graph } = this.#options;
+    (this.#messageIds[graph.nodes.indexOf(graph.envelopes.item(messageId).to)] ??= []).push(messageId);
   }
 
   /** The enabled inputs not yet explored from this entry, each with the resulting budget usage. */
-  #untried({ local, page, tried }: Entry): readonly (readonly [inputId: number, page: number])[] {
-    const { locals, spontaneousIn } = this.#options;
+  #untried({ localStateId, usage, tried }: Entry): readonly (readonly [inputId: number, usage: number])[] {
+    const { graph, spontaneousIn } = this.#options;
     const found: (readonly [number, number])[] = [];
-    for (const messageId of this.#messageIds[this.#nodeIndexOf(local)] ?? []) {
-      const inputId = locals.arrivalOf(messageId);
-      if (!tried.has(inputId) && this.#canReceive(local, messageId)) found.push([inputId, page]);
+    for (const messageId of this.#messageIds[this.#nodeIndexOf(localStateId)] ?? []) {
+      const inputId = graph.arrivalOf(messageId);
+      if (!tried.has(inputId) && this.#canReceive(localStateId, messageId)) found.push([inputId, usage]);
     }
-    for (const enabled of spontaneousIn(local)) {
-      const next = tried.has(enabled.inputId) ? -1 : this.#charge(page, enabled.counts);
+    for (const enabled of spontaneousIn(localStateId)) {
+      const next = tried.has(enabled.inputId) ? -1 : this.#charge(usage, enabled.budgets);
       if (next >= 0) found.push([enabled.inputId, next]);
     }
     return found;
   }
 
-  #canReceive(local: number, messageId: number): boolean {
-    const { locals } = this.#options;
-    if (!locals.canReceive(local, messageId)) return false;
-    const request = locals.requestOf(messageId);
-    return request === undefined || (this.#sent.get(local)?.has(request) ?? false);
+  #canReceive(localStateId: number, messageId: number): boolean {
+    const { graph } = this.#options;
+    if (!graph.canReceive(localStateId, messageId)) return false;
+    const request = graph.requestOf(messageId);
+    return request === undefined || (this.#sent.get(localStateId)?.has(request) ?? false);
   }
 
-  #missing(): (readonly [local: number, inputId: number])[] {
-    const { locals } = this.#options;
+  #missing(): (readonly [localStateId: number, inputId: number])[] {
+    const { graph } = this.#options;
     const wanted = new Map<string, readonly [number, number]>();
     for (const entry of this.#entries) {
       for (const [inputId] of this.#untried(entry)) {
-        if (!locals.movesOf(entry.local, inputId)) wanted.set(`${entry.local} ${inputId}`, [entry.local, inputId]);
+        if (!graph.transitionIdsOf(entry.localStateId, inputId))
+          wanted.set(`${entry.localStateId} ${inputId}`, [entry.localStateId, inputId]);
       }
     }
     return [...wanted.values()];
@@ -240,10 +238,10 @@ class Closure {
     let hasGrown = false;
     for (const entry of this.#entries.slice()) {
       for (const [inputId, usage] of this.#untried(entry)) {
-        if (!this.#options.locals.movesOf(entry.local, inputId)) continue;
+        if (!this.#options.graph.transitionIdsOf(entry.localStateId, inputId)) continue;
         entry.tried.add(inputId);
-        this.#tried.set(entry.local, (this.#tried.get(entry.local) ?? new Set()).add(inputId));
-        this.#take(entry.local, inputId, usage);
+        this.#tried.set(entry.localStateId, (this.#tried.get(entry.localStateId) ?? new Set()).add(inputId));
+        this.#take(entry.localStateId, inputId, usage);
         hasGrown = true;
       }
     }
@@ -251,34 +249,34 @@ class Closure {
   }
 
   /** Returns the usage id after charging these budgets, or -1 if one is exhausted. */
-  #charge(usage: number, counts: readonly Budget[]): number {
-    return this.#budgets.spend(usage, this.#budgets.cost(counts));
+  #charge(usage: number, budgets: readonly Budget[]): number {
+    return this.#budgets.spend(usage, this.#budgets.cost(budgets));
   }
 
-  #take(local: number, inputId: number, usage: number): void {
-    const { locals, crashesIn } = this.#options;
-    for (const move of locals.movesOf(local, inputId) ?? []) {
-      const { to, messageIds, afterEffects } = locals.moves[move] as Move;
-      const crashes = afterEffects === undefined ? [[]] : crashesIn(local);
-      for (const counts of crashes) {
-        const next = this.#charge(usage, counts);
+  #take(localStateId: number, inputId: number, usage: number): void {
+    const { graph, crashesIn } = this.#options;
+    for (const transitionId of graph.transitionIdsOf(localStateId, inputId) ?? []) {
+      const { to, messageIds, afterEffects } = graph.transitions[transitionId] as Transition;
+      const crashes = afterEffects === undefined ? [[]] : crashesIn(localStateId);
+      for (const budgets of crashes) {
+        const next = this.#charge(usage, budgets);
         if (next >= 0) this.#enter(to, next);
       }
-      this.#propagateSent(local, to, messageIds);
+      this.#propagateSent(localStateId, to, messageIds);
       for (const messageId of messageIds) this.#send(messageId);
     }
   }
 
   /** For a message in flight after the setup, marks it (or the request that it answers) as sent. */
   #markSentInSetup(messageId: number): void {
-    const { locals, start } = this.#options;
-    const details = locals.envelopes.item(messageId);
+    const { graph, start } = this.#options;
+    const details = graph.envelopes.item(messageId);
     if (details.kind === 'client') return;
     const [sender, request] =
-      details.kind === 'reply' ? [details.to, locals.requestOf(messageId)] : [details.from, messageId];
-    const local = start[locals.nodes.indexOf(sender)];
-    if (local !== undefined && request !== undefined)
-      this.#sent.set(local, (this.#sent.get(local) ?? new Set()).add(request));
+      details.kind === 'reply' ? [details.to, graph.requestOf(messageId)] : [details.from, messageId];
+    const localStateId = start[graph.nodes.indexOf(sender)];
+    if (localStateId !== undefined && request !== undefined)
+      this.#sent.set(localStateId, (this.#sent.get(localStateId) ?? new Set()).add(request));
   }
 
   /** Propagates the messages sent before and during a step to all later states. */
@@ -286,13 +284,13 @@ class Closure {
     this.#successors.set(from, (this.#successors.get(from) ?? new Set()).add(to));
     const worklist = [[to, [...(this.#sent.get(from) ?? []), ...messageIds]] as const];
     for (let item = worklist.pop(); item; item = worklist.pop()) {
-      const [local, inherited] = item;
-      const known = this.#sent.get(local) ?? new Set();
-      this.#sent.set(local, known);
+      const [localStateId, inherited] = item;
+      const known = this.#sent.get(localStateId) ?? new Set();
+      this.#sent.set(localStateId, known);
       const added = inherited.filter((messageId) => !known.has(messageId));
       if (added.length === 0) continue;
       for (const messageId of added) known.add(messageId);
-      for (const next of this.#successors.get(local) ?? []) worklist.push([next, added] as const);
+      for (const next of this.#successors.get(localStateId) ?? []) worklist.push([next, added] as const);
     }
   }
 }
@@ -304,41 +302,44 @@ function isObservable(event: TraceEvent): boolean {
 
 /** Splits the local states until all members of a class have the same effects and successor classes. */
 function refinePartition(
-  locals: readonly number[],
-  transitions: ReadonlyMap<number, readonly Transition[]>,
-  labelOf: (local: number) => string,
+  localStateIds: readonly number[],
+  transitions: ReadonlyMap<number, readonly LabelledTransition[]>,
+  labelOf: (localStateId: number) => string,
 ): ReadonlyMap<number, number> {
-  let classes = partitionBy(locals, labelOf);
+  let classes = partitionBy(localStateIds, labelOf);
   for (let count = 0; ;) {
     const before = classes;
-    const signature = (local: number): string => {
-      const classId = before.get(local) as number;
-      const steps = (transitions.get(local) ?? []).flatMap(({ inputId, effect, to }) => {
+    const signature = (localStateId: number): string => {
+      const classId = before.get(localStateId) as number;
+      const steps = (transitions.get(localStateId) ?? []).flatMap(({ inputId, effect, to }) => {
         const next = before.get(to) as number;
         return effect === 0 && next === classId ? [] : [`${inputId}:${effect}:${next}`];
       });
       return `${classId}|${steps.join()}`;
     };
-    classes = partitionBy(locals, signature);
+    classes = partitionBy(localStateIds, signature);
     const size = new Set(classes.values()).size;
     if (size === count) return classes;
     count = size;
   }
 }
 
-function partitionBy(locals: readonly number[], keyOf: (local: number) => string): ReadonlyMap<number, number> {
+function partitionBy(
+  localStateIds: readonly number[],
+  keyOf: (localStateId: number) => string,
+): ReadonlyMap<number, number> {
   const numbers = new Interner<null>();
-  return new Map(locals.map((local) => [local, numbers.idOf(keyOf(local), () => null)]));
+  return new Map(localStateIds.map((localStateId) => [localStateId, numbers.idOf(keyOf(localStateId), () => null)]));
 }
 
 /** For each class, finds the messages that have an effect in it or in any class reachable from it. */
 function findLiveMessages(
   representatives: readonly number[],
-  transitions: ReadonlyMap<number, readonly Transition[]>,
+  transitions: ReadonlyMap<number, readonly LabelledTransition[]>,
   classes: ReadonlyMap<number, number>,
 ): readonly ReadonlySet<number>[] {
-  const steps = representatives.map((local, classId) =>
-    (transitions.get(local) ?? [])
+  const steps = representatives.map((localStateId, classId) =>
+    (transitions.get(localStateId) ?? [])
       .map(({ to, ...transition }) => ({ ...transition, next: classes.get(to) as number }))
       .filter(({ effect, next }) => effect !== 0 || next !== classId),
   );

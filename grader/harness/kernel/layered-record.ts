@@ -4,7 +4,7 @@
  */
 export type LayeredRecord<Value> = readonly Readonly<Record<string, Value>>[];
 
-/** Above the key count of any exhaustive model, where equal contents should have an equal representation. */
+/** Large enough that a model-checked record fits in one layer, so that equal contents compare equal. */
 const LAYER_SIZE = 32;
 
 export function lookUp<Value>(record: LayeredRecord<Value>, key: string): Value | undefined {

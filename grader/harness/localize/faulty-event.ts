@@ -5,7 +5,7 @@ import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { formatterOf } from '../transcript/describe.ts';
-import { isCounted } from '../transcript/transcript.ts';
+import { isNumberedEvent } from '../transcript/transcript.ts';
 import type { Cause } from './findings.ts';
 import type { RerunOutcome } from './cause/trials.ts';
 
@@ -47,7 +47,7 @@ export function findFaultyTurn(
     const before = lastTurnOf(events, node);
     if (event?.kind === 'start' || event?.kind === 'durable') return before;
     // The event whose handler threw is not in the trace.
-    const number = events.filter(isCounted).length + 1;
+    const number = events.filter(isNumberedEvent).length + 1;
     const eventNumbers = [...before.eventNumbers, number];
     // Without `event`, malformed data made a checker throw, and the transcript has no such number.
     return { node, turn: before.turn + 1, eventNumbers, ...(event && { faultyEvent: number }) };
@@ -92,7 +92,7 @@ function onlyOf<T>(items: readonly T[]): T | undefined {
 function eventOfCause(events: readonly TraceEvent[], cause: Cause | undefined): TraceEvent | undefined {
   return cause?.eventNumber === undefined
     ? onlyOf(stepsOf(events, cause?.node).filter(({ event }) => eventKeyOf(event) === cause?.eventKey))
-    : events.filter(isCounted)[cause.eventNumber - 1];
+    : events.filter(isNumberedEvent)[cause.eventNumber - 1];
 }
 
 /** Returns the step at which two runs diverge: if either run has an extra effect there, the preceding one. */
@@ -127,7 +127,7 @@ function lastTurnOf(
   events: readonly TraceEvent[],
   node: NodeId,
 ): FaultyTurn & Required<Pick<FaultyTurn, 'eventNumbers'>> {
-  const counted = events.filter(isCounted);
+  const counted = events.filter(isNumberedEvent);
   const eventNumbers = counted.flatMap((event, i) => (event.kind === 'step' && event.node === node ? [i + 1] : []));
   const faultyEvent = counted.findLastIndex((event) => 'node' in event && event.node === node) + 1;
   return { node, turn: eventNumbers.length, eventNumbers, ...(faultyEvent > 0 && { faultyEvent }) };

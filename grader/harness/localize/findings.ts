@@ -1,7 +1,7 @@
 import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
 import type { CallAction } from '../cluster/trial-data.ts';
 import type { Json } from '../kernel/codec.ts';
-import type { Scene } from '../transcript/scenes.ts';
+import type { CondensedEvent } from '../transcript/scenes.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {
@@ -22,7 +22,7 @@ export interface LineFindings {
   /** The number of the event during which the code goes wrong. Every report marks this event. */
   readonly faultyEvent?: number;
   /** The few events that explain a cluster run's failure. */
-  readonly keyEvents?: readonly Scene[];
+  readonly keyEvents?: readonly CondensedEvent[];
 }
 
 /** The lines of the submission that most likely cause a failure. */

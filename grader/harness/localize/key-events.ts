@@ -1,7 +1,7 @@
 import type { Run } from '../cluster/simulation.ts';
 import { isRecord } from '../kernel/plain.ts';
 import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
-import { buildScenes, type Scene } from '../transcript/scenes.ts';
+import { condenseTrace, type CondensedEvent } from '../transcript/scenes.ts';
 import { describeValue } from './lines/describe-values.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 
@@ -17,7 +17,7 @@ const STORM_EVENTS_MAX = 600;
 export function selectKeyEvents(
   { trace, broken, error, ceiling }: Run,
   faultyEvents: readonly number[] = [],
-): readonly Scene[] {
+): readonly CondensedEvent[] {
   const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
   // Prints don't affect the selection.
   const scenes = tryBuildScenes(events.map(withoutOutput), error);
@@ -40,14 +40,14 @@ export function selectKeyEvents(
   ]);
   const selected = [...byPriority].slice(0, Math.max(KEY_EVENTS_MAX, required.length));
   // Context events keep only their state changes, unless a crash makes the order of writes and sends matter.
-  const needsEffects = (scene: Scene): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
+  const needsEffects = (scene: CondensedEvent): boolean => required.includes(scene) || selected.some(isCrashOrRestart);
   const printing = events.some((event) => event.kind === 'step' && event.output.length > 0)
     ? tryBuildScenes(
         events.map((event) => withOutputOnOneLine(event, PRINTED_LENGTH_MAX)),
         error,
       )
     : [];
-  const withPrints = (scene: Scene): Scene =>
+  const withPrints = (scene: CondensedEvent): CondensedEvent =>
     printing.find(({ number }) => number !== undefined && number === scene.number) ?? scene;
   return scenes
     .filter((scene) => selected.includes(scene))
@@ -55,20 +55,20 @@ export function selectKeyEvents(
 }
 
 /** A malformed message or state may be impossible to format, and that must not change the verdict. */
-function tryBuildScenes(...args: Parameters<typeof buildScenes>): readonly Scene[] {
+function tryBuildScenes(...args: Parameters<typeof condenseTrace>): readonly CondensedEvent[] {
   try {
-    return buildScenes(...args);
+    return condenseTrace(...args);
   } catch {
     return [];
   }
 }
 
-function isCrashOrRestart({ number, eventKey }: Scene): boolean {
+function isCrashOrRestart({ number, eventKey }: CondensedEvent): boolean {
   return number !== undefined && eventKey === undefined;
 }
 
 /** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
-export function selectEventfulSteps({ trace }: Run): readonly Scene[] {
+export function selectEventfulSteps({ trace }: Run): readonly CondensedEvent[] {
   return tryBuildScenes(trace.events.map(withoutOutput))
     .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
     .slice(0, 3 * KEY_EVENTS_MAX);

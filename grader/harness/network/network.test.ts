@@ -9,12 +9,12 @@ function networkOf(options: Partial<NetworkOptions> = {}, seed = 1): Network<Env
 }
 
 function fates(network: Network<Envelope>, count: number, envelope = createEnvelope('S1', 'S2')): DeliveryDecision[] {
-  return Array.from({ length: count }, () => network.fateOf(envelope));
+  return Array.from({ length: count }, () => network.decideDelivery(envelope));
 }
 
 const delays = (fate: DeliveryDecision): readonly number[] => (fate.kind === 'delays' ? fate.delaysMs : []);
 
-describe('fateOf', () => {
+describe('decideDelivery', () => {
   test('delivers each message once, within the delay bounds, on a fault-free network', () => {
     const all = fates(networkOf({ delayMsMin: 3, delayMsMax: 5 }), 300).map(delays);
     expect(all.every((list) => list.length === 1)).toBe(true);
@@ -42,7 +42,7 @@ describe('fateOf', () => {
       const random: Random = randomFor(1, 'network');
       const network = new Network({ ...calmNetwork, ...options }, random);
       act(network);
-      network.fateOf(createEnvelope('S1', 'S2'));
+      network.decideDelivery(createEnvelope('S1', 'S2'));
       return random.next();
     };
     const baseline = nextRandomAfter({}, () => undefined);
@@ -67,8 +67,8 @@ describe('cuts', () => {
   test('are one-way', () => {
     const network = networkOf();
     network.cutOnly([['S1', 'S2']]);
-    expect(network.fateOf(createEnvelope('S1', 'S2')).kind).toBe('cut');
-    expect(network.fateOf(createEnvelope('S2', 'S1')).kind).toBe('delays');
+    expect(network.decideDelivery(createEnvelope('S1', 'S2')).kind).toBe('cut');
+    expect(network.decideDelivery(createEnvelope('S2', 'S1')).kind).toBe('delays');
     expect([network.isCut('S1', 'S2'), network.isCut('S2', 'S1')]).toEqual([true, false]);
   });
 
@@ -85,7 +85,7 @@ describe('cuts', () => {
     const network = networkOf();
     network.hold('S1', 'S2');
     network.cutOnly([['S1', 'S2']]);
-    expect(network.fateOf(createEnvelope('S1', 'S2')).kind).toBe('cut');
+    expect(network.decideDelivery(createEnvelope('S1', 'S2')).kind).toBe('cut');
     expect(network.release()).toEqual([]);
   });
 });
@@ -94,9 +94,9 @@ describe('holding', () => {
   test('affects only the held link', () => {
     const network = networkOf();
     network.hold('S1', 'S2');
-    expect(network.fateOf(createEnvelope('S1', 'S2')).kind).toBe('held');
-    expect(network.fateOf(createEnvelope('S2', 'S1')).kind).toBe('delays');
-    expect(network.fateOf(createEnvelope('S1', 'S3')).kind).toBe('delays');
+    expect(network.decideDelivery(createEnvelope('S1', 'S2')).kind).toBe('held');
+    expect(network.decideDelivery(createEnvelope('S2', 'S1')).kind).toBe('delays');
+    expect(network.decideDelivery(createEnvelope('S1', 'S3')).kind).toBe('delays');
   });
 
   test('release returns the held messages once, in send order, and stops holding', () => {
@@ -104,16 +104,16 @@ describe('holding', () => {
     network.hold('S1', 'S2');
     network.hold('S1', 'S3');
     const envelopes = [createEnvelope('S1', 'S2'), createEnvelope('S1', 'S3'), createEnvelope('S1', 'S2')];
-    for (const each of envelopes) network.fateOf(each);
+    for (const each of envelopes) network.decideDelivery(each);
     expect(network.release()).toEqual(envelopes);
     expect(network.release()).toEqual([]);
-    expect(network.fateOf(createEnvelope('S1', 'S2')).kind).toBe('delays');
+    expect(network.decideDelivery(createEnvelope('S1', 'S2')).kind).toBe('delays');
   });
 
   test('held messages are not subject to loss', () => {
     const network = networkOf({ loss: 1 });
     network.hold('S1', 'S2');
-    network.fateOf(createEnvelope('S1', 'S2'));
+    network.decideDelivery(createEnvelope('S1', 'S2'));
     expect(network.release()).toHaveLength(1);
   });
 });

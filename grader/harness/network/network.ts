@@ -40,9 +40,9 @@ export type DeliveryDecision =
 export class Network<E extends Envelope> {
   options: NetworkOptions;
   readonly #random: Random;
-  #cut = new Set<string>();
-  #holding = new Set<string>();
-  #held: E[] = [];
+  #cutLinks = new Set<string>();
+  #heldLinks = new Set<string>();
+  #heldMessages: E[] = [];
 
   constructor(options: NetworkOptions, random: Random) {
     this.options = options;
@@ -51,23 +51,23 @@ export class Network<E extends Envelope> {
 
   /** Cuts exactly these one-way links and opens all others. */
   cutOnly(links: readonly (readonly [from: string, to: string])[]): void {
-    this.#cut = new Set(links.map(([from, to]) => linkKey(from, to)));
+    this.#cutLinks = new Set(links.map(([from, to]) => linkKey(from, to)));
   }
 
   isCut(from: string, to: string): boolean {
-    return this.#cut.size > 0 && this.#cut.has(linkKey(from, to));
+    return this.#cutLinks.size > 0 && this.#cutLinks.has(linkKey(from, to));
   }
 
   /** Holds future messages on this link until `release`. */
   hold(from: string, to: string): void {
-    this.#holding.add(linkKey(from, to));
+    this.#heldLinks.add(linkKey(from, to));
   }
 
   /** Returns all held messages in send order and stops holding on every link. */
   release(): E[] {
-    const held = this.#held;
-    this.#held = [];
-    this.#holding.clear();
+    const held = this.#heldMessages;
+    this.#heldMessages = [];
+    this.#heldLinks.clear();
     return held;
   }
 
@@ -75,7 +75,7 @@ export class Network<E extends Envelope> {
    * Decides how a message is delivered. Always consumes the same amount of randomness, so a cut doesn't affect other
    * messages.
    */
-  fateOf(envelope: E): DeliveryDecision {
+  decideDelivery(envelope: E): DeliveryDecision {
     const { delayMsMin, delayMsMax, loss, duplication, late, lateMsMax } = this.options;
     const random = this.#random;
     const delayMs = random.between(delayMsMin, delayMsMax);
@@ -84,8 +84,8 @@ export class Network<E extends Envelope> {
     const lateness = random.chance(late) ? lateMsMax : 0;
     const extraMs = random.between(0, lateMsMax);
     if (this.isCut(envelope.from, envelope.to)) return { kind: 'cut' };
-    if (this.#holding.size > 0 && this.#holding.has(linkKey(envelope.from, envelope.to))) {
-      this.#held.push(envelope);
+    if (this.#heldLinks.size > 0 && this.#heldLinks.has(linkKey(envelope.from, envelope.to))) {
+      this.#heldMessages.push(envelope);
       return { kind: 'held' };
     }
     if (isLost) return { kind: 'delays', delaysMs: [] };

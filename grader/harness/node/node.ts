@@ -98,7 +98,7 @@ export interface NodeProgram<State extends object> {
   readonly afterStep?: (state: State, before: Readonly<State>, context: Context) => unknown;
   /** Returns a fingerprint of the replicated state, for comparing servers. */
   readonly digest?: (state: Readonly<State>) => string | undefined;
-  /** Whether any handler receives this timer. If a test fails after another one was set, the failure says so. */
+  /** Whether any handler receives this timer. A failing test reports a timer that no handler receives. */
   readonly handlesTimer?: (name: string, node: NodeId) => boolean;
   /**
    * Handles one event by mutating `state` and calling the context. For a `message` or `client` event, the returned (or

@@ -1,6 +1,6 @@
 import { isClient, type Context, type Message, type NodeEvent, type NodeId } from './node.ts';
 
-/** Above twice the number of any server or client. */
+/** An upper bound on sender codes. A sender's code is twice its number, plus 1 for a client. */
 const SENDER_CODES = 4096;
 
 export function senderOfEvent(event: NodeEvent): NodeId | undefined {

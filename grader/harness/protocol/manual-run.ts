@@ -1,6 +1,6 @@
 import { createForger } from '../adversary/forger.ts';
 import { clientsOf, serversOf } from '../cluster/circumstances.ts';
-import type { Contradict, NextStep } from '../cluster/next-steps.ts';
+import type { ForgeConflictingMessage, NextStep } from '../cluster/next-steps.ts';
 import { StepwiseRun } from '../cluster/replay.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Choice, Schedule, ScheduleStep } from '../cluster/schedule.ts';
@@ -8,7 +8,7 @@ import type { Run } from '../cluster/simulation.ts';
 import type { Random } from '../kernel/random.ts';
 import type { NodeId } from '../node/node.ts';
 import { checkersNamed, nodeFactoryOf } from './registry.ts';
-import type { Stage } from './stage.ts';
+import type { RunSetup } from './stage.ts';
 
 /**
  * In a manual run (`grade play`) the user chooses every step. The seed is fixed, so those choices determine the run.
@@ -21,7 +21,7 @@ const SEED = 1;
  */
 export function manualRunNodes(
   part: string,
-  stage: Stage = {},
+  stage: RunSetup = {},
 ): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } | null {
   const defaults = nodeFactoryOf(part).byHand?.(part);
   if (!defaults) return null;
@@ -30,18 +30,18 @@ export function manualRunNodes(
 }
 
 /** Returns all node ids of a manual run, servers first. Empty if the task doesn't support manual play. */
-export function manualRunNodeIds(part: string, stage?: Stage): readonly NodeId[] {
+export function manualRunNodeIds(part: string, stage?: RunSetup): readonly NodeId[] {
   const { servers = [], clients = [] } = manualRunNodes(part, stage) ?? {};
   return [...servers, ...clients];
 }
 
 /** Returns the steps that begin every manual run: each node starts. */
-export function initialSchedule(part: string, stage?: Stage): Schedule {
+export function initialSchedule(part: string, stage?: RunSetup): Schedule {
   return manualRunNodeIds(part, stage).map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
 }
 
 /** Starts a manual run. Settings in `stage` override the protocol's defaults. */
-export function openManualRun(part: string, open: OpenNode, stage: Stage = {}): Promise<StepwiseRun> {
+export function openManualRun(part: string, open: OpenNode, stage: RunSetup = {}): Promise<StepwiseRun> {
   // `shell` holds the protocol's options for forging messages.
   const { byHand, shell = {} } = nodeFactoryOf(part);
   const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, stage)];
@@ -50,7 +50,7 @@ export function openManualRun(part: string, open: OpenNode, stage: Stage = {}): 
   // With `atOnce`, writes and state machine work complete instantly, except for the timers that it lists.
   const mayFire = (timer: string): boolean => atOnce?.timers.includes(timer) === true;
   const { adversaries = {} } = stage;
-  const contradict: Contradict = (from, message, received) =>
+  const contradict: ForgeConflictingMessage = (from, message, received) =>
     from in adversaries ? createForger(shell, from, received).contradict(message) : undefined;
   return StepwiseRun.begin({
     ...defaults,
@@ -70,7 +70,7 @@ export async function playManualRun(
   part: string,
   schedule: Schedule,
   open: OpenNode,
-  stage?: Stage,
+  stage?: RunSetup,
 ): Promise<{ readonly run: Run; readonly next: readonly NextStep[] }> {
   const manualRun = await openManualRun(part, open, stage);
   await manualRun.play(schedule);
@@ -88,10 +88,10 @@ const progressChoices: readonly Choice['do'][] = ['deliver', 'written', 'restart
  * Picks a random next step, favouring progress. With probability `faultRate` it picks among all possible steps,
  * including faults. Returns undefined if the run is over.
  */
-export function pickRandomStep(open: StepwiseRun, random: Random, faultRate: number): ScheduleStep | undefined {
-  const next = open.next().map(({ step }) => step);
+export function pickRandomStep(run: StepwiseRun, random: Random, faultRate: number): ScheduleStep | undefined {
+  const next = run.next().map(({ step }) => step);
   if (next.length === 0) return undefined;
-  if (random.chance(faultRate)) return random.pick([...next, ...open.faults().map(({ step }) => step)]);
+  if (random.chance(faultRate)) return random.pick([...next, ...run.faults().map(({ step }) => step)]);
   const progressSteps = next.filter(({ choice }) => progressChoices.includes(choice.do));
   if (progressSteps.length > 0 && random.chance(0.8)) return random.pick(progressSteps);
   // Take the earliest timer or RPC timeout (`give-up`), so that a timely heartbeat fires before an election timeout.
@@ -109,15 +109,15 @@ const FAULT_RATE = 0.08;
 
 /** Plays up to `steps` random steps. `onStep` is called before each one. */
 export async function playRandomSteps(
-  open: StepwiseRun,
+  run: StepwiseRun,
   random: Random,
   steps: number,
   onStep?: (step: ScheduleStep, index: number) => void,
 ): Promise<void> {
   for (let index = 0; index < steps; index++) {
-    const step = pickRandomStep(open, random, FAULT_RATE);
+    const step = pickRandomStep(run, random, FAULT_RATE);
     if (!step) return;
     onStep?.(step, index);
-    await open.play([step]);
+    await run.play([step]);
   }
 }

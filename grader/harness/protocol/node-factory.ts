@@ -53,8 +53,8 @@ export interface ReturnRules {
   /** The node needs the result at once, so returning a promise to it is an error. */
   readonly synchronous?: readonly string[];
   /**
-   * The contract declares these synchronous, but an async version may work. It is named only if a test fails after it
-   * has waited, or after its promise was taken for its result.
+   * The contract declares these synchronous, but an async version may work. A failing test reports such a function
+   * only if it was suspended, or if its caller didn't await its result.
    */
   readonly declaredSynchronous?: readonly string[];
   /** The node ignores the result. If a test fails after one of these has returned a message, the failure says so. */

@@ -1,7 +1,9 @@
 import type { Scenario } from '../cluster/scenario.ts';
 
 /** The configuration of a run, as plain data. Together with a schedule, it is enough to replay the run. */
-export interface Stage extends Partial<Pick<Scenario, 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start'>> {
+export interface RunSetup extends Partial<
+  Pick<Scenario, 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start'>
+> {
   readonly seed?: number;
   /** Names of the checkers to run. */
   readonly checkers?: readonly string[];

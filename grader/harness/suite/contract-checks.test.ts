@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
-import { EXCHANGE, type Callable } from '../cluster/exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK, type Callable } from '../cluster/exchange.ts';
 import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { Row } from './row.ts';
@@ -32,7 +32,7 @@ function runWithAsyncHelper(use: Use): Promise<HiddenTestResult> {
       ...allReferenceParts.election,
       isUpToDate,
       onVoteReply: (_state: RaftState, ctx: RaftContext) => use(() => isUpToDate() as Promise<boolean>, ctx),
-      [EXCHANGE]: (wrap: (original: Callable, name: string) => Callable) => {
+      [REPLACE_FUNCTIONS_HOOK]: (wrap: (original: Callable, name: string) => Callable) => {
         isUpToDate = wrap(isUpToDate, 'isUpToDate');
       },
     };

@@ -4,7 +4,7 @@ import { describeLimit } from './exceeded-limit.ts';
 import { TestFailure, type Session } from './session.ts';
 
 /** A scenario is considered broken once the discarded seeds exceed the requested count by more than this. */
-const EXCUSED_MAX = 20;
+const DISCARDED_SEEDS_MAX = 20;
 
 /**
  * Supplies seeds until `count` valid runs are done. If the reference solution also fails on a seed, the scenario is at
@@ -44,7 +44,7 @@ export class CountedSeeds {
     const fault = { during: this.#scenarioName, seed, summary: summarizeOutcome(run) };
     this.#session.disregard(fault);
     this.excused.add(seed);
-    if (this.excused.size <= this.#count + EXCUSED_MAX) return true;
+    if (this.excused.size <= this.#count + DISCARDED_SEEDS_MAX) return true;
     throw new TestFailure('grader-error', {
       ...fault,
       summary: `The reference solution also fails this scenario, with ${this.excused.size} seeds: ${fault.summary}`,

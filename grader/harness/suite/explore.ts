@@ -6,7 +6,7 @@ import type { Schedule } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { explore as exploreModel, type Counterexample, type Exploration } from '../explore/explore.ts';
 import { findHiddenState, type HiddenStateEvidence } from '../explore/hidden-state.ts';
-import type { Move } from '../explore/local-state.ts';
+import type { Transition } from '../explore/local-state.ts';
 import type { Goal, Model } from '../explore/model.ts';
 import { MAX_STEPS_PER_EVENT } from '../explore/node-run.ts';
 import { canonicalText } from '../kernel/plain.ts';
@@ -51,18 +51,17 @@ export function defineExplore(session: Session) {
       model,
       checkers,
       open,
-      atOnce: host.width,
+      concurrency: host.width,
       onProgress: (states) => session.alive(states),
     });
     const { found } = exploration;
     if (found) await confirmCounterexample(session, host, explored, exploration, found);
-    // The walks begin in the nodes' states before their start events (`unborn`).
-    const difference = await findHiddenState(exploration.locals, exploration.unborn, {
+    const difference = await findHiddenState(exploration.graph, exploration.unstarted, {
       walks: WALKS,
       stepsMax: STEPS_MAX,
       open,
-      openApart: openInOtherInstances(host),
-      atOnce: host.width,
+      openInOtherInstance: openInOtherInstances(host),
+      concurrency: host.width,
     });
     if (difference) throw hiddenStateFailure(difference, model, exploration.states);
     if (exploration.missed) throw missedGoalFailure(exploration.missed, model, exploration.states);
@@ -87,24 +86,24 @@ async function confirmCounterexample(
   session: Session,
   host: MonitoredCodeHost,
   { name: during, servers, clients = 0, start = {}, checkers }: Explored,
-  { states, locals }: Exploration,
-  { schedule, move }: Counterexample,
+  { states, graph }: Exploration,
+  { schedule, transition }: Counterexample,
 ): Promise<void> {
-  const { adversaries, timers } = locals;
+  const { adversaries, timers } = graph;
   const origin = { during, stage: { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } } };
   const play = (steps: Schedule, open = openInOtherInstances(host)): Promise<Run> =>
     replay({
       schedule: steps,
       seed: 1,
-      servers: locals.servers,
+      servers: graph.servers,
       clients: clientsOf({ clients }),
       adversaries,
       start,
       open,
       checkers: checkersNamed(checkers),
-      atOnce: locals,
+      atOnce: graph,
     });
-  if (move.isEndless) {
+  if (transition.isLivelocked) {
     // Omit the step that never terminates.
     const run = await play(schedule.slice(0, -1));
     await failWithCounterexample(
@@ -132,12 +131,12 @@ function missedGoalFailure({ otherwise, rule }: Goal, { name, servers }: Model, 
 }
 
 function hiddenStateFailure(
-  { node, explored, now }: HiddenStateEvidence,
+  { node, explored, actual }: HiddenStateEvidence,
   { name, servers }: Model,
   states: number,
 ): TestFailure {
   const last = explored.at(-1);
-  const events = explored.flatMap((move) => move.events);
+  const events = explored.flatMap((transition) => transition.events);
   const initialState = events.find((event) => event.kind === 'step')?.before ?? {};
   return new TestFailure('learner-error', {
     during: name,
@@ -145,8 +144,8 @@ function hiddenStateFailure(
     states,
     summary: `${node} behaved differently on an equal state in a separately loaded copy of the code. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
-    ...(last && { expected: describeMove(last) }),
-    got: describeMove(now),
+    ...(last && { expected: describeTransition(last) }),
+    got: describeTransition(actual),
     schedule: summarizeRun(events, DIFFERENCE_LINES),
     trace: encodeTraceTail([
       { kind: 'begin', at: 0, states: { [node]: initialState }, disks: { [node]: initialState } },
@@ -155,7 +154,7 @@ function hiddenStateFailure(
   });
 }
 
-function describeMove({ events, fault }: Move): string {
+function describeTransition({ events, fault }: Transition): string {
   const after = events.findLast((event) => event.kind === 'step')?.after;
   return [
     ...events.map(withoutOutput).flatMap(narrate),
@@ -164,11 +163,11 @@ function describeMove({ events, fault }: Move): string {
 }
 
 /** Returns coverage counters. Each local transition of a node counts once, however many global states contain it. */
-function coverageOf({ verdict, states, moves }: Exploration): Reach {
+function coverageOf({ verdict, states, transitions }: Exploration): Reach {
   return {
     'states explored': states,
     ...(verdict === 'cut' && { [INCOMPLETE_EXPLORATIONS]: 1 }),
     ...(verdict === 'violated' && { 'counterexamples that did not happen again': 1 }),
-    ...reachOf(moves.flatMap(({ events }) => events)),
+    ...reachOf(transitions.flatMap(({ events }) => events)),
   };
 }

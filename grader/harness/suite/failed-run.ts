@@ -3,8 +3,8 @@ import type { Run } from '../cluster/simulation.ts';
 import { encode, type Json } from '../kernel/codec.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
-import { isCounted, isCountedNodeEvent } from '../transcript/transcript.ts';
-import type { Stage } from '../protocol/stage.ts';
+import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
+import type { RunSetup } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { describeStalledState, selectKeyEvents } from '../localize/key-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
@@ -19,7 +19,7 @@ const SHRUNK_LINES = 150;
 /** The scenario's or model's name (`during`), and the configuration needed to replay the run (`stage`). */
 interface RunOrigin {
   readonly during: string;
-  readonly stage?: Stage;
+  readonly stage?: RunSetup;
   readonly tags?: readonly string[] | undefined;
 }
 
@@ -131,8 +131,8 @@ function formatSchedule(run: Run, events: Run['trace']['events'], isShort: boole
  * Counts the numbered events up to the failure. An event whose handler threw is missing from the trace, so it is added.
  */
 function countEvents({ trace, broken, error }: Run): number {
-  const failedAt = error?.event && isCountedNodeEvent(error.event) ? 1 : 0;
-  return trace.events.slice(0, broken?.step).filter(isCounted).length + failedAt;
+  const failedAt = error?.event && isNumberedNodeEvent(error.event) ? 1 : 0;
+  return trace.events.slice(0, broken?.step).filter(isNumberedEvent).length + failedAt;
 }
 
 // Deprecated, kept for third-party protocols.

@@ -1,11 +1,11 @@
 import type { Explanation } from '../checkers/linearizability/index.ts';
-import type { StopBefore } from '../cluster/calls.ts';
+import type { Breakpoint } from '../cluster/calls.ts';
 import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { LineFindings } from '../localize/findings.ts';
-import type { Stage } from '../protocol/stage.ts';
-import type { Scene } from '../transcript/scenes.ts';
+import type { RunSetup } from '../protocol/stage.ts';
+import type { CondensedEvent } from '../transcript/scenes.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
 
@@ -76,14 +76,14 @@ export interface Failure extends LineFindings {
   /** The data needed to replay the run. Absent if the failure did not come from a cluster run. */
   readonly playable?: PlayableRun;
   /** The call at which the debugger should break. Set only while debugging. */
-  readonly stopBefore?: StopBefore;
+  readonly stopBefore?: Breakpoint;
   /** What the learner's code printed with console.log, at most a few lines. */
   readonly output?: readonly string[];
 }
 
 /** Everything needed to replay a run in `grade play`. */
 export interface PlayableRun {
-  readonly stage: Stage;
+  readonly stage: RunSetup;
   readonly schedule: Schedule;
 }
 
@@ -144,7 +144,7 @@ export interface RunTranscript {
   readonly hash: string;
   readonly lines: readonly string[];
   /** A condensed form of `lines`, grouped by triggering event. Present only for cluster runs. */
-  readonly story?: readonly Scene[];
+  readonly story?: readonly CondensedEvent[];
   /** The encoded trace, if requested. */
   readonly trace?: Json;
   readonly ending?: RunEnding;

@@ -2,7 +2,7 @@ import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import { playManualRun } from '../protocol/manual-run.ts';
-import type { Stage } from '../protocol/stage.ts';
+import type { RunSetup } from '../protocol/stage.ts';
 import { reachOf } from '../transcript/reach.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { failWithRun } from './failed-run.ts';
@@ -13,7 +13,7 @@ import type { Session } from './session.ts';
  * the cluster configuration of that run.
  */
 export function definePlayed(session: Session) {
-  return async function played(schedule: Schedule, stage?: Stage): Promise<void> {
+  return async function played(schedule: Schedule, stage?: RunSetup): Promise<void> {
     const during = 'as it was played';
     // Load the primary copy (instance 0) of the submission.
     const host = await session.holding([0]);

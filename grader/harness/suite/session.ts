@@ -6,7 +6,7 @@ import type { Caveat } from '../cluster/hosted-node.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
 import { digestOf } from '../trace/trace.ts';
-import { buildScenes } from '../transcript/scenes.ts';
+import { condenseTrace } from '../transcript/scenes.ts';
 import { formatTranscript } from '../transcript/transcript.ts';
 import { learnerFilesOf, type SuiteBinding, type SuiteOptions } from './binding.ts';
 import { findCause } from '../localize/cause/find-cause.ts';
@@ -260,7 +260,7 @@ export class Session {
       events: trace.events.length,
       hash: trace.hash(),
       lines: formatTranscript(trace.events),
-      story: buildScenes(trace.events.slice(0, run.broken?.step), run.error),
+      story: condenseTrace(trace.events.slice(0, run.broken?.step), run.error),
       ...(ending && { ending }),
       ...(traces && { trace: encode(trace.events) }),
     });
@@ -404,8 +404,8 @@ export class Session {
     try {
       if (await trialHost.load(0)) return { verdict, failure };
       const found = await findCause(trialHost, reproduce, {
-        together: nodeFactoryOf(this.binding.part).together,
-        elsewhere: this.#otherRuns,
+        functionGroups: nodeFactoryOf(this.binding.part).together,
+        otherRuns: this.#otherRuns,
       });
       if (!found) return { verdict, failure };
       // If the test is built from the submission's results, the function that produced them may be at fault instead.

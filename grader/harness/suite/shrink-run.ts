@@ -29,8 +29,8 @@ export async function shrinkRun(run: Run, { run: replay, width }: Rerun<Schedule
       const kept = new Set(candidate);
       return replay(steps.filter((step) => isMandatory(step) || kept.has(step)));
     },
-    judge: (tried) => (progress.acceptIfSameFailure(tried) ? removableOf(tried.schedule) : null),
-    isSpent: () => progress.isSpent,
+    evaluate: (tried) => (progress.acceptIfSameFailure(tried) ? removableOf(tried.schedule) : null),
+    isBudgetSpent: () => progress.isSpent,
     width,
   };
   let kept = removableOf(progress.best.schedule);
@@ -66,8 +66,8 @@ export async function shrinkFaults(
       const requests = candidate.flatMap(({ request }) => request ?? []);
       return { candidate, tried: await rerun({ network, faults, requests }) };
     },
-    judge: ({ candidate, tried }) => (progress.acceptIfSameFailure(tried) ? candidate : null),
-    isSpent: () => progress.isSpent,
+    evaluate: ({ candidate, tried }) => (progress.acceptIfSameFailure(tried) ? candidate : null),
+    isBudgetSpent: () => progress.isSpent,
     width,
   });
   return progress.best;

@@ -19,7 +19,7 @@ import { failWithRun, encodeTraceTail } from './failed-run.ts';
 import type { SuiteBinding } from './binding.ts';
 import type { Instance } from '../cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
-import type { Stage } from '../protocol/stage.ts';
+import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { TestFailure, type Session } from './session.ts';
@@ -117,7 +117,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
 }
 
 /** Returns the configuration needed to replay a run. */
-function stageOf({ scenario, checkers }: Simulated, seed: number): Stage {
+function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   const { servers, clients = 0, adversaries = {}, clockRates = {}, start = {} } = scenario;
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
@@ -218,9 +218,9 @@ class ScenarioRunner {
    * If the node combines several of the learner's solutions, returns the tasks for which substituting the reference
    * solution makes all runs pass.
    */
-  findCulprits({ seed }: Run, count: number, excused: ReadonlySet<number>): Promise<readonly string[]> {
+  findCulprits({ seed }: Run, count: number, discardedSeeds: ReadonlySet<number>): Promise<readonly string[]> {
     const others = Array.from({ length: count }, (_, i) => this.firstSeed + i).filter(
-      (other) => other !== seed && !excused.has(other),
+      (other) => other !== seed && !discardedSeeds.has(other),
     );
     const seeds = [seed, ...others];
     return culpritsIn(this.host, (task) => this.#allPass(seeds, task));

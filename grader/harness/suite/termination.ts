@@ -17,7 +17,7 @@ export interface Termination {
   /** The tail of the process's output. */
   readonly output?: string;
   /** Where the code was hanging, if known. */
-  readonly stuck?: HangReport;
+  readonly hangReport?: HangReport;
 }
 
 /** Returns the verdict and failure for the test that was running when the process ended. */
@@ -27,7 +27,7 @@ export function failureOfTermination({
   limitMs,
   file,
   output = '',
-  stuck = {},
+  hangReport = {},
 }: Termination): readonly [verdict: TestVerdict, failure: Failure] {
   const phase = isLoading ? `while ${file} was being loaded` : 'in this test';
   const printed = output.trim() !== '' && { output: output.trim().split('\n').slice(-5) };
@@ -38,12 +38,12 @@ export function failureOfTermination({
       return ['output-limit', { summary: `The code exceeded the output limit ${phase}.`, ...printed }];
     case 'silent': {
       const likelyCauses = 'an endless loop, a promise that never settles, or code that is far too slow.';
-      const activity = stuck.what === undefined ? '' : ` ${stuck.what}.`;
+      const activity = hangReport.what === undefined ? '' : ` ${hangReport.what}.`;
       return [
         'timeout',
         {
           summary: `The code did not respond for ${limitMs / 1000} seconds ${phase}. Likely causes: ${likelyCauses}${activity}`,
-          ...(stuck.location && { location: stuck.location }),
+          ...(hangReport.location && { location: hangReport.location }),
           ...printed,
         },
       ];

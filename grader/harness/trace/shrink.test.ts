@@ -6,10 +6,11 @@ type Judge = (candidate: readonly number[]) => readonly number[] | null;
 
 const shrink = (
   items: readonly number[],
-  judge: Judge,
+  evaluate: Judge,
   width = 1,
-  isSpent = (): boolean => false,
-): Promise<readonly number[]> => shrinkList(items, { attempt: async (candidate) => candidate, judge, isSpent, width });
+  isBudgetSpent = (): boolean => false,
+): Promise<readonly number[]> =>
+  shrinkList(items, { attempt: async (candidate) => candidate, evaluate, isBudgetSpent, width });
 
 /** Fails as long as the candidate contains all the culprits. */
 const failsWith =

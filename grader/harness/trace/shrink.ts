@@ -6,9 +6,9 @@ export interface ShrinkOracle<Item, Result> {
    * Called in candidate order. Returns the items that the failure needed, or null if the candidate doesn't fail or the
    * budget is spent.
    */
-  readonly judge: (result: Result) => readonly Item[] | null;
-  /** Whether the budget is spent, which stops shrinking. */
-  readonly isSpent: () => boolean;
+  readonly evaluate: (result: Result) => readonly Item[] | null;
+  /** Shrinking stops once this returns true. */
+  readonly isBudgetSpent: () => boolean;
   /** The number of concurrent attempts. It doesn't affect the result. */
   readonly width: number;
 }
@@ -23,7 +23,7 @@ export async function shrinkList<Item, Result>(
 ): Promise<readonly Item[]> {
   let remaining = items;
   let size = Math.ceil(remaining.length / 2);
-  while (size > 0 && remaining.length > 0 && !oracle.isSpent()) {
+  while (size > 0 && remaining.length > 0 && !oracle.isBudgetSpent()) {
     const before = remaining.length;
     // Try later chunks first, since earlier items don't depend on them.
     remaining = await tryRemovingEach(remaining, chunksOf(remaining, size).reverse(), oracle);
@@ -42,11 +42,11 @@ function chunksOf<Item>(items: readonly Item[], size: number): (readonly Item[])
 export async function tryRemovingEach<Item, Result>(
   items: readonly Item[],
   parts: readonly (readonly Item[])[],
-  { attempt, judge, isSpent, width }: ShrinkOracle<Item, Result>,
+  { attempt, evaluate, isBudgetSpent, width }: ShrinkOracle<Item, Result>,
 ): Promise<readonly Item[]> {
   let remaining = items;
   let next = 0;
-  while (next < parts.length && !isSpent()) {
+  while (next < parts.length && !isBudgetSpent()) {
     const present = new Set(remaining);
     const batch: { readonly part: number; readonly candidate: readonly Item[] }[] = [];
     for (let part = next; part < parts.length && batch.length < width; part++) {
@@ -57,7 +57,7 @@ export async function tryRemovingEach<Item, Result>(
     // Most removals are rejected, so a batch runs speculatively. An accepted one invalidates the rest of the batch.
     next = (batch.at(-1)?.part ?? parts.length) + 1;
     for (const [i, { part }] of batch.entries()) {
-      const needed = judge(results[i] as Result);
+      const needed = evaluate(results[i] as Result);
       if (!needed) continue;
       remaining = needed;
       next = part + 1;

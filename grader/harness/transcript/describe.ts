@@ -31,7 +31,7 @@ export function describeRequest(message: unknown): string {
 }
 
 /** Formats a reply to a client, or a command's result. */
-export function describeAnswer(reply: unknown): string {
+export function describeClientReply(reply: unknown): string {
   return findInPresentations(({ formatter }) => (formatter.answer ?? formatter.outcome)?.(reply)) ?? short(reply);
 }
 
@@ -44,7 +44,7 @@ export function describeOutcome(answer: unknown): string | undefined {
 export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }>): string {
   return (
     findInPresentations(({ formatter }) => formatter.applied?.(effect)) ??
-    `applies entry ${effect.index}: ${describeAnswer(effect.result)}`
+    `applies entry ${effect.index}: ${describeClientReply(effect.result)}`
   );
 }
 

@@ -5,7 +5,7 @@ import { describeBehaviour } from './narrate-behaviour.ts';
 import { short } from '../kernel/short.ts';
 import { type StepEvent } from '../protocol/trace-formatter.ts';
 import {
-  describeAnswer,
+  describeClientReply,
   describeApplied,
   describeDisk,
   describeMessage,
@@ -62,7 +62,7 @@ function narrateEffect(node: string, effect: EmittedEffect): string[] {
   if (effect.kind === 'answer' && isClient(node))
     return [`${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? short(effect.reply)}`];
   if (effect.kind === 'answer')
-    return [`${node} ──${describeAnswer(effect.reply)}──▶ client, for ${describeRequest(effect.request)}`];
+    return [`${node} ──${describeClientReply(effect.reply)}──▶ client, for ${describeRequest(effect.request)}`];
   if (effect.kind === 'decide') return [`${node} learns the chosen value: ${canonicalText(effect.value)}`];
   if (effect.kind === 'apply') return [`${node} ${describeApplied(effect)}`];
   return [];
@@ -138,11 +138,12 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
   const detailed: string[][] = [];
   let lines = 0;
   let i = events.length - 1;
-  const endsApplied = isApplyOrAnswer(events[i]);
+  const endsWithApplyOrClientReply = isApplyOrClientReply(events[i]);
   for (; i >= 0 && lines < detailedLines; i--) {
     const event = events[i] as TraceEvent;
     // Skip events that changed nothing, such as heartbeats, but always show the last event.
-    const isQuiet = isIdle(event) || (event.kind === 'leave' && !endsApplied && !isSuccess(event.departure));
+    const isQuiet =
+      isIdle(event) || (event.kind === 'leave' && !endsWithApplyOrClientReply && !isSuccess(event.departure));
     const eventLines = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
     if (eventLines.length > 0) detailed.push(eventLines);
     // Prints must not push events out of the summary.
@@ -167,7 +168,7 @@ function isIdle(event: TraceEvent): boolean {
 }
 
 /** If a run ends with an apply or a client reply, the summary shows the preceding ones too. */
-function isApplyOrAnswer(event: TraceEvent | undefined): boolean {
+function isApplyOrClientReply(event: TraceEvent | undefined): boolean {
   return event?.kind === 'leave' && (event.departure.kind === 'apply' || event.departure.kind === 'answer');
 }
 

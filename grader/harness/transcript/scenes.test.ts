@@ -5,7 +5,7 @@ import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
 import { runScenario } from '../cluster/simulation.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { buildScenes } from './scenes.ts';
+import { condenseTrace } from './scenes.ts';
 import '../../protocols/index.ts';
 
 const scenario: Scenario = {
@@ -31,7 +31,7 @@ const { trace } = await runScenario({
   checkers: [],
 });
 const { events } = trace;
-const sceneAt = (text: string) => buildScenes(events).find((scene) => scene.text.includes(text));
+const sceneAt = (text: string) => condenseTrace(events).find((scene) => scene.text.includes(text));
 
 test('groups a vote with its request, after the write that it waited for', () => {
   const request = sceneAt('RequestVote(');
@@ -59,7 +59,7 @@ test('marks a heartbeat that changes nothing as quiet, but not an election', () 
 });
 
 test('appends the event whose handler failed, with the next number', () => {
-  const scenes = buildScenes(events, { node: 'S2', event: { kind: 'timer', name: 'election' } });
+  const scenes = condenseTrace(events, { node: 'S2', event: { kind: 'timer', name: 'election' } });
   const [before, last] = scenes.slice(-2);
   expect(last).toMatchObject({ text: 'S2: its election timer fires', number: (before?.number ?? 0) + 1 });
 });
@@ -69,6 +69,6 @@ test('repeats a delayed reply at the end if it is the last event', () => {
   const request = events.findIndex((event) => event.kind === 'step' && event.event.kind === 'message');
   const reply = events.findIndex(isReply);
   const heartbeat: TraceEvent = { kind: 'note', at: 9, text: 'meanwhile' };
-  const scenes = buildScenes([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
+  const scenes = condenseTrace([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
   expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— meanwhile', 'S2 replies vote(term 1) to S1']);
 });

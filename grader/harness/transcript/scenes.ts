@@ -2,11 +2,17 @@ import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeDisk, describeMessage } from './describe.ts';
 import { narrate, narrateChanges } from './narrate.ts';
-import { isCounted, isCountedNodeEvent, formatTrigger, formatEmittedEffect, formatTraceEvent } from './transcript.ts';
+import {
+  isNumberedEvent,
+  isNumberedNodeEvent,
+  formatTrigger,
+  formatEmittedEffect,
+  formatTraceEvent,
+} from './transcript.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 
 /** One entry of a condensed transcript: an event with its state changes and effects. */
-export interface Scene {
+export interface CondensedEvent {
   /** The event's number in reports, if it has one. */
   readonly number?: number;
   readonly at: Milliseconds;
@@ -28,27 +34,25 @@ export interface UnfinishedEvent {
   readonly event?: NodeEvent | undefined;
 }
 
-/**
- * Condenses a trace into scenes. Effects are grouped with the event that caused them, even if they waited for a write.
- */
-export function buildScenes(events: readonly TraceEvent[], failed?: UnfinishedEvent): readonly Scene[] {
-  const builder = new SceneBuilder();
+/** Groups each event with the effects that it caused, even if they waited for a write. */
+export function condenseTrace(events: readonly TraceEvent[], failed?: UnfinishedEvent): readonly CondensedEvent[] {
+  const builder = new TraceCondenser();
   for (const event of events) builder.add(event);
   return builder.finish(events.at(-1), failed);
 }
 
-/** A scene under construction. `departures` collects its emitted effects from the trace's `leave` events. */
-interface Draft extends Pick<Scene, 'number' | 'at' | 'nodes' | 'text' | 'eventKey' | 'changed'> {
+/** A `CondensedEvent` under construction. */
+interface Draft extends Pick<CondensedEvent, 'number' | 'at' | 'nodes' | 'text' | 'eventKey' | 'changed'> {
   readonly changes: readonly string[];
   readonly request?: Message;
-  readonly departures: EmittedEffect[];
+  readonly effects: EmittedEffect[];
   /** A node's start is omitted unless it has changes or effects. */
   readonly isStart?: true;
 }
 
-class SceneBuilder {
-  readonly #scenes: Draft[] = [];
-  /** Each node's latest scene. */
+class TraceCondenser {
+  readonly #drafts: Draft[] = [];
+  /** Each node's latest draft. */
   readonly #latest = new Map<NodeId, Draft>();
   readonly #states = new Map<NodeId, StateCopy>();
   /** Each node's latest write. `#written` holds the writes that completed. */
@@ -61,7 +65,7 @@ class SceneBuilder {
       case 'begin':
         this.#number = event.after?.events ?? 0;
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        return this.#addScene({
+        return this.#addDraft({
           ...emptyDraftAt(event),
           nodes: [],
           text: 'The run starts',
@@ -70,14 +74,14 @@ class SceneBuilder {
       case 'step':
         return this.#step(event);
       case 'leave':
-        this.#latest.get(event.node)?.departures.push(event.departure);
+        this.#latest.get(event.node)?.effects.push(event.departure);
         if (event.departure.kind === 'persist') this.#writing.set(event.node, event.departure);
         return;
       case 'written':
         this.#written.add(this.#writing.get(event.node));
         return;
       case 'crash':
-        return this.#addScene(
+        return this.#addDraft(
           {
             ...emptyDraftAt(event),
             nodes: [event.node],
@@ -89,7 +93,7 @@ class SceneBuilder {
       default: {
         const [text] = narrate(event);
         if (text !== undefined)
-          this.#addScene(
+          this.#addDraft(
             { ...emptyDraftAt(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] },
             event,
           );
@@ -97,16 +101,16 @@ class SceneBuilder {
     }
   }
 
-  finish(last: TraceEvent | undefined, failed: UnfinishedEvent | undefined): readonly Scene[] {
-    // A final delayed effect or write gets its own scene if other events came in between.
+  finish(last: TraceEvent | undefined, failed: UnfinishedEvent | undefined): readonly CondensedEvent[] {
+    // A final delayed effect or write is listed separately if other events came in between.
     const isLate =
-      last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#scenes.at(-1);
-    if (isLate) this.#scenes.push({ ...emptyDraftAt(last), nodes: [last.node], text: textOf(last), changes: [] });
+      last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#drafts.at(-1);
+    if (isLate) this.#drafts.push({ ...emptyDraftAt(last), nodes: [last.node], text: textOf(last), changes: [] });
     if (failed?.event) {
-      const number = isCountedNodeEvent(failed.event) ? { number: this.#number + 1 } : {};
-      this.#scenes.push({
+      const number = isNumberedNodeEvent(failed.event) ? { number: this.#number + 1 } : {};
+      this.#drafts.push({
         at: last?.at ?? 0,
-        departures: [],
+        effects: [],
         nodes: [failed.node],
         text: formatTrigger(failed.node, failed.event),
         eventKey: eventKeyOf(failed.event),
@@ -114,9 +118,9 @@ class SceneBuilder {
         ...number,
       });
     }
-    return this.#scenes
-      .filter(({ isStart, changes, departures }) => !isStart || changes.length + departures.length > 0)
-      .map((draft) => sceneOf(draft, this.#written));
+    return this.#drafts
+      .filter(({ isStart, changes, effects }) => !isStart || changes.length + effects.length > 0)
+      .map((draft) => finishDraft(draft, this.#written));
   }
 
   #step(event: Extract<TraceEvent, { kind: 'step' }>): void {
@@ -126,11 +130,11 @@ class SceneBuilder {
       ...event.output.map((line) => `${node} prints: ${line}`),
     ];
     this.#states.set(node, after);
-    // A completed write that changes no state continues the scene that started it.
+    // A completed write that changes no state is merged into the event that started it.
     if (cause.kind === 'durable' && changes.length === 0 && this.#latest.has(node)) return;
     const nodes = 'from' in cause ? [node, cause.from] : [node];
     const request = cause.kind === 'message' ? { request: cause.message } : {};
-    this.#addScene(
+    this.#addDraft(
       {
         ...emptyDraftAt(event),
         nodes,
@@ -145,27 +149,27 @@ class SceneBuilder {
     );
   }
 
-  #addScene(draft: Draft, event?: TraceEvent): void {
-    const scene = event && isCounted(event) ? { ...draft, number: ++this.#number } : draft;
-    this.#scenes.push(scene);
-    if (event && 'node' in event) this.#latest.set(event.node, scene);
+  #addDraft(draft: Draft, event?: TraceEvent): void {
+    const added = event && isNumberedEvent(event) ? { ...draft, number: ++this.#number } : draft;
+    this.#drafts.push(added);
+    if (event && 'node' in event) this.#latest.set(event.node, added);
   }
 }
 
-function emptyDraftAt({ at }: TraceEvent): Pick<Draft, 'at' | 'departures'> {
-  return { at, departures: [] };
+function emptyDraftAt({ at }: TraceEvent): Pick<Draft, 'at' | 'effects'> {
+  return { at, effects: [] };
 }
 
 function textOf(event: TraceEvent): string {
   return formatTraceEvent(event)[0] ?? '';
 }
 
-function sceneOf(
-  { number, at, nodes, text, changes, departures, request, eventKey, changed }: Draft,
+function finishDraft(
+  { number, at, nodes, text, changes, effects, request, eventKey, changed }: Draft,
   written: ReadonlySet<EmittedEffect | undefined>,
-): Scene {
+): CondensedEvent {
   const [node = ''] = nodes;
-  const effectsText = describeEffects(departures, (effect) =>
+  const effectsText = describeEffects(effects, (effect) =>
     effect.kind === 'persist'
       ? `${written.has(effect) ? 'writes' : 'begins to write'} to disk`
       : describeEffect(node, effect, request),
@@ -173,7 +177,7 @@ function sceneOf(
   const isQuiet =
     number !== undefined &&
     changes.length === 0 &&
-    departures.every(({ kind }) => kind === 'send' || kind === 'reply' || kind === 'persist');
+    effects.every(({ kind }) => kind === 'send' || kind === 'reply' || kind === 'persist');
   return {
     ...(number !== undefined && { number }),
     at,
@@ -205,7 +209,7 @@ function describeEffect(node: NodeId, effect: EmittedEffect, request: Message | 
   if (effect.kind === 'send') return `sends ${effect.message.type} to ${effect.to}`;
   const shown = formatEmittedEffect(node, effect).slice(node.length + 1);
   if (effect.kind !== 'reply' || !request) return shown;
-  // Omit the request, which the scene's heading already shows.
+  // Omit the request, which the event's heading already shows.
   const requestText = describeMessage(request);
   return shown.replace(` for ${requestText}`, '');
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/node.ts';
-import { isCounted } from './transcript.ts';
+import { isNumberedEvent } from './transcript.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 
 /**
@@ -29,7 +29,7 @@ export function traceTail(events: readonly TraceEvent[], length: number): readon
       at,
       states,
       disks,
-      after: { events: before.filter(isCounted).length, stopped: Object.fromEntries(stopped) },
+      after: { events: before.filter(isNumberedEvent).length, stopped: Object.fromEntries(stopped) },
     },
     ...(links?.cut.length ? [{ ...links, at }] : []),
     ...events.slice(-length),

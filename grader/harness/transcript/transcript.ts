@@ -3,7 +3,7 @@ import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { short } from '../kernel/short.ts';
 import {
-  describeAnswer,
+  describeClientReply,
   describeApplied,
   describeDecision,
   describeDisk,
@@ -19,7 +19,7 @@ import { describeNetworkFault, describeTimer, narrate, narrateChanges } from './
 export function formatTranscript(events: readonly TraceEvent[]): string[] {
   let number = 0;
   return events.flatMap((event) => {
-    const label = isCounted(event) ? `#${++number}` : '';
+    const label = isNumberedEvent(event) ? `#${++number}` : '';
     const head = `${label.padStart(6)} ${`${event.at} ms`.padStart(8)}  `;
     return formatTraceEvent(event).map((line, n) => (n === 0 ? head : ' '.repeat(head.length)) + line);
   });
@@ -28,11 +28,11 @@ export function formatTranscript(events: readonly TraceEvent[]): string[] {
 /**
  * Whether reports count and number this event: crashes, restarts, and steps other than starts and write completions.
  */
-export function isCounted(event: TraceEvent): boolean {
-  return event.kind === 'step' ? isCountedNodeEvent(event.event) : event.kind === 'crash' || event.kind === 'restart';
+export function isNumberedEvent(event: TraceEvent): boolean {
+  return event.kind === 'step' ? isNumberedNodeEvent(event.event) : event.kind === 'crash' || event.kind === 'restart';
 }
 
-export function isCountedNodeEvent({ kind }: NodeEvent): boolean {
+export function isNumberedNodeEvent({ kind }: NodeEvent): boolean {
   return kind !== 'start' && kind !== 'durable';
 }
 
@@ -110,8 +110,8 @@ export function formatEmittedEffect(node: string, effect: EmittedEffect): string
       return `${node} replies ${describeReply(effect.request, effect.reply)} to ${effect.to}`;
     case 'answer':
       return isClient(node)
-        ? `${node} finishes ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? describeAnswer(effect.reply)}`
-        : `${node} replies to the client's ${describeRequest(effect.request)}: ${describeAnswer(effect.reply)}`;
+        ? `${node} finishes ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? describeClientReply(effect.reply)}`
+        : `${node} replies to the client's ${describeRequest(effect.request)}: ${describeClientReply(effect.reply)}`;
     case 'persist':
       return `${node} begins to write`;
     case 'apply':

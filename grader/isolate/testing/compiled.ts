@@ -22,7 +22,7 @@ const references = {
 /** A submission compiled both as scripts for a child process and as modules for this process. */
 export interface CompiledTestSubmission {
   /** The scripts for the child process. */
-  readonly held: HostedCode;
+  readonly hostedCode: HostedCode;
   readonly file: string;
   /** Module URLs of the submission and the reference solutions. */
   readonly submission: string;
@@ -35,10 +35,10 @@ export interface CompiledTestSubmission {
  */
 type Contract = Pick<HostedCode, 'part' | 'exports'> & Partial<Pick<HostedCode, 'task'>>;
 
-/** Returns the path of the bundled host program, and a function (`hold`) that compiles a submission for it. */
+/** Returns the path of the bundled host program, and a function that compiles a submission for it. */
 export function compileHost(): {
   readonly file: string;
-  readonly hold: (text: string, contract: Contract) => Promise<CompiledTestSubmission>;
+  readonly compile: (text: string, contract: Contract) => Promise<CompiledTestSubmission>;
 } {
   const folder = scratchFolder();
   const options = {
@@ -85,7 +85,7 @@ export function compileHost(): {
     );
     const script = await toScript(code ?? '', map ?? '', 'submission');
     return {
-      held: {
+      hostedCode: {
         task: 'a-task',
         ...contract,
         submission: { file, ...script },
@@ -97,5 +97,5 @@ export function compileHost(): {
       references: Object.fromEntries(compiled.map(({ task, url }) => [task, url])),
     };
   };
-  return { file: toolkitIn(realBundle()).host, hold: compileTestSubmission };
+  return { file: toolkitIn(realBundle()).host, compile: compileTestSubmission };
 }

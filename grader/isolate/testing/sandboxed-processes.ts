@@ -4,17 +4,20 @@ const SAMPLE_MS = 50;
 const GRACE_MS = 1000;
 
 /**
- * Detects leaked sandbox processes by sampling this process's descendants. `seen` counts the sandboxed ones; `left`
+ * Detects leaked sandbox processes by sampling this process's descendants. `seen` counts the sandboxed ones; `survivors`
  * stops sampling and lists those still alive after a grace period.
  */
-export function watchSandboxes(): { readonly left: () => Promise<readonly string[]>; readonly seen: () => number } {
+export function watchSandboxes(): {
+  readonly survivors: () => Promise<readonly string[]>;
+  readonly seen: () => number;
+} {
   const seen = new Set<string>();
   const timer = setInterval(() => {
     for (const name of sandboxedDescendants(process.pid)) seen.add(name);
   }, SAMPLE_MS);
   return {
     seen: () => seen.size,
-    left: async () => {
+    survivors: async () => {
       clearInterval(timer);
       for (let waited = 0; ; waited += SAMPLE_MS) {
         const survivors = listProcesses().filter(({ name, isDead }) => !isDead && seen.has(name));

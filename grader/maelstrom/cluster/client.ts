@@ -3,7 +3,7 @@ import type { Body, Envelope } from '../wire.ts';
 import { outcomeOf, replyProblem, type History } from './history.ts';
 
 /** The minimum wait before the next operation after finding a node down. */
-const REFUSED_PAUSE_MS = 50;
+const NODE_DOWN_PAUSE_MS = 50;
 
 export interface ClientOptions {
   readonly history: History;
@@ -20,9 +20,9 @@ export interface ClientOptions {
   readonly otherNode?: () => string;
   /** The interval between the starts of two operations. */
   readonly nextGapMs: () => number;
-  readonly onAnswer: (node: string, isOk: boolean) => void;
+  readonly onReply: (node: string, isOk: boolean) => void;
   /** Called for a reply that violates Maelstrom's schemas. */
-  readonly onBadAnswer: (node: string, problem: string, reply: Body) => void;
+  readonly onInvalidReply: (node: string, problem: string, reply: Body) => void;
 }
 
 /**
@@ -34,8 +34,8 @@ export class Client {
   readonly #options: ClientOptions;
   #name: string;
   #lastMsgId = 0;
-  // The outstanding request. `hear` completes it with the reply, or with null if none will come.
-  #pendingRequest: { readonly msgId: number; readonly hear: (reply: Body | null) => void } | undefined;
+  // `complete` gets null if no reply will come.
+  #pendingRequest: { readonly msgId: number; readonly complete: (reply: Body | null) => void } | undefined;
   #wake: (() => void) | undefined;
   #isStopped = false;
 
@@ -52,13 +52,13 @@ export class Client {
       const startedAt = performance.now();
       const wasSent = await this.#perform(nextOperation());
       const remainingMs = startedAt + nextGapMs() - performance.now();
-      await this.#sleep(wasSent ? Math.max(0, remainingMs) : Math.max(REFUSED_PAUSE_MS, remainingMs));
+      await this.#sleep(wasSent ? Math.max(0, remainingMs) : Math.max(NODE_DOWN_PAUSE_MS, remainingMs));
     }
   }
 
   /** Handles a reply. Late replies to earlier requests are ignored. */
   receive(reply: Body): void {
-    if (this.#pendingRequest?.msgId === reply.in_reply_to) this.#pendingRequest?.hear(reply);
+    if (this.#pendingRequest?.msgId === reply.in_reply_to) this.#pendingRequest?.complete(reply);
   }
 
   /** Cuts short the wait before the next operation. */
@@ -75,11 +75,11 @@ export class Client {
   /** Stops without waiting for the current operation's reply. */
   abandon(): void {
     this.end();
-    this.#pendingRequest?.hear(null);
+    this.#pendingRequest?.complete(null);
   }
 
   async #perform(operation: KvOperation): Promise<boolean> {
-    const { history, send, newName, onAnswer, onBadAnswer, otherNode } = this.#options;
+    const { history, send, newName, onReply, onInvalidReply, otherNode } = this.#options;
     const invoked = history.invoke(this.#name, this.#node, operation);
     const msgId = ++this.#lastMsgId;
     const { key, ...rest } = operation;
@@ -92,9 +92,9 @@ export class Client {
     }
     const reply = await this.#awaitReply(msgId);
     const problem = reply && replyProblem(operation, reply);
-    if (reply && problem !== null) onBadAnswer(this.#node, problem, reply);
+    if (reply && problem !== null) onInvalidReply(this.#node, problem, reply);
     const outcome = outcomeOf(operation, problem === null ? reply : null);
-    if (reply) onAnswer(this.#node, outcome.type === 'ok');
+    if (reply) onReply(this.#node, outcome.type === 'ok');
     history.end(invoked, outcome);
     // `info` is Jepsen's term for an unknown outcome. Message ids keep increasing under the new name, so a late reply
     // can't match a new request.
@@ -111,7 +111,7 @@ export class Client {
         resolve(reply);
       };
       const timeout = setTimeout(finish, this.#options.timeoutMs, null);
-      this.#pendingRequest = { msgId, hear: finish };
+      this.#pendingRequest = { msgId, complete: finish };
     });
   }
 

@@ -91,8 +91,8 @@ test.each([
   [passed, 0],
   [{ ...passed, history: { verdict: 'violated' } as ClusterResult['history'] }, 1],
   [{ ...passed, failure: { node: 'n1', message: 'n1 died.' } }, 1],
-  [{ ...passed, failure: { node: 'n1', message: 'n1 could not be started.', isMissing: true } }, 2],
-  [{ ...passed, stuck: 'n1 answered nothing.' }, 1],
+  [{ ...passed, failure: { node: 'n1', message: 'n1 could not be started.', failedToStart: true } }, 2],
+  [{ ...passed, noProgressReason: 'n1 answered nothing.' }, 1],
   [{ ...passed, history: { verdict: 'undecided', key: '3' } }, 3],
   [{ ...passed, isInterrupted: true }, 130],
 ] as const)('exit codes: %#', (result, code) => {
@@ -103,10 +103,10 @@ test('the status line shows counts, active faults and the phase', () => {
   const status = {
     atMs: 12_345,
     counts: passed.counts,
-    afflictions: ['n2 cut off', 'n4 down'],
+    activeFaults: ['n2 cut off', 'n4 down'],
     phase: 'running',
   } as const;
   expect(statusLine(status)).toBe('12.35 s  910 operations: 812 ok, 97 failed, 1 unknown  n2 cut off, n4 down');
-  expect(statusLine({ ...status, afflictions: [] })).toMatch(/no active faults$/);
+  expect(statusLine({ ...status, activeFaults: [] })).toMatch(/no active faults$/);
   expect(statusLine({ ...status, phase: 'healing' })).toMatch(/waiting for every node to answer$/);
 });

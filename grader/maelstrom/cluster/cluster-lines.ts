@@ -5,25 +5,22 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import type { Counts } from './history.ts';
 import type { ClusterResult, ClusterStatus } from './run-cluster.ts';
 
-/**
- * Returns the exit code of `grade cluster`. `isMissing` means that the node program could not be started, and `stuck`
- * that the cluster did not recover after the faults ended.
- */
-export function exitCodeOfCluster({ isInterrupted, failure, stuck, history }: ClusterResult): ExitCode {
+/** Returns the exit code of `grade cluster`. */
+export function exitCodeOfCluster({ isInterrupted, failure, noProgressReason, history }: ClusterResult): ExitCode {
   if (isInterrupted) return exitCodes.interrupted;
-  if (failure?.isMissing) return exitCodes.usage;
-  if (failure || stuck !== undefined || history.verdict === 'violated') return exitCodes.failed;
+  if (failure?.failedToStart) return exitCodes.usage;
+  if (failure || noProgressReason !== undefined || history.verdict === 'violated') return exitCodes.failed;
   return history.verdict === 'undecided' ? exitCodes.graderError : exitCodes.passed;
 }
 
-/** Formats a run's progress on one line. `afflictions` describes the active faults. */
-export function statusLine({ atMs, counts, afflictions, phase }: ClusterStatus): string {
+/** Formats a run's progress on one line. */
+export function statusLine({ atMs, counts, activeFaults, phase }: ClusterStatus): string {
   const progress = `${formatSeconds(atMs)}  ${countsText(counts)}`;
   switch (phase) {
     case 'starting':
       return `${formatSeconds(atMs)}  starting the nodes`;
     case 'running':
-      return `${progress}  ${afflictions.length === 0 ? 'no active faults' : afflictions.join(', ')}`;
+      return `${progress}  ${activeFaults.length === 0 ? 'no active faults' : activeFaults.join(', ')}`;
     case 'healing':
       return `${progress}  no more faults; waiting for every node to answer`;
     case 'ending':
@@ -49,12 +46,12 @@ export function clusterLines(result: ClusterResult, folder: string, options: His
 }
 
 function verdictLines(result: ClusterResult, options: HistoryOptions): readonly string[] {
-  const { failure, stuck, history, explanation, counts } = result;
+  const { failure, noProgressReason, history, explanation, counts } = result;
   const { paint } = options;
   const bad = (text: string): string => `${paint.bad('✗')} ${escapeText(text)}`;
   const lines: string[] = [];
   if (failure) lines.push(bad(failure.message));
-  if (stuck !== undefined) lines.push(bad(stuck));
+  if (noProgressReason !== undefined) lines.push(bad(noProgressReason));
   if (history.verdict === 'violated')
     lines.push(bad(`Not linearizable: no order of the operations on key ${history.key} explains them all.`));
   if (explanation) lines.push('', ...historyLines(historyView(explanation), options));

@@ -29,11 +29,9 @@ export interface NodeProcessOptions {
   readonly linesPerSecondMax: number;
   readonly onLine: (line: string) => void;
   /** Called when output exceeds the limit on line rate or line length. */
-  readonly onFlood: (reason: string) => void;
-  /** Called when the process exits unexpectedly. */
-  readonly onEnd: (reason: string, lastErrorLine: string) => void;
-  /** Called if the program can't be spawned. */
-  readonly onNoStart: (reason: string) => void;
+  readonly onOutputLimit: (reason: string) => void;
+  readonly onUnexpectedExit: (reason: string, lastErrorLine: string) => void;
+  readonly onSpawnError: (reason: string) => void;
 }
 
 /** A node's operating system process from start to exit. A restart creates a new instance. */
@@ -56,9 +54,9 @@ export class NodeProcess {
     guardian,
     linesPerSecondMax,
     onLine,
-    onFlood,
-    onEnd,
-    onNoStart,
+    onOutputLimit,
+    onUnexpectedExit,
+    onSpawnError,
   }: NodeProcessOptions) {
     const child = spawn(command.program, command.args, {
       cwd: folder,
@@ -75,11 +73,11 @@ export class NodeProcess {
     readLines(child.stdout, {
       onLine: (line) => {
         if (this.#isKilled) return;
-        if (this.#countLine() > linesPerSecondMax) onFlood(`more than ${linesPerSecondMax} lines in a second`);
+        if (this.#countLine() > linesPerSecondMax) onOutputLimit(`more than ${linesPerSecondMax} lines in a second`);
         else onLine(line);
       },
       onFlood: () => {
-        if (!this.#isKilled) onFlood(`a line of more than ${LINE_CHARACTERS_MAX} characters`);
+        if (!this.#isKilled) onOutputLimit(`a line of more than ${LINE_CHARACTERS_MAX} characters`);
       },
     });
     this.exited = new Promise((resolve) => {
@@ -88,13 +86,13 @@ export class NodeProcess {
         resolve();
         if (this.#isKilled) return;
         this.#isKilled = true;
-        onEnd(reason, lastLine(this.#stderrTail));
+        onUnexpectedExit(reason, lastLine(this.#stderrTail));
       };
       child.once('error', (error) => {
         this.#log.end();
         this.#isKilled = true;
         resolve();
-        onNoStart(error.message);
+        onSpawnError(error.message);
       });
       child.once('exit', (code, signal) => {
         // Kill any children that it left behind.

@@ -37,7 +37,7 @@ describe('verdicts', () => {
     const result = await shortRun(node('forwarding'), { folder, plan: killTheFirst, rate: 200 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 1, isInterrupted: false });
     expect(result).not.toHaveProperty('failure');
-    expect(result).not.toHaveProperty('stuck');
+    expect(result).not.toHaveProperty('noProgressReason');
     expect(result.counts.ok).toBeGreaterThan(20);
     expect(JSON.parse(readFileSync(join(folder, 'n1', 'n1.json'), 'utf8'))).toMatchObject({ lives: 2 });
     expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('"note":"n1 is killed"');
@@ -91,7 +91,7 @@ describe('verdicts', () => {
     const plan: readonly TimedFault[] = [{ atMs: 0, action: { do: 'isolate', node: 'leader', way: 'both' } }];
     const result = await shortRun(node('forwarding'), { plan, operationsMax: 100, timeoutMs: 300 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 1 });
-    expect(result).not.toHaveProperty('stuck');
+    expect(result).not.toHaveProperty('noProgressReason');
     expect(result.messages.lost).toBeGreaterThan(0);
   });
 });
@@ -162,16 +162,16 @@ describe('reports a misbehaving node', () => {
   });
 
   test('it never replies', async () => {
-    const { stuck } = await shortRun(script(''), { timeoutMs: 50, progressMsMax: 500, operationsMax: 10 });
-    expect(stuck).toContain('n1, n2, n3 did not respond within 0.5 seconds after all faults had ended.');
+    const { noProgressReason } = await shortRun(script(''), { timeoutMs: 50, progressMsMax: 500, operationsMax: 10 });
+    expect(noProgressReason).toContain('n1, n2, n3 did not respond within 0.5 seconds after all faults had ended.');
   });
 
   test('it replies only with errors', async () => {
-    const { stuck } = await shortRun(script(`say({ type: 'error', code: 11 })`), {
+    const { noProgressReason } = await shortRun(script(`say({ type: 'error', code: 11 })`), {
       progressMsMax: 500,
       operationsMax: 10,
     });
-    expect(stuck).toContain(
+    expect(noProgressReason).toContain(
       'No operation succeeded within 0.5 seconds after all faults had ended; every node answered with errors.',
     );
   });

@@ -57,19 +57,19 @@ export interface ClusterResult {
   readonly messages: { readonly delivered: number; readonly lost: number };
   /** Set if a node exited, failed to start or violated the wire protocol. */
   readonly failure?: NodeFailure;
-  /** Describes the missing progress if the cluster didn't recover in time after healing. */
-  readonly stuck?: string;
+  /** Set if the cluster didn't recover in time after healing. */
+  readonly noProgressReason?: string;
   readonly history: Verdict;
   /** Set if the history is not linearizable. */
   readonly explanation?: Explanation;
   readonly isInterrupted: boolean;
 }
 
-/** A run's progress, for display. `afflictions` describes the active faults. */
+/** A run's progress, for display. */
 export interface ClusterStatus {
   readonly atMs: number;
   readonly counts: Counts;
-  readonly afflictions: readonly string[];
+  readonly activeFaults: readonly string[];
   readonly phase: 'starting' | 'running' | 'healing' | 'ending' | 'checking';
 }
 
@@ -111,7 +111,7 @@ class ClusterRun {
   #phase: ClusterStatus['phase'] = 'starting';
   #nameCount = 0;
   #failure: NodeFailure | undefined;
-  #stuck: string | undefined;
+  #noProgressReason: string | undefined;
   // The presumed leader: the node that most recently completed an operation successfully.
   #leader: string;
   /** The nodes that have replied since healing, and whether any operation has succeeded. */
@@ -177,7 +177,7 @@ class ClusterRun {
       faults: this.#nemesis?.faultCount ?? 0,
       messages: { delivered: group.delivered, lost: group.lost },
       ...(this.#failure && { failure: this.#failure }),
-      ...(this.#stuck !== undefined && { stuck: this.#stuck }),
+      ...(this.#noProgressReason !== undefined && { noProgressReason: this.#noProgressReason }),
       history,
       ...(explanation && { explanation }),
       isInterrupted: signal.aborted,
@@ -223,8 +223,8 @@ class ClusterRun {
         // Cap the interval while healing, so that every node gets a request soon even at a low rate.
         nextGapMs: () =>
           Math.min(random.between(0, Math.round(2 * gapMs)), this.#phase === 'healing' ? HEALING_GAP_MS_MAX : Infinity),
-        onAnswer: (node, isOk) => this.#recordReply(node, isOk),
-        onBadAnswer: (node, problem, reply) => {
+        onReply: (node, isOk) => this.#recordReply(node, isOk),
+        onInvalidReply: (node, problem, reply) => {
           this.#failure ??= {
             node,
             message: `${node} answered ${JSON.stringify(reply)}, which Maelstrom does not allow: ${problem}.`,
@@ -272,9 +272,9 @@ class ClusterRun {
     if (this.#hasStopped()) return;
     const within = `within ${progressMsMax / 1000} seconds after all faults had ended`;
     const advice = 'If the machine is busy, try fewer --nodes.';
-    if (silent().length > 0) this.#stuck = `${silent().join(', ')} did not respond ${within}. ${advice}`;
+    if (silent().length > 0) this.#noProgressReason = `${silent().join(', ')} did not respond ${within}. ${advice}`;
     else if (!this.#progress.hasSucceeded)
-      this.#stuck = `No operation succeeded ${within}; every node answered with errors. ${advice}`;
+      this.#noProgressReason = `No operation succeeded ${within}; every node answered with errors. ${advice}`;
   }
 
   /** Waits until the condition holds, the time runs out or the run is stopped. */
@@ -289,7 +289,7 @@ class ClusterRun {
     this.#observer.onStatus({
       atMs: this.#elapsedMs(),
       counts: this.#history.counts,
-      afflictions: activeFaults,
+      activeFaults,
       phase: this.#phase,
     });
   }

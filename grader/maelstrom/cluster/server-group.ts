@@ -18,8 +18,7 @@ const linkOptions = { delayMsMin: 0, delayMsMax: 10, loss: 0.01, duplication: 0,
 export interface NodeFailure {
   readonly node: string;
   readonly message: string;
-  /** Set if the program could not be started. */
-  readonly isMissing?: true;
+  readonly failedToStart?: true;
 }
 
 export interface GroupOptions {
@@ -125,9 +124,9 @@ export class ServerGroup {
       guardian,
       linesPerSecondMax,
       onLine: (line) => this.#handleLine(server, line),
-      onFlood: (reason) => this.#fail(server, `wrote ${reason}, and was terminated.`),
-      onNoStart: (reason) => this.#failToStart(server, reason),
-      onEnd: (reason, lastErrorLine) =>
+      onOutputLimit: (reason) => this.#fail(server, `wrote ${reason}, and was terminated.`),
+      onSpawnError: (reason) => this.#failToStart(server, reason),
+      onUnexpectedExit: (reason, lastErrorLine) =>
         this.#fail(server, `${reason}.${lastErrorLine === '' ? '' : ` Last output: ${excerpt(lastErrorLine)}`}`),
     });
   }
@@ -235,7 +234,7 @@ export class ServerGroup {
   }
 
   #post(from: string, envelope: Envelope<unknown>): void {
-    const decision = this.#network.fateOf({ from, to: envelope.dest, label: 'message' });
+    const decision = this.#network.decideDelivery({ from, to: envelope.dest, label: 'message' });
     if (decision.kind !== 'delays' || decision.delaysMs.length === 0 || this.#timers.size > MAX_IN_FLIGHT) {
       this.lost++;
       return;
@@ -254,9 +253,9 @@ export class ServerGroup {
     process.send(envelope);
   }
 
-  #fail({ id }: Server, problem: string, isMissing = false): void {
+  #fail({ id }: Server, problem: string, failedToStart = false): void {
     if (this.#isStopped) return;
-    this.#options.onFailure({ node: id, message: `${id} ${problem}`, ...(isMissing && { isMissing }) });
+    this.#options.onFailure({ node: id, message: `${id} ${problem}`, ...(failedToStart && { failedToStart }) });
   }
 
   #after(ms: number, run: () => void): NodeJS.Timeout {

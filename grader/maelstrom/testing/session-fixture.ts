@@ -26,13 +26,13 @@ export interface SessionFixture {
 export interface SessionFixtureOptions {
   readonly ids?: readonly string[];
   /** How many times the node has started before. */
-  readonly life?: number;
+  readonly incarnation?: number;
   /** The initial disk contents. */
   readonly contents?: StateCopy;
   /** Makes each write wait for `finishWrite`. */
   readonly slowDisk?: boolean;
   /** Makes every disk write fail with this error. */
-  readonly refuseWrites?: Error;
+  readonly writeError?: Error;
 }
 
 /** Creates a session and initializes it as `n1`. */
@@ -47,7 +47,7 @@ export async function startSession(
 
 export function createSessionFixture(
   program: NodeProgram<never>,
-  { life = 0, contents = {}, slowDisk = false, refuseWrites }: SessionFixtureOptions = {},
+  { incarnation = 0, contents = {}, slowDisk = false, writeError }: SessionFixtureOptions = {},
 ): SessionFixture {
   const sent: Envelope[] = [];
   const logged: string[] = [];
@@ -56,10 +56,10 @@ export function createSessionFixture(
   const time = new FakeClock();
   const write = (fields: StateCopy): Promise<void> => {
     writes.push(fields);
-    if (refuseWrites) return Promise.reject(refuseWrites);
+    if (writeError) return Promise.reject(writeError);
     return slowDisk ? new Promise((resolve) => pendingWrites.push(resolve)) : Promise.resolve();
   };
-  const openDisk = (): Promise<NodeDisk> => Promise.resolve({ life, contents, write });
+  const openDisk = (): Promise<NodeDisk> => Promise.resolve({ incarnation, contents, write });
   const session = new NodeSession({
     open: (init) => openLive(program as unknown as NodeProgram<object>, init, ['/learner.ts']),
     binding: linKv,

@@ -198,7 +198,7 @@ class Comparison {
   }
 
   async #run(spec: RunSpec): Promise<ParsedTrace> {
-    const { run, trace, stuck } = await this.#runOnce(spec);
+    const { run, trace, noProgressReason } = await this.#runOnce(spec);
     if (trace) return parseLabTrace(trace);
     // Find the tasks at fault: those for which the run succeeds once their module is replaced by the reference
     // solution.
@@ -211,10 +211,10 @@ class Comparison {
       async (task) => (await this.#runOnce(spec, task)).trace !== undefined,
     );
     const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#failureContext.during}”`;
-    if (stuck === undefined) return failWithRun(this.#session, run, null, { during, culprits });
+    if (noProgressReason === undefined) return failWithRun(this.#session, run, null, { during, culprits });
     return this.fail({
       during,
-      summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${stuck}.`,
+      summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${noProgressReason}.`,
       finding: 'NO-PROGRESS',
       seed: spec.seed,
       ...(culprits.length > 0 && { culprits }),

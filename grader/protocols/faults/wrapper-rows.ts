@@ -133,12 +133,12 @@ function buildRow(
   });
 }
 
-function checkOutput(leaves: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {
+function checkOutput(expected: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {
   if (!Array.isArray(result)) return `it returned ${canonicalText(result)}; expected an array of outgoing messages`;
   const outputs = result as readonly unknown[];
   const prefix = `it sends ${canonicalText(outputs)}`;
   const isOriginal = (output: unknown): boolean => canonicalText(output) === canonicalText(original);
-  switch (leaves) {
+  switch (expected) {
     case 'nothing':
       return outputs.length === 0 ? undefined : `${prefix}; expected no messages`;
     case 'itself':
@@ -159,7 +159,7 @@ function checkOutput(leaves: ExpectedOutput, original: object, setup: WrapperSet
           kind: 'malformed-message',
           message: `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
         };
-      if (leaves === 'a lie') return findForgery(outputs, original, setup);
+      if (expected === 'a lie') return findForgery(outputs, original, setup);
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
       return changed === 1
         ? undefined

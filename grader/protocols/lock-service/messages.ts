@@ -47,7 +47,7 @@ export type StorageReply =
   | { readonly ok: true; readonly value?: Plain }
   | { readonly ok: false; readonly error: 'fenced' };
 
-/** What a client sends. */
+/** A message from a client to a replica or to the storage server. */
 export type ClientMessage =
   | { readonly type: 'LockRequest'; readonly command: LockRequest }
   | StorageRead

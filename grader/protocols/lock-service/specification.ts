@@ -9,7 +9,7 @@ interface Lock {
   readonly lease?: { readonly client: NodeId; readonly since: Index };
 }
 
-/** What the entries so far imply, given the tokens that a solution chose. */
+/** The expected state after the entries applied so far, given the tokens that a solution chose. */
 export interface LockModel {
   readonly locks: Readonly<Record<string, Lock>>;
   readonly lastRequests: Readonly<Record<NodeId, { readonly seq: number; readonly result: string }>>;
@@ -23,7 +23,7 @@ export interface WrongResult {
   readonly expected: string;
 }
 
-/** Reduces a result to what the statement specifies: `token 3`, `ok`, or the error. */
+/** Reduces a result to the part that the task specifies: `token 3`, `ok`, or the error. */
 export function summarizeResult({ op }: LockCommand, result: unknown): string {
   if (!isRecord(result) || typeof result['ok'] !== 'boolean') return 'no result with a boolean `ok`';
   if (!result['ok']) return String(result['error']);

@@ -22,7 +22,7 @@ export function adaptParts(parts: MembershipParts): WholeParts {
 }
 
 function adaptElection({ election, membership }: MembershipParts): ElectionPart {
-  // Overrules task 5's count, which is relative to all machines.
+  // Task 5 counts a majority of all machines, so recount the votes against the current configuration.
   const recount = (state: ServerState, ctx: ServerContext): void => {
     state.role = 'candidate';
     if (membership.isQuorum(state, [...state.votesGranted], ctx)) state.role = 'leader';

@@ -10,7 +10,7 @@ import { configurationAt } from './configuration.ts';
 import { isChangeRequest, type MembershipPart, type MembershipParts } from './parts.ts';
 import { freshMembershipState, membershipDurableFields, type ServerState } from './state.ts';
 
-/** Builds a Raft server, with no-ops and snapshots, whose membership part decides who counts and who is contacted. */
+/** Builds a Raft server with no-ops and snapshots. The membership part defines its quorums and replication targets. */
 export function assembleMembership(supplied: MembershipParts): NodeProgram<ServerState> {
   const membership = withCheckedResults(supplied.membership);
   const log = withCheckedAppend(supplied.snapshots.log);

@@ -36,7 +36,7 @@ export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({
   isNodeTimer: isRaftTimer,
   programOf: (parts) => assembleMembership(parts) as NodeProgram<object>,
   benchOf: createFixture,
-  view: defineView<MembershipTypes>({ ...raftView, members: leadersMembers, liveness: membershipRules.progress }),
+  view: defineView<MembershipTypes>({ ...raftView, members: membersAtLeader, liveness: membershipRules.progress }),
   byHand: () => ({
     servers: 4,
     requests: (count) => [put(`x${count + 1}`), ...['S1', 'S2'].flatMap((id) => [removeServer(id), addServer(id)])],
@@ -60,7 +60,7 @@ function createFixture(module: LoadedModule, parts: MembershipParts): NodeProgra
   };
 }
 
-function leadersMembers(states: ReadonlyMap<NodeId, ServerState>): readonly NodeId[] | undefined {
+function membersAtLeader(states: ReadonlyMap<NodeId, ServerState>): readonly NodeId[] | undefined {
   const leader = states.get(leaderOf(states) ?? '');
   return leader && configurationAt(leader).servers;
 }

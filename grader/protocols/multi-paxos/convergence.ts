@@ -15,8 +15,8 @@ interface LastSlots {
 
 /**
  * Every replica must execute the slots that the leader has executed, and those that it knows to be chosen. The leader
- * must execute the slots in which it has proposed. It must also execute what any replica has, as far as its phase 1
- * reaches: it may prepare a batch only when a command needs it.
+ * must execute the slots in which it has proposed. It must also execute the slots that any replica has executed, but
+ * only up to the last slot that it has prepared, because it may delay phase 1 for a batch until a command needs it.
  */
 export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
   rule: { id: 'CONVERGE', name: 'An idle cluster converges', source: 'Paxos Made Simple §2.3, §3' },

@@ -33,7 +33,7 @@ export function judgeCallByCall<State extends object>(
 export interface AcceptorExpectation {
   /** The acceptor's promise before the request. */
   readonly promised: Ballot | null;
-  /** Fields of the reply, unless the request must be refused. */
+  /** The expected fields of the reply, unless the request must be rejected. */
   readonly reply: { readonly type: 'promise' | 'accepted'; readonly n: Ballot; readonly [field: string]: unknown };
   /** Whether the request changes nothing, so that it needs neither a write nor a reply. */
   readonly isRepeat: boolean;
@@ -55,13 +55,13 @@ function checkReply(
   { promised, reply, isRepeat }: AcceptorExpectation,
 ): string | undefined {
   const { n, type } = reply;
-  const mustRefuse = promised !== null && orderOf(n, promised) < 0;
+  const mustReject = promised !== null && orderOf(n, promised) < 0;
   if (result === undefined)
-    return mustRefuse || isRepeat
+    return mustReject || isRepeat
       ? undefined
       : `it did not reply, although it has promised nothing above ${ballotText(n)}`;
-  const refusesRepeatedPrepare = isRepeat && type === 'promise' && isRecord(result) && result['type'] === 'nack';
-  if (mustRefuse || refusesRepeatedPrepare) return findWrongField('reply', result, { type: 'nack', n, promised });
+  const rejectsRepeatedPrepare = isRepeat && type === 'promise' && isRecord(result) && result['type'] === 'nack';
+  if (mustReject || rejectsRepeatedPrepare) return findWrongField('reply', result, { type: 'nack', n, promised });
   return findWrongField('reply', result, reply) ?? (isRepeat ? undefined : checkWritesFirst(effects));
 }
 

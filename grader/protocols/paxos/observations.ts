@@ -111,8 +111,8 @@ interface ProposerHistory {
   readonly promises: Map<string, Map<NodeId, Record<string, unknown>>>;
   /** Received votes by value. */
   readonly votes: Map<string, { readonly from: NodeId; readonly n: string }[]>;
-  readonly begun: Set<string>;
-  readonly proposed: Set<string>;
+  readonly preparedBallots: Set<string>;
+  readonly proposedBallots: Set<string>;
 }
 
 class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations {
@@ -127,8 +127,7 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
   readonly #states = new Map<NodeId, PaxosTypes['state']>();
   readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #histories = new Map<NodeId, ProposerHistory>();
-  /** The first proposer to use each ballot. */
-  readonly #owners = new Map<string, NodeId>();
+  readonly #firstProposerByBallot = new Map<string, NodeId>();
 
   read(event: TypedEvent<PaxosTypes>): void {
     const emission = emissionOf(event);
@@ -162,8 +161,8 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
       answers: 0,
       promises: new Map(),
       votes: new Map(),
-      begun: new Set(),
-      proposed: new Set(),
+      preparedBallots: new Set(),
+      proposedBallots: new Set(),
     };
     this.#histories.set(node, received);
     return received;
@@ -212,19 +211,19 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
 
   #recordPrepare(node: NodeId, { n }: Prepare): void {
     const key = canonicalText(n);
-    const { begun } = this.#historyOf(node);
-    if (begun.has(key)) return;
-    begun.add(key);
-    const owner = this.#owners.get(key);
-    this.#owners.set(key, owner ?? node);
+    const { preparedBallots } = this.#historyOf(node);
+    if (preparedBallots.has(key)) return;
+    preparedBallots.add(key);
+    const owner = this.#firstProposerByBallot.get(key);
+    this.#firstProposerByBallot.set(key, owner ?? node);
     this.begun.push({ ...this.at(node), reused: owner === undefined ? undefined : owner === node ? 'own' : 'other' });
   }
 
   #recordProposal(node: NodeId, { n, v }: Accept): void {
     const key = canonicalText(n);
-    const { proposed, promises, answers } = this.#historyOf(node);
-    if (proposed.has(key)) return;
-    proposed.add(key);
+    const { proposedBallots, promises, answers } = this.#historyOf(node);
+    if (proposedBallots.has(key)) return;
+    proposedBallots.add(key);
     const received = [...(promises.get(key)?.values() ?? [])];
     const reported = received.flatMap(({ acceptedN, acceptedV }) =>
       acceptedN === null || acceptedN === undefined ? [] : [{ n: acceptedN as Ballot, v: acceptedV }],

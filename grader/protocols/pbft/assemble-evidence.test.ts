@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
 import * as evidence from '../../../solutions/task-18-equivocation/equivocation.ts';
-import { a, b } from '../../testing/harness/pbft-trace-builder.ts';
+import { messagesForA, messagesForB } from '../../testing/harness/pbft-trace-builder.ts';
 import { wrapByzantine } from '../../harness/adversary/byzantine-wrapper.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
@@ -62,12 +62,12 @@ describe('PBFT with equivocation detection', () => {
   test('tolerates an equivocating replica and shows accusations in the transcript', async () => {
     const { broken, error, trace } = await run({
       adversaries: puppet,
-      script: injectAll(a.prepare('S4'), b.prepare('S4')),
+      script: injectAll(messagesForA.prepare('S4'), messagesForB.prepare('S4')),
     });
     expect([broken, error]).toEqual([undefined, undefined]);
     const text = formatTranscript(trace.events).join('\n');
     expect(text).toContain(
-      `S2 accuses S4, citing S4's prepare(view 0, seq 1, ${a.digest.slice(0, 6)}) and S4's prepare(view 0, seq 1, ${b.digest.slice(0, 6)})`,
+      `S2 accuses S4, citing S4's prepare(view 0, seq 1, ${messagesForA.digest.slice(0, 6)}) and S4's prepare(view 0, seq 1, ${messagesForB.digest.slice(0, 6)})`,
     );
     expect(text).toMatch(/S2 ──evidence\(S4's prepare\(.*\) and S4's prepare\(.*\)\)──▶ S3/);
     expect(text).toMatch(
@@ -115,13 +115,13 @@ describe('PBFT with equivocation detection', () => {
       for (const { signer } of votes) signers.add(signer);
       return false;
     };
-    const impersonated = signedBy('S4', { ...a.prepare('S3') });
+    const impersonated = signedBy('S4', { ...messagesForA.prepare('S3') });
     await run(
       {
         settleWithinMs: 900,
         mustAnswer: false,
         adversaries: puppet,
-        script: injectAll(impersonated, { ...a.prepare('S4'), view: 0, seq: 2 } as Message),
+        script: injectAll(impersonated, { ...messagesForA.prepare('S4'), view: 0, seq: 2 } as Message),
       },
       { isCertified },
     );
@@ -131,34 +131,40 @@ describe('PBFT with equivocation detection', () => {
 
 describe('evidence and gossip messages', () => {
   test('are accepted only if well formed', () => {
-    const notice = { type: 'evidence', evidence: { first: a.prepare('S4'), second: b.prepare('S4') } };
+    const notice = {
+      type: 'evidence',
+      evidence: { first: messagesForA.prepare('S4'), second: messagesForB.prepare('S4') },
+    };
     for (const message of [
       notice,
       { type: 'gossip', ballots: [] },
-      { type: 'gossip', ballots: [a.prePrepare()] },
-      signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }),
+      { type: 'gossip', ballots: [messagesForA.prePrepare()] },
+      signedBy('S4', { ...messagesForA.prepare('S4'), embeds: [messagesForA.prePrepare()] }),
     ])
       expect(isPbftOrEvidenceMessage(message)).toBe(true);
     for (const message of [
       null,
       { type: 'gossip' },
       { type: 'gossip', ballots: [{ type: 'prepare' }] },
-      { type: 'evidence', evidence: { first: a.prepare('S4') } },
-      { ...a.prepare('S4'), embeds: [3] },
-      { ...a.commit('S4'), embeds: 'all' },
+      { type: 'evidence', evidence: { first: messagesForA.prepare('S4') } },
+      { ...messagesForA.prepare('S4'), embeds: [3] },
+      { ...messagesForA.commit('S4'), embeds: 'all' },
     ])
       expect(isPbftOrEvidenceMessage(message)).toBe(false);
   });
 
   test('yield all nested ballots through ballotsIn', () => {
-    const embedding = signedBy('S3', { ...a.prepare('S3'), embeds: [a.prePrepare()] });
+    const embedding = signedBy('S3', { ...messagesForA.prepare('S3'), embeds: [messagesForA.prePrepare()] });
     expect(
-      ballotsIn({ type: 'gossip', ballots: [embedding, b.commit('S4')] }).map(
+      ballotsIn({ type: 'gossip', ballots: [embedding, messagesForB.commit('S4')] }).map(
         ({ type, signer }) => `${signer} ${type}`,
       ),
     ).toEqual(['S3 prepare', 'S1 pre-prepare', 'S4 commit']);
-    expect(ballotsIn({ type: 'evidence', evidence: { first: a.commit('S4'), second: b.commit('S4') } })).toHaveLength(
-      2,
-    );
+    expect(
+      ballotsIn({
+        type: 'evidence',
+        evidence: { first: messagesForA.commit('S4'), second: messagesForB.commit('S4') },
+      }),
+    ).toHaveLength(2);
   });
 });

@@ -6,13 +6,13 @@ import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { pbftFactory } from './factory.ts';
-import { a, b, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
+import { messagesForA, messagesForB, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
 import { invoke, invokes, put, signedBy } from './script.ts';
 import { say, wait } from '../../harness/suite/script.ts';
 import { formatTranscript } from '../../harness/transcript/transcript.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { falseResult, pbftForgeries } from './forgeries.ts';
+import { forgedResult, pbftForgeries } from './forgeries.ts';
 import { applyMachineOp } from './machine.ts';
 import { isPbftMessage } from './messages.ts';
 import { configFor } from './state.ts';
@@ -68,14 +68,14 @@ describe('assemblePbft', () => {
     const malformed: readonly object[] = [
       {},
       { type: 'prepare' },
-      { ...a.prepare('S4'), seq: 'one' },
-      { ...a.prePrepare('S4'), request: null },
-      { ...a.prePrepare('S4'), request: { type: 'request' } },
+      { ...messagesForA.prepare('S4'), seq: 'one' },
+      { ...messagesForA.prePrepare('S4'), request: null },
+      { ...messagesForA.prePrepare('S4'), request: { type: 'request' } },
       { type: 'toString' },
-      { ...a.commit('S4'), signer: 3 },
+      { ...messagesForA.commit('S4'), signer: 3 },
     ];
     for (const message of malformed) expect(isPbftMessage(message)).toBe(false);
-    for (const message of [requestA, a.prePrepare(), a.prepare('S2'), a.commit('S2')])
+    for (const message of [requestA, messagesForA.prePrepare(), messagesForA.prepare('S2'), messagesForA.commit('S2')])
       expect(isPbftMessage(message)).toBe(true);
     const script = malformed.map(
       (message) => ({ do: 'inject', from: 'S4', to: 'S2', message: message as Message }) as const,
@@ -115,23 +115,29 @@ describe('the state machine', () => {
 
 describe('forged PBFT messages', () => {
   test('are well formed and contain only requests signed by clients', () => {
-    expect(pbftForgeries.contradict?.(a.prePrepare(), [requestA])).toBeUndefined();
-    expect(pbftForgeries.contradict?.(a.prePrepare(), [requestA, requestB])).toMatchObject({
+    expect(pbftForgeries.contradict?.(messagesForA.prePrepare(), [requestA])).toBeUndefined();
+    expect(pbftForgeries.contradict?.(messagesForA.prePrepare(), [requestA, requestB])).toMatchObject({
       type: 'pre-prepare',
       seq: 1,
-      digest: b.digest,
+      digest: messagesForB.digest,
       request: requestB,
     });
-    expect(pbftForgeries.contradict?.(a.prepare('S4'), [])).toMatchObject({ type: 'prepare', seq: 1, replica: 'S4' });
-    expect((pbftForgeries.contradict?.(a.prepare('S4'), []) as { digest?: string }).digest).not.toBe(a.digest);
-    expect(pbftForgeries.votesFor?.(a.prePrepare(), 'S4')).toMatchObject([
-      { type: 'prepare', digest: a.digest, replica: 'S4' },
+    expect(pbftForgeries.contradict?.(messagesForA.prepare('S4'), [])).toMatchObject({
+      type: 'prepare',
+      seq: 1,
+      replica: 'S4',
+    });
+    expect((pbftForgeries.contradict?.(messagesForA.prepare('S4'), []) as { digest?: string }).digest).not.toBe(
+      messagesForA.digest,
+    );
+    expect(pbftForgeries.votesFor?.(messagesForA.prePrepare(), 'S4')).toMatchObject([
+      { type: 'prepare', digest: messagesForA.digest, replica: 'S4' },
       { type: 'commit' },
     ]);
     expect(pbftForgeries.acknowledge?.(requestA, 'S4')).toMatchObject([
-      { to: 'C1', message: { type: 'reply', result: falseResult, replica: 'S4' } },
+      { to: 'C1', message: { type: 'reply', result: forgedResult, replica: 'S4' } },
     ]);
-    expect(pbftForgeries.inNameOf?.(a.commit('S4'), 'S2')).toMatchObject({ type: 'commit', replica: 'S2' });
+    expect(pbftForgeries.inNameOf?.(messagesForA.commit('S4'), 'S2')).toMatchObject({ type: 'commit', replica: 'S2' });
     expect(pbftForgeries.inNameOf?.(requestA, 'S2')).toBeUndefined();
   });
 });

@@ -76,7 +76,7 @@ export interface EvidenceContext extends SigningContext {
 export interface EvidencePart {
   /** Records a ballot, received directly or relayed. Returns evidence if it conflicts with an earlier one. */
   observe(state: EvidenceState, ballot: Signed<Ballot>, ctx: EvidenceContext): Evidence | null;
-  /** Whether evidence is valid. Anybody can check it, without any state. */
+  /** Whether evidence is valid. The check needs no replica state. */
   verifyEvidence(evidence: Evidence, ctx: EvidenceContext): boolean;
   /** Called for every incoming message before PBFT handles it. */
   onMessage(

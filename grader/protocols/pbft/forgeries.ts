@@ -4,7 +4,7 @@ import { digest } from '../../harness/signing/digest.ts';
 import { isPbftMessage, type PbftCommit, type PbftPrepare, type PbftReply, type PbftRequest } from './messages.ts';
 
 /** The result in a Byzantine replica's forged replies. */
-export const falseResult = 'a lie';
+export const forgedResult = 'a lie';
 
 /**
  * The messages that a Byzantine PBFT replica can forge. Clients sign their requests, so it can only renumber requests,
@@ -26,7 +26,7 @@ export const pbftForgeries: Lies = {
       case 'commit':
         return { ...message, digest: digest(['another request', message.digest]) };
       case 'reply':
-        return { ...message, result: falseResult };
+        return { ...message, result: forgedResult };
       default:
         return undefined;
     }
@@ -43,7 +43,7 @@ export const pbftForgeries: Lies = {
       : undefined;
     return [
       ...votesFor(message, self).map((vote) => ({ message: vote })),
-      ...(request ? [{ to: request.client, message: falseReply(request, self) }] : []),
+      ...(request ? [{ to: request.client, message: forgedReply(request, self) }] : []),
     ];
   },
   // Claims that another replica sent the message.
@@ -61,6 +61,6 @@ function votesFor(message: Message, self: NodeId): readonly Message[] {
   return [{ type: 'prepare', ...vote } satisfies PbftPrepare, { type: 'commit', ...vote } satisfies PbftCommit];
 }
 
-function falseReply({ timestamp, client }: PbftRequest, self: NodeId): PbftReply {
-  return { type: 'reply', view: 0, timestamp, client, replica: self, result: falseResult };
+function forgedReply({ timestamp, client }: PbftRequest, self: NodeId): PbftReply {
+  return { type: 'reply', view: 0, timestamp, client, replica: self, result: forgedResult };
 }

@@ -105,7 +105,7 @@ const shapes: Readonly<Record<string, Readonly<Record<string, Validator>>>> = {
   'reply': { view: isInteger, timestamp: isInteger, client: isString, replica: isString, signer: isString },
 };
 
-/** The same as lists, because every message is validated several times. */
+/** The entries of `shapes`, precomputed because every message is validated several times. */
 const shapeEntries: ReadonlyMap<unknown, readonly (readonly [string, Validator])[]> = new Map(
   Object.entries(shapes).map(([type, shape]) => [type, Object.entries(shape)]),
 );

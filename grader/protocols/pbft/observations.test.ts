@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { a, arrives, b, pbftTraceBuilder, reply, requestA } from '../../testing/harness/pbft-trace-builder.ts';
+import {
+  messagesForA,
+  arrives,
+  messagesForB,
+  pbftTraceBuilder,
+  reply,
+  requestA,
+} from '../../testing/harness/pbft-trace-builder.ts';
 import { paxosTraceBuilder } from '../../testing/harness/paxos-trace-builder.ts';
 import { signedBy } from './script.ts';
 import { observePbft, type PbftObservations } from './observations.ts';
@@ -10,40 +17,40 @@ const observe = ({ events }: ReturnType<typeof pbftTraceBuilder>): PbftObservati
 describe('observePbft', () => {
   test('counts the prepares behind each certificate', () => {
     const trace = pbftTraceBuilder(faulty)
-      .send('S2', 'S3', a.prepare('S2'))
-      .step('S2', {}, arrives('S1', a.prepare('S1')))
-      .step('S2', {}, arrives('S4', b.prepare('S4')))
-      .step('S2', {}, arrives('S4', signedBy('S4', { ...a.prepare('S3') })))
-      .send('S2', 'S3', a.commit('S2'))
-      .send('S2', 'S4', a.commit('S2'))
-      .send('S4', 'S2', a.commit('S4'));
+      .send('S2', 'S3', messagesForA.prepare('S2'))
+      .step('S2', {}, arrives('S1', messagesForA.prepare('S1')))
+      .step('S2', {}, arrives('S4', messagesForB.prepare('S4')))
+      .step('S2', {}, arrives('S4', signedBy('S4', { ...messagesForA.prepare('S3') })))
+      .send('S2', 'S3', messagesForA.commit('S2'))
+      .send('S2', 'S4', messagesForA.commit('S2'))
+      .send('S4', 'S2', messagesForA.commit('S4'));
     expect(observe(trace).certificates).toEqual([
       { test: 't', node: 'S2', needed: 2, backups: 2, ofAnyDigest: 2, byName: 2, withPrimary: true, accepted: 1 },
     ]);
     const named = pbftTraceBuilder(faulty)
-      .send('S2', 'S3', a.prepare('S2'))
-      .send('S2', 'S3', b.prepare('S2'))
-      .step('S2', {}, arrives('S3', b.prepare('S3')))
-      .send('S2', 'S3', a.commit('S2'));
+      .send('S2', 'S3', messagesForA.prepare('S2'))
+      .send('S2', 'S3', messagesForB.prepare('S2'))
+      .step('S2', {}, arrives('S3', messagesForB.prepare('S3')))
+      .send('S2', 'S3', messagesForA.commit('S2'));
     expect(observe(named).certificates).toMatchObject([{ backups: 1, ofAnyDigest: 2, accepted: 2 }]);
   });
 
   test('records a correct backup that prepares a second digest for one slot', () => {
     const trace = pbftTraceBuilder(faulty)
-      .send('S2', 'S3', a.prepare('S2'))
-      .send('S2', 'S4', a.prepare('S2'))
-      .send('S4', 'S2', a.prepare('S4'))
-      .send('S4', 'S2', b.prepare('S4'))
-      .send('S3', 'S2', b.prepare('S3'))
-      .send('S3', 'S2', a.prepare('S3'));
+      .send('S2', 'S3', messagesForA.prepare('S2'))
+      .send('S2', 'S4', messagesForA.prepare('S2'))
+      .send('S4', 'S2', messagesForA.prepare('S4'))
+      .send('S4', 'S2', messagesForB.prepare('S4'))
+      .send('S3', 'S2', messagesForB.prepare('S3'))
+      .send('S3', 'S2', messagesForA.prepare('S3'));
     expect(observe(trace).secondPrepares).toEqual([{ test: 't', node: 'S3' }]);
   });
 
   test('counts the commits behind each execution and flags early or repeated ones', () => {
     const trace = pbftTraceBuilder(faulty)
-      .send('S2', 'S3', a.commit('S2'))
-      .step('S2', {}, arrives('S3', a.commit('S3')))
-      .step('S2', {}, arrives('S4', b.commit('S4')))
+      .send('S2', 'S3', messagesForA.commit('S2'))
+      .step('S2', {}, arrives('S3', messagesForA.commit('S3')))
+      .step('S2', {}, arrives('S4', messagesForB.commit('S4')))
       .apply('S2', 1, requestA, null)
       .apply('S2', 3, requestA, null);
     expect(observe(trace).executions).toMatchObject([
@@ -67,12 +74,25 @@ describe('observePbft', () => {
   test('records each accusation once, with the flaw in its evidence', () => {
     const accuse = (...pairs: readonly (readonly [object, object])[]) =>
       ({ reported: pairs.map(([first, second]) => ({ first, second })) }) as object;
-    const twice = [a.prepare('S3'), signedBy('S3', { ...b.prepare('S3'), seq: 2 })] as const;
+    const twice = [messagesForA.prepare('S3'), signedBy('S3', { ...messagesForB.prepare('S3'), seq: 2 })] as const;
     const trace = pbftTraceBuilder(faulty)
       .step('S2', accuse(twice))
-      .step('S2', accuse(twice, [a.prepare('S3'), b.commit('S3')], [a.prepare('S3'), a.prepare('S3')]))
-      .step('S4', accuse([a.prepare('S3'), a.prepare('S3')]))
-      .step('S1', accuse([a.prepare('S3'), b.prepare('S4')], [a.prepare('S4'), b.prepare('S4')]));
+      .step(
+        'S2',
+        accuse(
+          twice,
+          [messagesForA.prepare('S3'), messagesForB.commit('S3')],
+          [messagesForA.prepare('S3'), messagesForA.prepare('S3')],
+        ),
+      )
+      .step('S4', accuse([messagesForA.prepare('S3'), messagesForA.prepare('S3')]))
+      .step(
+        'S1',
+        accuse(
+          [messagesForA.prepare('S3'), messagesForB.prepare('S4')],
+          [messagesForA.prepare('S4'), messagesForB.prepare('S4')],
+        ),
+      );
     expect(observe(trace).accusations.map(({ node, culprit, flaw }) => `${node} ${culprit} ${flaw}`)).toEqual([
       'S2 S3 place',
       'S2 S3 kind',

@@ -14,7 +14,7 @@ const WINDOW = 2000;
 
 /**
  * The clusters in which PBFT's normal case must work. Replicas never restart. Without retransmission and view changes,
- * progress is owed only if no message is lost and the primary is correct.
+ * progress is required only if no message is lost and the primary is correct.
  */
 export const pbftSpace: ConfigurationSpace = {
   servers: [4, 4, 4, 4, 4, 4, 7, 7, 10],

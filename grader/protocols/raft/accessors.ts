@@ -1,30 +1,29 @@
 import type { Index, LogEntry, RaftState, Term } from './state.ts';
 
 /** A read-only copy of a server's state, as recorded in a trace. */
-export type RaftCopy = Readonly<RaftState>;
+export type RaftStateCopy = Readonly<RaftState>;
 
 /** The persistent fields of a server's state. */
-export type RaftDisk = Pick<RaftCopy, 'currentTerm' | 'votedFor' | 'log' | 'lastDiscardedIndex' | 'snapshot'>;
+export type RaftDisk = Pick<RaftStateCopy, 'currentTerm' | 'votedFor' | 'log' | 'lastDiscardedIndex' | 'snapshot'>;
 
-type WithLog = Pick<RaftCopy, 'log' | 'lastDiscardedIndex' | 'snapshot'>;
+type WithLog = Pick<RaftStateCopy, 'log' | 'lastDiscardedIndex' | 'snapshot'>;
 
-/** Returns the index of the last entry discarded by compaction, or 0. */
-export function offsetOf(state: WithLog): Index {
+export function lastDiscardedIndexOf(state: WithLog): Index {
   return state.lastDiscardedIndex;
 }
 
 /** Returns the last index covered by the snapshot, or 0 if there is none. */
-export function snapshotIndexOf({ snapshot }: Pick<RaftCopy, 'snapshot'>): Index {
+export function snapshotIndexOf({ snapshot }: Pick<RaftStateCopy, 'snapshot'>): Index {
   return snapshot?.lastIncludedIndex ?? 0;
 }
 
 export function lastIndexOf(state: WithLog): Index {
-  return offsetOf(state) + state.log.length;
+  return lastDiscardedIndexOf(state) + state.log.length;
 }
 
 /** Returns the entry at an index, or undefined if it does not exist or was discarded. */
 export function entryOf(state: WithLog, index: Index): LogEntry | undefined {
-  return state.log[index - offsetOf(state) - 1];
+  return state.log[index - lastDiscardedIndexOf(state) - 1];
 }
 
 export function termOf(state: WithLog, index: Index): Term | undefined {
@@ -39,8 +38,8 @@ export function termOf(state: WithLog, index: Index): Term | undefined {
  * preserves. Compaction does not preserve it, so then terms are compared.
  */
 export function firstDifference(before: WithLog, after: WithLog): Index {
-  const wasCompacted = offsetOf(before) !== offsetOf(after);
-  const from = Math.max(offsetOf(before), offsetOf(after));
+  const wasCompacted = lastDiscardedIndexOf(before) !== lastDiscardedIndexOf(after);
+  const from = Math.max(lastDiscardedIndexOf(before), lastDiscardedIndexOf(after));
   const to = Math.min(lastIndexOf(before), lastIndexOf(after));
   for (let index = from + 1; index <= to; index++) {
     const old = entryOf(before, index);

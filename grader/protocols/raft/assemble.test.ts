@@ -8,7 +8,7 @@ import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { electionTiming } from '../../harness/node/timing.ts';
 import { commitView } from './replication.ts';
-import { wholeLog, type LogAccess } from './log.ts';
+import { uncompactedLog, type LogAccess } from './log.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { ApplyChannelPart, LivePart, NoOpPart, RaftContext, RaftParts, SnapshotPart } from './parts.ts';
 import { freshRaftState, type RaftState } from './state.ts';
@@ -288,7 +288,7 @@ describe('task 8: a no-op part', () => {
     );
     expect(finalState(result, 'S1').commitIndex).toBe(2);
     expect(finalState(result, 'S3').lastApplied).toBe(2);
-    expect(noop.canServeRead(finalState(result, 'S1'), { log: wholeLog } as RaftContext)).toBe(true);
+    expect(noop.canServeRead(finalState(result, 'S1'), { log: uncompactedLog } as RaftContext)).toBe(true);
   });
 
   test('includes the no-op in the first AppendEntries of the term', async () => {

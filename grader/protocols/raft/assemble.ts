@@ -4,7 +4,7 @@ import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
-import { wholeLog, type LogAccess } from './log.ts';
+import { uncompactedLog, type LogAccess } from './log.ts';
 import type {
   Answer,
   AppendEntries,
@@ -72,7 +72,11 @@ export function resolveRaftParts(supplied: RaftParts): ResolvedParts {
     channel: supplied.channel ?? defaultApplyChannel,
   };
   if (!supplied.snapshots)
-    return { parts, fresh: () => freshStateOf(parts), contextOf: createContextFactory(supplied, parts, wholeLog) };
+    return {
+      parts,
+      fresh: () => freshStateOf(parts),
+      contextOf: createContextFactory(supplied, parts, uncompactedLog),
+    };
   // Hide log compaction from the modules that were written without it in mind.
   const views = new PartViews(supplied.snapshots.log);
   const wrappedParts = views.wrapParts(parts);
@@ -123,12 +127,12 @@ export function notifyOnApply(state: RaftState, ctx: RaftContext, { live }: Whol
  */
 function addStoreContext(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   const requests = (state.requests ??= new Map());
-  const answer = ctx.reply.bind(ctx);
+  const sendReply = ctx.reply.bind(ctx);
   ctx.reply = (response, request = ctx.request) => {
     const kvRequest = request === undefined ? undefined : requests.get(request);
-    if (request === undefined || kvRequest === undefined) return answer(response, request);
+    if (request === undefined || kvRequest === undefined) return sendReply(response, request);
     requests.delete(request);
-    answer(isProposalOutcome(response) ? parts.store?.toReply(kvRequest, response) : response, request);
+    sendReply(isProposalOutcome(response) ? parts.store?.toReply(kvRequest, response) : response, request);
   };
   const storeContext = ctx as Mutable<StoreContext>;
   storeContext.propose = (kvRequest: KvRequest, command: Command) => {

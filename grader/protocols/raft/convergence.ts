@@ -1,20 +1,20 @@
 import type { Convergence } from '../../harness/cluster/scenario.ts';
-import { lastIndexOf, termOf, type RaftCopy } from './accessors.ts';
+import { lastIndexOf, termOf, type RaftStateCopy } from './accessors.ts';
 
 /**
  * Every server must get the leader's log, term and commit index, and apply what it has committed. The leader must commit
  * the entries of its own term. Without a no-op it may have none, and then can't commit older entries, even those that
  * another server knows to be committed (Raft §5.4.2).
  */
-export const raftConvergence: Convergence<RaftCopy> = {
+export const raftConvergence: Convergence<RaftStateCopy> = {
   rule: {
     id: 'CONVERGE',
     name: 'An idle cluster converges',
     source: 'Raft §5.3, §5.5, Fig. 2',
   },
   describeLag: (node, leader, states) => {
-    const state = states.get(node) as RaftCopy;
-    const leaderState = states.get(leader) as RaftCopy;
+    const state = states.get(node) as RaftStateCopy;
+    const leaderState = states.get(leader) as RaftStateCopy;
     const { commitIndex, lastApplied, currentTerm } = state;
     const last = lastIndexOf(leaderState);
     const lastTerm = termOf(leaderState, last);

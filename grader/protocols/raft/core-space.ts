@@ -3,7 +3,7 @@ import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.t
 import { drawIndex, drawLeaderships, drawLogCommand } from './generators.ts';
 import { raftSpace } from './space.ts';
 
-/** Restarts the cluster after several terms. Each server has a part of the log of one of their leaders. */
+/** Starts the cluster as if several terms had passed. Each server has a prefix of an earlier leader's log. */
 function divergedLogs(entriesMax: number, inheritedCount = 0): Level {
   return (settings, random) => {
     const servers = serversOf(settings);
@@ -25,7 +25,7 @@ export function raftCoreSpace(checkers: readonly string[]): ConfigurationSpace {
     servers: [1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 11],
     base: {
       checkers: ['ROLES', ...checkers, 'COMMIT-MONO', 'LAO', 'LM', 'MAJORITY', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
-      // A correct leader may go back, and then forwards, by one entry per heartbeat.
+      // A correct leader may lower nextIndex, and then replicate, by only one entry per heartbeat.
       settleWithinMs: 60_000,
     },
     dimensions: {

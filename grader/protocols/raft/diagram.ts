@@ -2,7 +2,7 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { formatIfDefined, type Cell, type EraOf, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
 import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
-import type { RaftCopy } from './accessors.ts';
+import type { RaftStateCopy } from './accessors.ts';
 
 /** Diagram labels for Raft servers and key-value clients. `eraOf` numbers the terms, so that each gets a colour. */
 export const raftDiagram: DiagramAdapter = {
@@ -21,7 +21,7 @@ export const raftDiagram: DiagramAdapter = {
       votesGranted,
       seq,
       leaderId,
-    } = state as Partial<RaftCopy> & { readonly seq?: unknown };
+    } = state as Partial<RaftStateCopy> & { readonly seq?: unknown };
     if (log === undefined) return { seq: formatIfDefined(seq), leaderId: formatIfDefined(leaderId) };
     return {
       role,
@@ -65,7 +65,7 @@ function appendLabel({ term, prevLogIndex, entries }: AppendEntries): string {
 const MAX_UNGROUPED_ENTRIES = 12;
 
 /** Renders a log as in the paper: a cell per entry, labelled and coloured by term. */
-function logCells(log: RaftCopy['log'], discarded: number, eraOf: EraOf): readonly Cell[] | string {
+function logCells(log: RaftStateCopy['log'], discarded: number, eraOf: EraOf): readonly Cell[] | string {
   if (log.length === 0) return discarded > 0 ? `up to ${discarded} discarded` : '–';
   const boxes: { term: number; count: number }[] = [];
   for (const { term } of log) {

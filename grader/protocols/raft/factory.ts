@@ -10,7 +10,7 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { isClient } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
-import { wholeLog } from './log.ts';
+import { uncompactedLog } from './log.ts';
 
 /** The modules ("parts") that form a Raft node, and the task that implements each. */
 const tasks = {
@@ -54,7 +54,7 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
     noop: { synchronous: ['canServeRead'] },
     snapshots: {
       synchronous: ['trim', 'makeInstallSnapshot'],
-      declaredSynchronous: ['takeSnapshot', 'restore', ...Object.keys(wholeLog).map((name) => `log.${name}`)],
+      declaredSynchronous: ['takeSnapshot', 'restore', ...Object.keys(uncompactedLog).map((name) => `log.${name}`)],
     },
     store: { declaredSynchronous: ['toReply', 'admitsVote'] },
   },

@@ -9,7 +9,7 @@ import type {
   RequestVote,
   RequestVoteReply,
 } from './messages.ts';
-import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftCopy, type RaftDisk } from './accessors.ts';
+import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
 import type { LogEntry } from './state.ts';
 import { short } from '../../harness/kernel/short.ts';
 import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
@@ -70,14 +70,14 @@ function headlineField({ after: { role }, changed }: StepEvent<RaftTypes>): stri
   return byImportance.find((field) => changed.includes(field));
 }
 
-function describeLogChange(before: RaftCopy, after: RaftCopy): string {
+function describeLogChange(before: RaftStateCopy, after: RaftStateCopy): string {
   const index = firstDifference(before, after);
   const truncationNote = index <= lastIndexOf(before) ? `, truncated from entry ${index}` : '';
   return `log ${formatLogTerms(before)} → ${formatLogTerms(after)}${truncationNote}`;
 }
 
 /** Formats a log as the list of its entries' terms. */
-function formatLogTerms({ log, lastDiscardedIndex }: Pick<RaftCopy, 'log' | 'lastDiscardedIndex'>): string {
+function formatLogTerms({ log, lastDiscardedIndex }: Pick<RaftStateCopy, 'log' | 'lastDiscardedIndex'>): string {
   const discardedNote = lastDiscardedIndex > 0 ? [`(1 to ${lastDiscardedIndex} discarded)`] : [];
   const shown = log.length > 24 ? ['…', ...log.slice(-20).map(({ term }) => term)] : log.map(({ term }) => term);
   return `[${[...discardedNote, ...shown].join(' ')}]`;
@@ -147,7 +147,7 @@ function describeRequest(message: unknown): string | undefined {
 }
 
 /** Formats a reply to a client, or a command's result. */
-function describeAnswer(reply: unknown): string | undefined {
+function describeClientReply(reply: unknown): string | undefined {
   const { ok, value, error, readIndex } = (reply ?? {}) as {
     readonly ok?: unknown;
     readonly value?: unknown;
@@ -208,7 +208,7 @@ export const raftFormatter = defineFormatter<RaftTypes>({
   message: describeMessage,
   reply: describeReply,
   request: describeRequest,
-  answer: describeAnswer,
+  answer: describeClientReply,
   // A read may be served through the log, by ReadIndex or under a lease, so only its reply is compared.
   isServedFreely: (message) => isRecord(message) && message['type'] === 'read',
   // A server may forward a client's request to another server.

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { raftCheckers } from './checkers/index.ts';
 import { raftFactory } from './factory.ts';
-import { wholeLog } from './log.ts';
+import { uncompactedLog } from './log.ts';
 import { raftDiagram } from './diagram.ts';
 import { raftFormatter } from './formatter.ts';
 import { observeRaft } from './observations/index.ts';
@@ -13,7 +13,7 @@ export const raft = {
   factories: [raftFactory],
   checkers: raftCheckers,
   // Objects that all nodes share. Isolated grading freezes them, so that a submission can't modify them.
-  shared: [wholeLog, defaultLivePart, defaultApplyChannel],
+  shared: [uncompactedLog, defaultLivePart, defaultApplyChannel],
   presentation: {
     recognizes: (state) => 'currentTerm' in state,
     formatter: raftFormatter,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { logOf } from './data.ts';
 import { lastDurableIndex } from './replication.ts';
-import { wholeLog } from './log.ts';
+import { uncompactedLog } from './log.ts';
 import type { RaftContext } from './parts.ts';
-import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf } from './accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, lastDiscardedIndexOf, termOf } from './accessors.ts';
 import { freshRaftState, type RaftState } from './state.ts';
 
 const stateOf = (fields: Partial<RaftState>): RaftState => ({ ...freshRaftState(), ...fields });
@@ -13,33 +13,33 @@ describe('an uncompacted log, indexed from 1 (Raft §5.3)', () => {
   const state = (): RaftState => stateOf({ log: logOf(1, 1, 2) });
 
   test('has last index 0 when empty, and term 0 at index 0', () => {
-    expect(wholeLog.lastIndex(stateOf({}))).toBe(0);
-    expect(wholeLog.termAt(stateOf({}), 0)).toBe(0);
-    expect(wholeLog.termAt(stateOf({}), 1)).toBeUndefined();
+    expect(uncompactedLog.lastIndex(stateOf({}))).toBe(0);
+    expect(uncompactedLog.termAt(stateOf({}), 0)).toBe(0);
+    expect(uncompactedLog.termAt(stateOf({}), 1)).toBeUndefined();
   });
 
   test('returns the term at each index, and undefined past the end', () => {
-    expect([0, 1, 2, 3, 4].map((index) => wholeLog.termAt(state(), index))).toEqual([0, 1, 1, 2, undefined]);
-    expect(wholeLog.lastIndex(state())).toBe(3);
+    expect([0, 1, 2, 3, 4].map((index) => uncompactedLog.termAt(state(), index))).toEqual([0, 1, 1, 2, undefined]);
+    expect(uncompactedLog.lastIndex(state())).toBe(3);
   });
 
   test('returns a copy of the entries from an index onwards', () => {
     const server = state();
-    expect(wholeLog.entriesFrom(server, 2)).toEqual(logOf(1, 1, 2).slice(1));
-    expect(wholeLog.entriesFrom(server, 4)).toEqual([]);
-    wholeLog.entriesFrom(server, 1).pop();
-    expect(wholeLog.lastIndex(server)).toBe(3);
+    expect(uncompactedLog.entriesFrom(server, 2)).toEqual(logOf(1, 1, 2).slice(1));
+    expect(uncompactedLog.entriesFrom(server, 4)).toEqual([]);
+    uncompactedLog.entriesFrom(server, 1).pop();
+    expect(uncompactedLog.lastIndex(server)).toBe(3);
   });
 
   test('appends and truncates', () => {
     const server = state();
-    wholeLog.append(server, ...logOf(2, 2));
-    expect(wholeLog.lastIndex(server)).toBe(5);
-    wholeLog.truncateFrom(server, 3);
+    uncompactedLog.append(server, ...logOf(2, 2));
+    expect(uncompactedLog.lastIndex(server)).toBe(5);
+    uncompactedLog.truncateFrom(server, 3);
     expect(server.log).toEqual(logOf(1, 1));
-    wholeLog.truncateFrom(server, 1);
+    uncompactedLog.truncateFrom(server, 1);
     expect(server.log).toEqual([]);
-    wholeLog.truncateFrom(server, 5);
+    uncompactedLog.truncateFrom(server, 5);
     expect(server.log).toEqual([]);
   });
 });
@@ -48,7 +48,7 @@ describe('reading a compacted log (Raft §7)', () => {
   const state = stateOf({ snapshot, lastDiscardedIndex: 3, log: logOf(2, 4) });
 
   test('continues indices after the snapshot', () => {
-    expect([offsetOf(state), lastIndexOf(state)]).toEqual([3, 5]);
+    expect([lastDiscardedIndexOf(state), lastIndexOf(state)]).toEqual([3, 5]);
     expect([2, 3, 4, 5, 6].map((index) => termOf(state, index))).toEqual([undefined, 2, 2, 4, undefined]);
     expect([3, 4, 5].map((index) => entryOf(state, index)?.term)).toEqual([undefined, 2, 4]);
     expect(termOf(state, 0)).toBe(0);
@@ -77,7 +77,7 @@ describe('lastDurableIndex returns the last index at which disk and memory agree
   const durable = (memory: Partial<RaftState>, disk: Partial<RaftState>): number =>
     lastDurableIndex(stateOf(memory), {
       disk: { log: [], snapshot: null, ...disk },
-      log: wholeLog,
+      log: uncompactedLog,
     } as unknown as RaftContext);
 
   test.each<[string, readonly number[], readonly number[], number]>([

@@ -19,7 +19,7 @@ export interface LogAccess {
 }
 
 /** Accessors for an uncompacted log, where `state.log[0]` is entry 1. */
-export const wholeLog: LogAccess = {
+export const uncompactedLog: LogAccess = {
   lastIndex: (state) => state.log.length,
   termAt: (state, index) => (index === 0 ? 0 : state.log[index - 1]?.term),
   entriesFrom: (state, index) => state.log.slice(Math.max(0, index - 1)),

@@ -5,7 +5,7 @@ import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { ProtocolView, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { raftCheckers } from './checkers/index.ts';
-import { wholeLog } from './log.ts';
+import { uncompactedLog } from './log.ts';
 import type { LeaderPart, RaftContext } from './parts.ts';
 import { muteLeader } from './mute-leader.ts';
 import { freshRaftState, type RaftState } from './state.ts';
@@ -69,7 +69,7 @@ test('keeps the lower nextIndex of two dropped retries', () => {
     nextIndex: { S2: 5 },
     matchIndex: { S2: 0 },
   };
-  const ctx = { id: 'S1', peers: ['S2'], log: wholeLog } as unknown as RaftContext;
+  const ctx = { id: 'S1', peers: ['S2'], log: uncompactedLog } as unknown as RaftContext;
   const leader = muteLeader(sentAhead);
   const requests = [leader.makeAppendEntries(state, 'S2', ctx), leader.makeAppendEntries(state, 'S2', ctx)];
   expect(requests.map(({ prevLogIndex }) => prevLogIndex)).toEqual([4, 9]);

@@ -1,4 +1,4 @@
-import { wholeLog, type LogAccess } from './log.ts';
+import { uncompactedLog, type LogAccess } from './log.ts';
 import type { AppendEntries } from './messages.ts';
 import type { FollowerPart, WholeParts } from './parts.ts';
 import type { Index, LogEntry, RaftState } from './state.ts';
@@ -16,11 +16,11 @@ export class PartViews {
   readonly #logAccess: LogAccess;
 
   constructor(log: LogAccess) {
-    const wrapped = bindToView('snapshots', log, Object.keys(wholeLog));
+    const wrapped = bindToView('snapshots', log, Object.keys(uncompactedLog));
     this.log = {
       ...wrapped,
-      termAt: (state, index) => (isRecoverable(state, index) ? wholeLog : wrapped).termAt(state, index),
-      entriesFrom: (state, index) => (isRecoverable(state, index) ? wholeLog : wrapped).entriesFrom(state, index),
+      termAt: (state, index) => (isRecoverable(state, index) ? uncompactedLog : wrapped).termAt(state, index),
+      entriesFrom: (state, index) => (isRecoverable(state, index) ? uncompactedLog : wrapped).entriesFrom(state, index),
       append: (state, ...rest) => wrapped.append(withNewLog(state), ...rest),
       truncateFrom: (state, ...rest) => wrapped.truncateFrom(withNewLog(state), ...rest),
     };
@@ -168,8 +168,8 @@ class SharedState {
   #padded: LogEntry[] | undefined;
   #paddingLength: Index = 0;
   #lastSyncedLog: readonly LogEntry[] = [];
-  /** Unanswered AppendEntries messages, each with lastDiscardedIndex at its arrival (`cut`). */
-  readonly #pending = new Set<{ readonly message: AppendEntries; readonly cut: Index }>();
+  /** AppendEntries messages that the follower has not replied to yet. */
+  readonly #pending = new Set<{ readonly message: AppendEntries; readonly lastDiscardedAtArrival: Index }>();
 
   constructor(state: RaftState, log: LogEntry[], access: LogAccess) {
     this.state = state;
@@ -191,10 +191,10 @@ class SharedState {
 
   /** Records a message as pending. Call the returned function once it has been answered. */
   addPending(message: AppendEntries): () => void {
-    const pending = { message, cut: this.state.lastDiscardedIndex };
+    const pending = { message, lastDiscardedAtArrival: this.state.lastDiscardedIndex };
     this.#pending.add(pending);
     return () => {
-      if (!this.#pending.delete(pending) || pending.cut === this.state.lastDiscardedIndex) return;
+      if (!this.#pending.delete(pending) || pending.lastDiscardedAtArrival === this.state.lastDiscardedIndex) return;
       // Drop the entries recovered from the message: a copy of the state would lack them, and must behave the same.
       this.#log = this.log;
       this.#padded = undefined;
@@ -209,9 +209,15 @@ class SharedState {
     const { lastDiscardedIndex, currentTerm } = this.state;
     for (const {
       message: { term, prevLogIndex, prevLogTerm, entries },
-      cut,
+      lastDiscardedAtArrival,
     } of this.#pending) {
-      if (cut === lastDiscardedIndex || index < cut || index > lastDiscardedIndex || term < currentTerm) continue;
+      if (
+        lastDiscardedAtArrival === lastDiscardedIndex ||
+        index < lastDiscardedAtArrival ||
+        index > lastDiscardedIndex ||
+        term < currentTerm
+      )
+        continue;
       const entry =
         index === prevLogIndex ? { ...placeholderEntry, term: prevLogTerm } : entries[index - prevLogIndex - 1];
       if (entry) return entry;

@@ -93,7 +93,7 @@ export interface CommitmentPart {
   nextCommitIndex(view: CommitView): Index;
 }
 
-/** Result of applying one command. A refused command is a result, not an exception. */
+/** Result of applying one command. A rejected command is a result, not an exception. */
 export type ApplyResult = { readonly ok: true; readonly value: Plain } | { readonly ok: false; readonly error: string };
 
 /** Task 4: the deterministic state machine. Raft §2, Fig. 2 (all servers). */

@@ -17,14 +17,14 @@ const ROUND_TRIP_MS = 25;
 const { until, elect } = stepsWithin(30_000);
 
 /**
- * Draws a run in which the leader always reaches a majority, for nodes without task 8's no-op. The leader must stay in
- * office, commit promptly (or violate `rule`) and get every entry applied, after bursts and silence alike. Until
- * the last commit, a command takes each state machine `workMs`.
+ * Draws a run in which the leader always reaches a majority, for nodes without task 8's no-op. The leader must stay
+ * leader, commit promptly and get every entry applied, both after bursts and after idle periods. A late commit is
+ * reported under `rule`. Until the last commit, each state machine takes `workMs` to apply a command.
  */
 export function drawStableLeader(random: Random, rule: Rule, workMs = 0): Scenario {
   const { servers, self: leader, peers } = drawCluster(random);
-  const lost = shuffled(peers, random).slice(0, random.chance(0.7) ? peers.length >> 1 : 0);
-  const healthy = servers.filter((id) => !lost.includes(id));
+  const unreachable = shuffled(peers, random).slice(0, random.chance(0.7) ? peers.length >> 1 : 0);
+  const healthy = servers.filter((id) => !unreachable.includes(id));
   const log = logOf(...Array<number>(random.pick([0, 1, 7, 7, 7, 7, 97, servers.length <= 3 ? 260 : 30])).fill(1));
   let lastIndex = log.length;
   const drawBurst = (): readonly ScriptStep[] => {
@@ -37,7 +37,10 @@ export function drawStableLeader(random: Random, rule: Rule, workMs = 0): Scenar
   };
   const slowMachines = (byMs: number): readonly ScriptStep[] =>
     workMs === 0 ? [] : servers.map((node) => ({ do: 'slow-machine', node, byMs }));
-  const outage = [...(lost.length > 0 ? [note(`${lost.join(', ')} can no longer be reached`)] : []), connect(healthy)];
+  const outage = [
+    ...(unreachable.length > 0 ? [note(`${unreachable.join(', ')} can no longer be reached`)] : []),
+    connect(healthy),
+  ];
   const bursts = [drawBurst(), ...drawList(random, 3, drawBurst)];
   return {
     name: `${leader} leads a cluster of ${servers.length}, and always reaches a majority`,

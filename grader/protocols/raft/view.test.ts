@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
-import type { RaftCopy } from './accessors.ts';
+import type { RaftStateCopy } from './accessors.ts';
 import { logOf } from './data.ts';
 import { hasCommitted, leaderOf, raftView } from './view.ts';
 
-const state = (fields: Partial<RaftState> = {}): RaftCopy => ({ ...freshRaftState(), ...fields });
-const leading = (currentTerm: number): RaftCopy => state({ role: 'leader', currentTerm });
+const state = (fields: Partial<RaftState> = {}): RaftStateCopy => ({ ...freshRaftState(), ...fields });
+const leading = (currentTerm: number): RaftStateCopy => state({ role: 'leader', currentTerm });
 
 test('picks the leader with the highest term', () => {
   expect(
@@ -43,7 +43,7 @@ test('reports which servers have appended, persisted, committed and applied a re
 
 test('explains why a server lags behind', () => {
   const leader = { ...leading(2), log: logOf(1, 1) };
-  const explain = (s2: RaftCopy, s1: RaftCopy = leader): string =>
+  const explain = (s2: RaftStateCopy, s1: RaftStateCopy = leader): string =>
     raftView.explainLack(
       'S2',
       new Map([

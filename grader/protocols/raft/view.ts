@@ -2,14 +2,14 @@ import { frozenCopy, isEqual } from '../../harness/kernel/plain.ts';
 import type { KvOperation, KvOutcome } from '../../harness/node/kv.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ClientCommand } from './messages.ts';
-import { entryOf, lastIndexOf, offsetOf, type RaftCopy, type RaftDisk } from './accessors.ts';
+import { entryOf, lastIndexOf, lastDiscardedIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
 import { raftConvergence } from './convergence.ts';
 import type { Index, LogEntry } from './state.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
 import { defineView } from '../../harness/protocol/define.ts';
 import type { RaftTypes } from './trace-types.ts';
 
-type States = ReadonlyMap<NodeId, RaftCopy>;
+type States = ReadonlyMap<NodeId, RaftStateCopy>;
 
 /** Returns the server in the leader role with the highest term. */
 export function leaderOf(states: States): NodeId | undefined {
@@ -27,9 +27,9 @@ export function leaderOf(states: States): NodeId | undefined {
  * Whether the server has committed the request. Pass its index as `appliedAt` if known, because compaction may have
  * discarded the entry.
  */
-export function hasCommitted(state: RaftCopy, request: ClientCommand, appliedAt?: Index): boolean {
+export function hasCommitted(state: RaftStateCopy, request: ClientCommand, appliedAt?: Index): boolean {
   if (appliedAt !== undefined && state.commitIndex >= appliedAt) return true;
-  for (let index = Math.min(state.commitIndex, lastIndexOf(state)); index > offsetOf(state); index--) {
+  for (let index = Math.min(state.commitIndex, lastIndexOf(state)); index > lastDiscardedIndexOf(state); index--) {
     if (isEqual(entryOf(state, index)?.command, request.command)) return true;
   }
   return false;
@@ -49,12 +49,12 @@ function explainLag(node: NodeId, states: States): string {
 
 function describeRequestProgress(
   { command }: Partial<ClientCommand>,
-  servers: readonly ServerSnapshot<RaftCopy, RaftDisk>[],
+  servers: readonly ServerSnapshot<RaftStateCopy, RaftDisk>[],
 ): string | undefined {
   if (command === undefined) return undefined;
   const indexIn = (log: RaftDisk): Index =>
-    offsetOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
-  const serverWithEntry = servers.find(({ state }) => indexIn(state) > offsetOf(state));
+    lastDiscardedIndexOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
+  const serverWithEntry = servers.find(({ state }) => indexIn(state) > lastDiscardedIndexOf(state));
   if (!serverWithEntry) return 'the command is not in any log';
   const index = indexIn(serverWithEntry.state);
   const term = entryOf(serverWithEntry.state, index)?.term;

@@ -23,12 +23,12 @@ export function formatRound({ height, round }: { readonly height: number; readon
   return `round ${round} of height ${height}`;
 }
 
-/** Returns the timer name by which tests refer to a timeout, such as `prevote 1/0`. `timeoutOf` is the inverse. */
-export function timerOf({ step, height, round }: Timeout): string {
+/** Returns the timer name by which tests refer to a timeout, such as `prevote 1/0`. */
+export function timerNameOf({ step, height, round }: Timeout): string {
   return `${step} ${height}/${round}`;
 }
 
-export function timeoutOf(timer: string): Timeout | undefined {
+export function parseTimerName(timer: string): Timeout | undefined {
   const [, step, height, round] = /^(propose|prevote|precommit) (\d+)\/(\d+)$/.exec(timer) ?? [];
   return step === undefined ? undefined : { step: step as Step, height: Number(height), round: Number(round) };
 }

@@ -17,7 +17,7 @@ import {
 } from './gossip.ts';
 import { isTendermintMessage, type TendermintMessage } from './messages.ts';
 import type { TendermintContext, TendermintPart, TendermintParts } from './parts.ts';
-import { proposerOf, timeoutOf, timerOf } from './accessors.ts';
+import { proposerOf, parseTimerName, timerNameOf } from './accessors.ts';
 import { freshValidator, tendermintDurableFields, type ValidatorState } from './state.ts';
 
 /** Builds a validator's node program, dispatching events to task 20's handlers. */
@@ -66,7 +66,7 @@ export function tendermintContext(state: ValidatorState, context: Context): Tend
       for (const peer of context.peers) context.send(peer, message);
     },
     schedule: (timeout: Parameters<TendermintContext['schedule']>[0], afterMs: number): void => {
-      if (timeout.height <= state.config.lastHeight) context.setTimer(timerOf(timeout), afterMs);
+      if (timeout.height <= state.config.lastHeight) context.setTimer(timerNameOf(timeout), afterMs);
     },
     commit: (value: Plain): void => {
       state.decisions[state.height] = value;
@@ -90,7 +90,7 @@ function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, h
       return receiveAll(state, messagesIn(event.reply), ctx, handlers);
     case 'timer': {
       if (event.name === gossipTimer) return requestMissedMessages(state, ctx);
-      const timeout = timeoutOf(event.name);
+      const timeout = parseTimerName(event.name);
       return timeout && !isPastLastHeight(state) ? handlers.onTimeout(state, timeout, ctx) : undefined;
     }
     default:

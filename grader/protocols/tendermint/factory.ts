@@ -6,7 +6,7 @@ import { freshValidator, tendermintDurableFields, type ValidatorState } from './
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
-import { timeoutOf } from './accessors.ts';
+import { parseTimerName } from './accessors.ts';
 import { gossipTimer } from './gossip.ts';
 import { isTendermintMessage } from './messages.ts';
 
@@ -20,7 +20,7 @@ export const tendermintFactory: NodeFactory = defineFactory<TendermintParts>({
   // Lists the task modules to load when testing one of them.
   partsWith: () => Object.keys(tasks),
   returnRules: { tendermint: { resultIgnored: ['onStart', 'onProposal', 'onPrevote', 'onPrecommit', 'onTimeout'] } },
-  isNodeTimer: (name) => name === gossipTimer || timeoutOf(name) !== undefined,
+  isNodeTimer: (name) => name === gossipTimer || parseTimerName(name) !== undefined,
   programOf: (parts) => assembleTendermint(parts),
   // Builds the single-node fixture on which table tests call the module's functions.
   benchOf: (module, parts) =>

@@ -1,6 +1,6 @@
 import type { Context, NodeId } from '../../harness/node/node.ts';
 import type { Signed } from '../../harness/node/signing.ts';
-import { isTendermintMessage, type TendermintMessage, type Want, type WantReply } from './messages.ts';
+import { isTendermintMessage, type TendermintMessage, type GossipRequest, type GossipReply } from './messages.ts';
 import type { ValidatorState } from './state.ts';
 
 /** Interval between requests for missed messages. */
@@ -18,18 +18,18 @@ export function requestMissedMessages(state: ValidatorState, ctx: Context): void
   const have = Object.entries(state.heard).flatMap(([signature, message]) =>
     message.height >= height ? [signature] : [],
   );
-  const want: Want = { type: 'want', height, have: have.sort() };
-  if (!isPastLastHeight(state)) for (const peer of ctx.peers) ctx.send(peer, want);
+  const request: GossipRequest = { type: 'want', height, have: have.sort() };
+  if (!isPastLastHeight(state)) for (const peer of ctx.peers) ctx.send(peer, request);
   ctx.setTimer(gossipTimer, GOSSIP_INTERVAL_MS);
 }
 
-export function isGossipRequest(message: unknown): message is Want {
-  const { type, height, have } = (message ?? {}) as Partial<Want>;
+export function isGossipRequest(message: unknown): message is GossipRequest {
+  const { type, height, have } = (message ?? {}) as Partial<GossipRequest>;
   return type === 'want' && typeof height === 'number' && Array.isArray(have);
 }
 
 /** Returns the stored messages that the requester lacks, if any. `have` lists the signatures of those it has. */
-export function answerGossipRequest(state: ValidatorState, { height, have }: Want): WantReply | undefined {
+export function answerGossipRequest(state: ValidatorState, { height, have }: GossipRequest): GossipReply | undefined {
   const known = new Set(have);
   const messages = Object.values(state.heard).filter(
     (message) => message.height >= height && !known.has(message.signature),
@@ -39,7 +39,7 @@ export function answerGossipRequest(state: ValidatorState, { height, have }: Wan
 
 /** Returns the well-formed messages in a gossip reply, which may come from a faulty validator. */
 export function messagesIn(reply: unknown): readonly Signed<TendermintMessage>[] {
-  const { messages } = (reply ?? {}) as Partial<WantReply>;
+  const { messages } = (reply ?? {}) as Partial<GossipReply>;
   return Array.isArray(messages) ? (messages as readonly unknown[]).filter(isTendermintMessage) : [];
 }
 

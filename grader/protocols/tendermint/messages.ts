@@ -36,13 +36,13 @@ export type TendermintVote = Prevote | Precommit;
  * Requests all messages from `height` on, except those whose signatures are in `have`. Implements the gossip layer that
  * the paper assumes (§2.1).
  */
-export interface Want {
+export interface GossipRequest {
   readonly type: 'want';
   readonly height: number;
   readonly have: readonly string[];
 }
 
-export interface WantReply {
+export interface GossipReply {
   readonly messages: readonly Signed<TendermintMessage>[];
 }
 

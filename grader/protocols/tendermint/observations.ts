@@ -70,8 +70,8 @@ export function observeTendermint(traces: readonly TestTrace[]): TendermintObser
 /** The messages that one validator has sent and received. */
 interface NodeHistory {
   readonly messages: Signed<TendermintMessage>[];
-  /** The validator's votes. `life` is the incarnation (number of restarts) in which each was cast. */
-  readonly ownVotes: { readonly vote: Signed<TendermintVote>; readonly life: number }[];
+  /** The validator's votes, each with the incarnation (number of restarts) in which it was cast. */
+  readonly ownVotes: { readonly vote: Signed<TendermintVote>; readonly incarnation: number }[];
   incarnation: number;
   /** Whether a timer fired more recently than a message arrived. */
   byTimeout: boolean;
@@ -126,7 +126,7 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
     if (sent.type === 'proposal' || history.ownVotes.some(({ vote }) => vote.signature === sent.signature)) return;
     this.#recordContradiction(node, history, sent);
     if (sent.type === 'prevote') this.#recordPrevoteAgainstLock(node, history, sent);
-    history.ownVotes.push({ vote: sent, life: history.incarnation });
+    history.ownVotes.push({ vote: sent, incarnation: history.incarnation });
   }
 
   #recordContradiction(
@@ -137,7 +137,8 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
     const other = sent.find(
       (one) => one.vote.type === vote.type && one.vote.height === vote.height && one.vote.round === vote.round,
     );
-    if (other) this.contradictions.push({ ...this.at(node), isRestarted: other.life !== incarnation, byTimeout });
+    if (other)
+      this.contradictions.push({ ...this.at(node), isRestarted: other.incarnation !== incarnation, byTimeout });
   }
 
   #recordPrevoteAgainstLock(node: NodeId, history: NodeHistory, { height, round, id }: Signed<TendermintVote>): void {
@@ -158,7 +159,7 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
       seen: this.#lastQuorumRound(history, 'prevote', height, id, round),
       nilSeen: this.#lastQuorumRound(history, 'prevote', height, null, round),
       wasNil: earlier.some(({ vote }) => vote.type === 'prevote' && vote.id === null && vote.round > lock.vote.round),
-      isRestarted: lock.life !== history.incarnation,
+      isRestarted: lock.incarnation !== history.incarnation,
     });
   }
 

@@ -18,7 +18,7 @@ export interface TendermintContext extends SigningContext {
   isValid(value: Plain): boolean;
   /** The id that votes use for a value. */
   idOf(value: Plain): string;
-  /** Voting power of a validator; 0 for anybody else. */
+  /** Voting power of a validator; 0 for any other node. */
   power(node: NodeId): number;
   /** Combined voting power of all validators. */
   readonly totalPower: number;
@@ -41,7 +41,7 @@ export interface TendermintPart {
   onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): Eventually<void>;
   onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): Eventually<void>;
   onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): Eventually<void>;
-  /** A timeout that you have scheduled fires; it may be long out of date. */
+  /** Called when a timeout that you scheduled fires. The timeout may be stale. */
   onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): Eventually<void>;
 }
 

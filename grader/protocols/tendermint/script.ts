@@ -2,7 +2,7 @@ import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Precommit, Prevote, Proposal, Step, TendermintMessage } from './messages.ts';
-import { timerOf } from './accessors.ts';
+import { timerNameOf } from './accessors.ts';
 import type { TendermintConfig } from './state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
@@ -75,11 +75,11 @@ export function startWith(
 /** Returns the timer names of the first `rounds` rounds, for scenarios that fire timers manually. */
 export function timersOf(rounds: number, height = 1): readonly string[] {
   return Array.from({ length: rounds }, (_, round) =>
-    (['propose', 'prevote', 'precommit'] as const).map((step) => timerOf({ step, height, round })),
+    (['propose', 'prevote', 'precommit'] as const).map((step) => timerNameOf({ step, height, round })),
   ).flat();
 }
 
 /** Builds scenario steps that fire one timeout on each of `nodes`. */
 export function timeUp(nodes: readonly NodeId[], step: Step, round: number, height = 1): readonly ScriptStep[] {
-  return nodes.map((node) => ({ do: 'timeout', node, timer: timerOf({ step, height, round }) }));
+  return nodes.map((node) => ({ do: 'timeout', node, timer: timerNameOf({ step, height, round }) }));
 }

@@ -12,7 +12,7 @@ import type { TendermintConfig } from './state.ts';
 /** Generous, because a solution chooses its own timeouts. */
 const SETTLE_MS_PER_HEIGHT = 20_000;
 
-/** The clusters in which Tendermint must work. A lone validator is excluded: it may decide for ever in one call. */
+/** The clusters in which Tendermint must work. Excludes a single validator, whose handler might never return. */
 export const tendermintSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 4, 4, 4, 5, 6, 7],
   faults: ['pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'random-links', 'slow-disk'],
@@ -76,10 +76,10 @@ function withAdversaries(kinds?: readonly Behaviour['do'][]): Level {
   };
 }
 
-/** Progress is owed if the validators that stay up are correct and form a quorum. */
+/** Progress is required if the validators that stay up are correct and form a quorum. */
 function crashOneValidator(settings: Settings, random: Random): Partial<Settings> {
-  const [dispensable] = drawFaulty(random, serversOf(settings), configIn(settings).powers);
-  const node = dispensable ?? random.pick(serversOf(settings));
+  const [toleratedNode] = drawFaulty(random, serversOf(settings), configIn(settings).powers);
+  const node = toleratedNode ?? random.pick(serversOf(settings));
   const crashOnce = (): readonly ScriptStep[] => [
     { do: 'crash', node, afterEffects: random.between(0, 12) },
     wait(random.between(5, 60)),
@@ -88,6 +88,6 @@ function crashOneValidator(settings: Settings, random: Random): Partial<Settings
   ];
   return {
     script: Array.from({ length: 6 }, crashOnce).flat(),
-    safetyOnly: dispensable === undefined || (settings.f ?? 0) > 0,
+    safetyOnly: toleratedNode === undefined || (settings.f ?? 0) > 0,
   };
 }

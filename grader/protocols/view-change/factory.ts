@@ -16,7 +16,7 @@ import { withOverrides } from '../../harness/node/with-overrides.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 
 /** An equivocating replica also hides its certificates, and drops a request from its NEW-VIEW. */
-const lies: Lies = {
+const viewChangeForgeries: Lies = {
   ...pbftForgeries,
   contradict: (message, received) => {
     if (isViewChange(message)) return message.prepared.length > 0 ? { ...message, prepared: [] } : undefined;
@@ -55,7 +55,7 @@ export const viewChangeFactory: NodeFactory = defineFactory<ViewChangeParts>({
       contextOf: fixtureContext,
       isMessage: isViewChangeOrNewView,
     }),
-  shell: { lies, isSigned: true },
+  shell: { lies: viewChangeForgeries, isSigned: true },
   view: {
     ...pbftView,
     whereIs: (_request, servers) =>

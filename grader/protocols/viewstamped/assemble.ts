@@ -11,7 +11,7 @@ import {
 import { senderOfEvent, sendRepliesAsMessages } from '../../harness/node/replies-as-messages.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import type { ClientCommand } from '../raft/messages.ts';
-import { isStamped, type Received, type Stamped, type VrMessage } from './messages.ts';
+import { isWireMessage, type Received, type WireMessage, type VrMessage } from './messages.ts';
 import {
   executeCommitted,
   isActivePrimary,
@@ -63,18 +63,20 @@ export function withReturnedResponse(part: VrPart): VrPart {
 export function vrContext(state: Replica, context: Context): VrContext {
   const send = context.send.bind(context);
   const rpc = context.rpc.bind(context);
-  const stamp = (message: Message): Stamped => ({ ...message, crashVector: state.crashVector }) as Stamped;
+  const withCrashVector = (message: Message): WireMessage =>
+    ({ ...message, crashVector: state.crashVector }) as WireMessage;
   return Object.assign(context, {
     f: state.replicas >> 1,
     primaryOf: (view) => primaryOf(view, state.replicas),
-    send: (to, message) => send(to, stamp(message)),
-    rpc: (to, message, timeoutMs) => rpc(to, stamp(message), timeoutMs),
-    broadcast: (message) => context.peers.forEach((peer) => send(peer, stamp(message))),
+    send: (to, message) => send(to, withCrashVector(message)),
+    rpc: (to, message, timeoutMs) => rpc(to, withCrashVector(message), timeoutMs),
+    broadcast: (message) => context.peers.forEach((peer) => send(peer, withCrashVector(message))),
   } satisfies Partial<VrContext>);
 }
 
 function dispatch(state: Replica, event: NodeEvent, ctx: VrContext, part: VrPart): unknown {
-  if (event.kind === 'message' && isStamped(event.message)) return receive(state, event.from, event.message, ctx, part);
+  if (event.kind === 'message' && isWireMessage(event.message))
+    return receive(state, event.from, event.message, ctx, part);
   if (event.kind === 'start' && state.status === 'recovering') return part.onTimeout(state, ctx);
   if (event.kind !== 'timer') return undefined;
   if (isActivePrimary(state, ctx.id)) return event.name === 'heartbeat' ? sendPrepares(state, ctx) : undefined;
@@ -87,7 +89,7 @@ function dispatch(state: Replica, event: NodeEvent, ctx: VrContext, part: VrPart
 function receive(
   state: Replica,
   replica: NodeId,
-  { crashVector, ...message }: Stamped,
+  { crashVector, ...message }: WireMessage,
   ctx: VrContext,
   part: VrPart,
 ): void {

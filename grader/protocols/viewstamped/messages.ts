@@ -76,9 +76,8 @@ export type VrMessage =
 /** A message as its handler gets it. The node adds the sender. */
 export type Received<Message extends VrMessage> = Message & { readonly replica: NodeId };
 
-/** A message on the network. */
-export type Stamped = VrMessage & { readonly crashVector: CrashVector };
+export type WireMessage = VrMessage & { readonly crashVector: CrashVector };
 
-export function isStamped(message: unknown): message is Stamped {
+export function isWireMessage(message: unknown): message is WireMessage {
   return isRecord(message) && 'crashVector' in message;
 }

@@ -5,7 +5,7 @@ import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/dia
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { defineFormatter } from '../../harness/protocol/define.ts';
-import { isStamped } from './messages.ts';
+import { isWireMessage } from './messages.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import type { Replica } from './state.ts';
 import type { VrTypes } from './trace-types.ts';
@@ -30,7 +30,7 @@ const formatValue = (value: unknown): string => (Array.isArray(value) ? formatLo
 const MESSAGE_FIELDS = ['view', 'nonce', 'after', 'operations', 'opNumber', 'log', 'lastNormalView', 'commitNumber'];
 
 function describeMessage(message: Message, fields: readonly string[]): string | undefined {
-  if (!isStamped(message) || !isRecord(message)) return undefined;
+  if (!isWireMessage(message) || !isRecord(message)) return undefined;
   const values = fields.flatMap((field) =>
     message[field] === undefined ? [] : `${field} ${formatValue(message[field])}`,
   );

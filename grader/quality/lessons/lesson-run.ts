@@ -8,7 +8,7 @@ import type { Choice } from '../../harness/cluster/schedule.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { checkersNamed, nodeFactoryOf } from '../../harness/protocol/registry.ts';
-import type { Stage } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import '../../protocols/index.ts';
@@ -28,7 +28,7 @@ const references = Object.fromEntries(
   ]),
 );
 
-export interface LessonSetup extends Omit<Stage, 'servers' | 'atOnce'> {
+export interface LessonSetup extends Omit<RunSetup, 'servers' | 'atOnce'> {
   readonly servers: number;
   /** Exports that replace the reference's, to show what a mistake leads to. */
   readonly replace?: LoadedModule;
@@ -115,8 +115,7 @@ export class LessonRun<State> {
     return states.at(-1) as State;
   }
 
-  /** The replies that a node has given to client requests. */
-  answers(node: NodeId): readonly unknown[] {
+  clientReplies(node: NodeId): readonly unknown[] {
     return this.events.flatMap((event) =>
       event.kind === 'leave' && event.node === node && event.departure.kind === 'answer' ? [event.departure.reply] : [],
     );

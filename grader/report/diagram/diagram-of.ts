@@ -1,7 +1,7 @@
 import { decode, type Json } from '../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import { buildScenes } from '../../harness/transcript/scenes.ts';
+import { condenseTrace } from '../../harness/transcript/scenes.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
@@ -76,11 +76,11 @@ function buildDiagram(
   names: ValueNames,
 ): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
-  // `run.moments` are the diagram's rows, and `latest` maps each node to the index of its last row.
-  const { latest, ...run } = drawRun(events, names);
+  // `run.moments` are the diagram's rows.
+  const { lastRowByNode, ...run } = drawRun(events, names);
   if (!ending) return escapeDeep({ ...run, ending: null });
   const { rule, nodes, ...details } = renameEnding(ending, names);
-  const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => latest.get(node) ?? [])])];
+  const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => lastRowByNode.get(node) ?? [])])];
   const faultyCall = fault && locateFault(events, run.moments, fault, names);
   return escapeDeep({
     ...run,
@@ -120,7 +120,7 @@ function locateFault(
 }
 
 function legacyMarkOf(events: readonly TraceEvent[], { cause }: Fault): FaultMark | undefined {
-  const event = cause && matchLegacyFaultyEvent(buildScenes(events), cause)?.number;
+  const event = cause && matchLegacyFaultyEvent(condenseTrace(events), cause)?.number;
   return cause && event !== undefined ? { event, cause } : undefined;
 }
 

@@ -2,7 +2,7 @@ import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import { isClient } from '../../harness/node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import {
-  describeAnswer,
+  describeClientReply,
   describeApplied,
   describeDecision,
   describeOutcome,
@@ -12,7 +12,7 @@ import {
 import { describeBehaviour } from '../../harness/transcript/narrate-behaviour.ts';
 import { narrateChanges } from '../../harness/transcript/narrate.ts';
 import {
-  isCounted,
+  isNumberedEvent,
   formatEmittedEffect,
   formatRawChanges,
   formatStep,
@@ -33,12 +33,9 @@ import type { Mutable } from '../../harness/kernel/mutable.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[] };
-type DrawnRun = Omit<Diagram, 'ending'> & { readonly latest: ReadonlyMap<string, number> };
+type DrawnRun = Omit<Diagram, 'ending'> & { readonly lastRowByNode: ReadonlyMap<string, number> };
 
-/**
- * Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. `latest`
- * maps each node to the index of its last row.
- */
+/** Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. */
 export function drawRun(events: readonly TraceEvent[], names = new ValueNames(events)): DrawnRun {
   const builder = new DiagramBuilder(names, createNodeFilter(events));
   for (const event of events) builder.add(event);
@@ -85,7 +82,7 @@ class DiagramBuilder {
   }
 
   add(event: TraceEvent): void {
-    if (isCounted(event)) this.#eventNumber += 1;
+    if (isNumberedEvent(event)) this.#eventNumber += 1;
     if ('node' in event && !this.#isShown(event.node)) return;
     this.#sending = undefined;
     switch (event.kind) {
@@ -137,7 +134,7 @@ class DiagramBuilder {
       })),
       arrows: [...this.#messages.arrows(), ...this.#injected],
       partitions: this.#partitions,
-      latest: this.#lastRowByNode,
+      lastRowByNode: this.#lastRowByNode,
     };
   }
 
@@ -160,26 +157,28 @@ class DiagramBuilder {
   }
 
   #onStep(event: EventOf<'step'>): void {
-    const { node, event: cause, after, changed } = event;
+    const { node, event: trigger, after, changed } = event;
     const isQuiet =
-      (cause.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
-      (cause.kind === 'durable' && changed.length === 0);
-    const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(cause), this.#labelOf(node, cause));
+      (trigger.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
+      (trigger.kind === 'durable' && changed.length === 0);
+    const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(trigger), this.#labelOf(node, trigger));
     const index = this.#rows.length - 1;
-    if (cause.kind === 'message' || cause.kind === 'reply') {
-      const from = this.#messages.recordArrival(cause, node, index);
+    if (trigger.kind === 'message' || trigger.kind === 'reply') {
+      const from = this.#messages.recordArrival(trigger, node, index);
       // A message injected by the test scenario has no send event.
       if (from === undefined)
         this.#injected.push({
           from: index,
           to: index,
-          sender: this.#column(cause.from),
+          sender: this.#column(trigger.from),
           receiver: this.#column(node),
           label: row.label,
         });
       this.#recordVote(
         node,
-        cause.kind === 'message' ? voteIn(cause.message, this.#names.nameOf) : acceptanceIn(cause.reply, cause.from),
+        trigger.kind === 'message'
+          ? voteIn(trigger.message, this.#names.nameOf)
+          : acceptanceIn(trigger.reply, trigger.from),
       );
     }
     if (isQuiet && changed.length === 0) return;
@@ -188,16 +187,16 @@ class DiagramBuilder {
     this.#show(node, 'state', after);
   }
 
-  #labelOf(node: string, cause: NodeEvent): string {
-    switch (cause.kind) {
+  #labelOf(node: string, trigger: NodeEvent): string {
+    switch (trigger.kind) {
       case 'message':
-        return this.#messageLabel(cause.message);
+        return this.#messageLabel(trigger.message);
       case 'reply':
-        return replyLabelOf(cause.request, cause.reply);
+        return replyLabelOf(trigger.request, trigger.reply);
       case 'timer':
-        return timerLabelOf(node, cause.name);
+        return timerLabelOf(node, trigger.name);
       case 'client':
-        return `${isClient(node) ? '' : 'client: '}${describeRequest(cause.message)}`;
+        return `${isClient(node) ? '' : 'client: '}${describeRequest(trigger.message)}`;
       case 'start':
         return 'starts';
       case 'durable':
@@ -272,7 +271,7 @@ class DiagramBuilder {
   #startRow(event: TraceEvent, mark: RowKind, label: string): RowDraft {
     const row: RowDraft = {
       at: event.at,
-      ...(isCounted(event) && { number: this.#eventNumber }),
+      ...(isNumberedEvent(event) && { number: this.#eventNumber }),
       mark,
       label,
       lines: [],
@@ -325,18 +324,16 @@ class DiagramBuilder {
       ...fieldsOf(state, this.#eraOf, this.#names.rename),
       ...(section === 'state' && this.#tallyFields(node)),
     };
-    const standing = section === 'state' ? eraRoleOf(state, this.#eraOf, node) : undefined;
-    this.#recordChanges(node, section, fields, standing);
+    const eraRole = section === 'state' ? eraRoleOf(state, this.#eraOf, node) : undefined;
+    this.#recordChanges(node, section, fields, eraRole);
   }
 
-  /**
-   * Records in the last row the fields that differ from those displayed before. `standing` is the node's era and role.
-   */
+  /** Records in the last row the fields that differ from those displayed before. */
   #recordChanges(
     node: string,
     section: 'state' | 'disk',
     fields: Readonly<Record<string, DiagramValue>>,
-    standing?: NodeChange['standing'],
+    eraRole?: NodeChange['standing'],
   ): void {
     const key = `${section} ${node}`;
     const before = this.#shown.get(key) ?? {};
@@ -352,12 +349,12 @@ class DiagramBuilder {
     ]);
     const column = this.#column(node);
     const changes = [...(this.#lastRow.changes ?? [])];
-    const place = changes.findIndex((one) => one.node === column);
-    const earlier = changes[place] ?? { node: column };
-    changes.splice(place < 0 ? changes.length : place, 1, {
+    const index = changes.findIndex((one) => one.node === column);
+    const earlier = changes[index] ?? { node: column };
+    changes.splice(index < 0 ? changes.length : index, 1, {
       ...earlier,
       [section]: { ...earlier[section], ...different },
-      ...(standing && { standing }),
+      ...(eraRole && { standing: eraRole }),
     });
     this.#lastRow.changes = changes;
   }
@@ -376,24 +373,24 @@ class DiagramBuilder {
   #tallyFields(node: string): Readonly<Record<string, DiagramValue>> {
     const slots = [...(this.#tallies.get(node) ?? [])];
     return Object.fromEntries(
-      slots.map(([place, values]) => [
-        place,
+      slots.map(([slot, values]) => [
+        slot,
         [...values].map(([value, voters]) => `${value}: ${[...voters].sort().join(' ')}`).join(', '),
       ]),
     );
   }
 }
 
-function rowKindOf(cause: NodeEvent): RowKind {
-  if (cause.kind === 'timer' || cause.kind === 'client') return cause.kind;
-  if (cause.kind === 'durable') return 'write';
-  return cause.kind === 'start' ? 'other' : 'message';
+function rowKindOf(trigger: NodeEvent): RowKind {
+  if (trigger.kind === 'timer' || trigger.kind === 'client') return trigger.kind;
+  if (trigger.kind === 'durable') return 'write';
+  return trigger.kind === 'start' ? 'other' : 'message';
 }
 
 function effectLabel(effect: EmittedEffect): string {
   switch (effect.kind) {
     case 'answer':
-      return `returns ${describeOutcome(effect.reply) ?? describeAnswer(effect.reply)}`;
+      return `returns ${describeOutcome(effect.reply) ?? describeClientReply(effect.reply)}`;
     case 'apply':
       return describeApplied(effect);
     case 'decide':

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
 import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 
-const scene = (number: number, text: string, eventKey: string, ...changed: string[]): Scene => ({
+const scene = (number: number, text: string, eventKey: string, ...changed: string[]): CondensedEvent => ({
   number,
   at: number,
   nodes: ['S1'],

@@ -1,4 +1,4 @@
-import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
 import type { Cause } from '../../results/model.ts';
 
 /**
@@ -10,9 +10,9 @@ import type { Cause } from '../../results/model.ts';
  * (`deviations`).
  */
 export function matchLegacyFaultyEvent(
-  events: readonly Scene[],
+  events: readonly CondensedEvent[],
   { node, event, eventKey, deviations = [] }: Cause,
-): Scene | undefined {
+): CondensedEvent | undefined {
   if (event === undefined) return undefined;
   const nodeEvents = events.filter((entry) => entry.number !== undefined && entry.nodes[0] === node);
   const exactMatches = nodeEvents.filter(({ text }) => text === event);

@@ -16,10 +16,10 @@ export interface ClassroomSubmission {
 }
 
 /**
- * Builds Classroom 50's `result.json`. The format has no error state, so a grade that is `withheld` after a grader
- * error or interruption scores 0 out of 0.
+ * Builds Classroom 50's `result.json`. The format has no error state, so a grader error or an interruption scores 0 out
+ * of 0.
  */
-export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
+export function classroom50({ noGradeReason, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
   const {
     classroom,
     assignment,
@@ -32,7 +32,7 @@ export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, 
     submittedAt,
     gradedAt,
   } = submission;
-  const hasGrade = withheld === null;
+  const hasGrade = noGradeReason === null;
   return {
     schema: 'classroom50/result/v1',
     classroom,

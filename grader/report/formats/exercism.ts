@@ -8,11 +8,11 @@ const OUTPUT_NOTICE = '\nOutput was truncated. Please limit to 500 chars';
 const MESSAGE_MAX = 65_535 / 3;
 
 /**
- * Builds Exercism's `results.json`, version 3. The status is `error` if the submission didn't load, or if the grade is
- * `withheld` after a grader error or interruption.
+ * Builds Exercism's `results.json`, version 3. The status is `error` if the submission didn't load, and after a grader
+ * error or an interruption.
  */
-export function exercism({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard, code: TestCode) {
-  if (withheld !== null || !isLoaded)
+export function exercism({ noGradeReason, summary, isLoaded, tests, points, maxPoints }: ReportCard, code: TestCode) {
+  if (noGradeReason !== null || !isLoaded)
     return { version: 3, status: 'error', message: truncateText(summary, MESSAGE_MAX) };
   return {
     version: 3,

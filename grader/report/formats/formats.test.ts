@@ -365,14 +365,16 @@ test('merges GitHub annotations for unwritten functions and for equal findings o
 test('neutralizes workflow commands in documents printed to a job log', async () => {
   await fc.assert(
     fc.asyncProperty(hostileResult, async (result) => {
-      for (const { name, inert } of formats.filter(({ kind, inert }) => kind === 'data' && inert)) {
+      for (const { name, escapeCharacter } of formats.filter(
+        ({ kind, escapeCharacter }) => kind === 'data' && escapeCharacter,
+      )) {
         expect(
-          escapeWorkflowCommands(await textOf(name, result), inert)
+          escapeWorkflowCommands(await textOf(name, result), escapeCharacter)
             .split(/\r\n|\r|\n/)
             .filter(isCommand),
         ).toEqual([]);
       }
-      readXml(escapeWorkflowCommands(await textOf('junit', result), formatNamed('junit')?.inert));
+      readXml(escapeWorkflowCommands(await textOf('junit', result), formatNamed('junit')?.escapeCharacter));
     }),
     { seed: 1, numRuns: 10 },
   );

@@ -19,7 +19,7 @@ export interface FormatInput {
   /** The output path, if any. A page's links are relative to it. */
   readonly file?: string;
   /** Paths of the interactive `grade play` pages for failing runs, keyed by the test's anchor in the report. */
-  readonly players?: ReadonlyMap<string, string>;
+  readonly playPages?: ReadonlyMap<string, string>;
   /** The tasks to list in an HTML page. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
   /** Duration of the grading, if known. */
@@ -31,8 +31,8 @@ export interface FormatInput {
 export interface Format {
   readonly name: string;
   readonly describe: string;
-  /** The file extension, including the dot. */
-  readonly ending: string;
+  /** Includes the dot. */
+  readonly extension: string;
   /**
    * A `page` is for people and has a default path; a `grade` is imported by a course platform; `data` is for other
    * tools.
@@ -43,7 +43,7 @@ export interface Format {
   /**
    * Escapes a character in this format's syntax, so GitHub won't read it as part of a workflow command in a job log.
    */
-  readonly inert?: (character: string) => string;
+  readonly escapeCharacter?: (character: string) => string;
 }
 
 const asEntity = (character: string): string => `&#${character.charCodeAt(0)};`;
@@ -56,81 +56,81 @@ export const formats: readonly Format[] = [
   {
     name: 'html',
     describe: 'an HTML page',
-    ending: '.html',
+    extension: '.html',
     kind: 'page',
-    write: async ({ result, root, file, players, discovery }) =>
-      (await loadPages()).renderPage('html', result, root, file, players, discovery),
+    write: async ({ result, root, file, playPages, discovery }) =>
+      (await loadPages()).renderPage('html', result, root, file, playPages, discovery),
   },
   {
     name: 'markdown',
     describe: 'Markdown, for a job summary',
-    ending: '.md',
+    extension: '.md',
     kind: 'page',
     write: async ({ result, root }) => (await loadPages()).renderPage('markdown', result, root),
-    inert: asEntity,
+    escapeCharacter: asEntity,
   },
   {
     name: 'json',
     describe: 'the complete results',
-    ending: '.json',
+    extension: '.json',
     kind: 'data',
     write: ({ result, root }) => jsonReport(result, root),
   },
   {
     name: 'junit',
     describe: 'JUnit XML, for Jenkins and GitLab',
-    ending: '.xml',
+    extension: '.xml',
     kind: 'data',
     write: (input) => junit(cardOf(input), input.seconds),
-    inert: asEntity,
+    escapeCharacter: asEntity,
   },
   {
     name: 'csv',
     describe: 'a row for each test',
-    ending: '.csv',
+    extension: '.csv',
     kind: 'data',
     write: (input) => (input.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(input)),
-    inert: (character) => `'${character}`,
+    escapeCharacter: (character) => `'${character}`,
   },
   {
     name: 'github',
     describe: 'GitHub Actions annotations',
-    ending: '.txt',
+    extension: '.txt',
     kind: 'data',
     write: (input) => githubAnnotations(cardOf(input)),
   },
   {
     name: 'gradescope',
     describe: 'results.json for Gradescope',
-    ending: '.json',
+    extension: '.json',
     kind: 'grade',
     write: (input) => json(gradescope(cardOf(input), input.seconds)),
   },
   {
     name: 'prairielearn',
     describe: 'results.json for PrairieLearn',
-    ending: '.json',
+    extension: '.json',
     kind: 'grade',
     write: (input) => json(prairielearn(cardOf(input))),
   },
   {
     name: 'classroom50',
     describe: 'result.json for Classroom 50',
-    ending: '.json',
+    extension: '.json',
     kind: 'grade',
     write: (input) => json(classroom50(cardOf(input), submissionOf(input))),
   },
   {
     name: 'github-classroom',
     describe: 'step output for GitHub Classroom',
-    ending: '.txt',
+    extension: '.txt',
     kind: 'grade',
     write: (input) => `${githubClassroom(cardOf(input))}\n`,
   },
   {
     name: 'exercism',
     describe: 'results.json for Exercism',
-    ending: '.json',
+    extension: '.json',
     kind: 'grade',
     write: async (input) => json(exercism(cardOf(input), await readTestCode(input.result, input.root))),
   },
@@ -140,7 +140,7 @@ export const formats: readonly Format[] = [
 export function formatNamed(nameOrExtension: string): Format | undefined {
   return (
     formats.find(({ name }) => name === nameOrExtension) ??
-    formats.find(({ ending }) => ending === `.${nameOrExtension}`)
+    formats.find(({ extension }) => extension === `.${nameOrExtension}`)
   );
 }
 

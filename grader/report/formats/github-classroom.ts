@@ -1,18 +1,15 @@
 import type { CardTest, ReportCard } from './report-card.ts';
 
-/**
- * Builds the `result` step output for GitHub Classroom's reporter, which sums the per-test scores. `withheld` is the
- * reason that no grade can be given, or null.
- */
-export function githubClassroom({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard): string {
-  const status = withheld !== null || !isLoaded ? 'error' : points === maxPoints ? 'pass' : 'fail';
+/** Builds the `result` step output for GitHub Classroom's reporter, which sums the per-test scores. */
+export function githubClassroom({ noGradeReason, summary, isLoaded, tests, points, maxPoints }: ReportCard): string {
+  const status = noGradeReason !== null || !isLoaded ? 'error' : points === maxPoints ? 'pass' : 'fail';
   const result = {
     version: 1,
     status,
     // The reporter announces a score unless the maximum is 0.
-    max_score: withheld === null ? maxPoints : 0,
+    max_score: noGradeReason === null ? maxPoints : 0,
     tests:
-      withheld === null
+      noGradeReason === null
         ? tests.map(resultOf)
         : [{ name: 'The grading', status, score: 0, message: summary, test_code: '', filename: '', line_no: 0 }],
   };

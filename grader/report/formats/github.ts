@@ -6,8 +6,9 @@ type Command = 'error' | 'warning' | 'notice';
  * Formats the results as GitHub annotations. GitHub shows at most ten errors per step, so equal failures are merged and
  * unwritten functions get one notice per task.
  */
-export function githubAnnotations({ withheld, tasks }: ReportCard): string {
-  const notGradedWarning = withheld === null ? [] : [annotation('warning', { title: 'Not graded' }, withheld)];
+export function githubAnnotations({ noGradeReason, tasks }: ReportCard): string {
+  const notGradedWarning =
+    noGradeReason === null ? [] : [annotation('warning', { title: 'Not graded' }, noGradeReason)];
   return [...notGradedWarning, ...tasks.flatMap(annotationsOf)].map((line) => `${line}\n`).join('');
 }
 

@@ -5,8 +5,8 @@ import type { CardTest, ReportCard } from './report-card.ts';
  * because Gradescope treats any file as a score. All output is plain text, so learner text is never rendered as HTML or
  * Markdown.
  */
-export function gradescope({ withheld, summary, tests, points }: ReportCard, seconds: number | undefined) {
-  if (withheld !== null) return null;
+export function gradescope({ noGradeReason, summary, tests, points }: ReportCard, seconds: number | undefined) {
+  if (noGradeReason !== null) return null;
   return {
     score: points,
     ...(seconds !== undefined && { execution_time: seconds }),

@@ -6,11 +6,12 @@ type Attributes = Readonly<Record<string, string | number | undefined>>;
  * Formats the results as JUnit XML for Jenkins and GitLab. A `failure` is caused by the submission and an `error` by
  * the grader. Only the total time is measured.
  */
-export function junit({ withheld, tasks, tests }: ReportCard, seconds: number | undefined): string {
-  // `withheld` is the reason that no grade can be given. If no test reports it by being `unjudged` (left without a
-  // verdict), it gets a synthetic suite.
+export function junit({ noGradeReason, tasks, tests }: ReportCard, seconds: number | undefined): string {
+  // If there is no grade and no test reports the reason, add a synthetic suite that does.
   const errorSuites =
-    withheld !== null && tests.every(({ outcome }) => outcome !== 'unjudged') ? [graderErrorSuite(withheld)] : [];
+    noGradeReason !== null && tests.every(({ outcome }) => outcome !== 'unjudged')
+      ? [graderErrorSuite(noGradeReason)]
+      : [];
   const { errors, ...counts } = countsOf(tests);
   const totals = {
     ...counts,

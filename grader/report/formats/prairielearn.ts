@@ -7,8 +7,8 @@ const BYTES_MAX = 1_000_000;
 const LENGTHS = [Infinity, 20_000, 2_000, 200, 0];
 
 /**
- * Builds PrairieLearn's `results.json`. An unloadable file or a grader error (`withheld`) is marked ungradable, which
- * doesn't use up an attempt.
+ * Builds PrairieLearn's `results.json`. An unloadable file or a grader error is marked ungradable, which doesn't use up
+ * an attempt.
  */
 export function prairielearn(card: ReportCard) {
   const documents = LENGTHS.map((maxLength) => () => resultOf(card, maxLength));
@@ -16,12 +16,15 @@ export function prairielearn(card: ReportCard) {
   return (fits ?? (() => resultOf({ ...card, tests: [] }, 0)))();
 }
 
-function resultOf({ withheld, summary, isLoaded, tasks, tests, points, maxPoints }: ReportCard, maxLength: number) {
+function resultOf(
+  { noGradeReason, summary, isLoaded, tasks, tests, points, maxPoints }: ReportCard,
+  maxLength: number,
+) {
   const message = truncateText(summary, maxLength);
   // PrairieLearn collapses a format error into one paragraph, so use only the first line. `message` preserves line
   // breaks.
-  const [error = ''] = (withheld ?? tasks.find(({ problem }) => problem)?.problem?.message ?? '').split('\n');
-  if (withheld !== null || !isLoaded)
+  const [error = ''] = (noGradeReason ?? tasks.find(({ problem }) => problem)?.problem?.message ?? '').split('\n');
+  if (noGradeReason !== null || !isLoaded)
     return { gradable: false, format_errors: [truncateText(error, maxLength)], message };
   return {
     gradable: true,

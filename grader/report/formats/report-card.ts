@@ -16,8 +16,8 @@ import { titleOf } from '../../results/test-title.ts';
  * JSON whose strings have passed through `escapeText`.
  */
 export interface ReportCard extends Points {
-  /** The reason that no grade can be given (never the learner's fault), or null. */
-  readonly withheld: string | null;
+  /** Set after a grader error or an interruption, and never through the learner's fault. */
+  readonly noGradeReason: string | null;
   /** Multi-line text shown above the tests: points, the likely mistake and next steps. */
   readonly summary: string;
   /** Whether any test could be run. */
@@ -72,15 +72,15 @@ const WIDTH = 100;
 export function reportCard(result: Results, root: string): ReportCard {
   const tasks = result.tasks.map((task) => cardTask(task, root, result.tasks.length > 1));
   const tests = tasks.flatMap((task) => task.tests);
-  const withheld = reasonToWithhold(result, tests);
+  const noGradeReason = reasonToWithhold(result, tests);
   return {
     points: tests.reduce((sum, { points }) => sum + points, 0),
     maxPoints: tests.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
-    withheld,
+    noGradeReason,
     summary:
-      withheld === null
+      noGradeReason === null
         ? summaryOf(result, root)
-        : `${withheld}\nThere is no grade yet. Submit again later, or contact your instructor.`,
+        : `${noGradeReason}\nThere is no grade yet. Submit again later, or contact your instructor.`,
     isLoaded: tasks.some(({ problem }) => problem === null),
     tasks,
     tests,

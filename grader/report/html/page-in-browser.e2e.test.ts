@@ -21,7 +21,7 @@ test.runIf(hasBrowser())(
     writeFileSync(file, text);
     expect(text.length).toBeLessThan(1_000_000);
 
-    const { page, complaints } = await openPage(file, { viewport: { width: 360, height: 740 } });
+    const { page, problems } = await openPage(file, { viewport: { width: 360, height: 740 } });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
     const links = await page.evaluate<string[]>(
       '[...new Set(Array.from(document.links, ({ href }) => href.split("#")[0]))]',
@@ -40,19 +40,19 @@ test.runIf(hasBrowser())(
     expect(await question.isVisible()).toBe(false);
     await page.press('nav input', 'Escape');
     expect(await page.locator('.map').isVisible()).toBe(true);
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   },
 );
 
 test.runIf(hasBrowser())('passes accessibility checks in light and dark mode with all sections expanded', async () => {
   const file = join(scratchFolder(), 'small.html');
   writeFileSync(file, await renderWorkbook(everyOutcome, smallWorkbook, workbook));
-  const { page, complaints } = await openPage(file, { colorScheme: 'light' });
+  const { page, problems } = await openPage(file, { colorScheme: 'light' });
   await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true');
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: 'dark' });
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.setViewportSize({ width: 360, height: 740 });
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
-  expect(complaints).toEqual([]);
+  expect(problems).toEqual([]);
 });

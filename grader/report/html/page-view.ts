@@ -95,15 +95,15 @@ export interface PageLinks {
   /** The workbook's `tasks` folder. */
   readonly tasks: string;
   /** Interactive pages for failing runs, keyed by test anchor. */
-  readonly players: ReadonlyMap<string, string>;
+  readonly playPages: ReadonlyMap<string, string>;
 }
 
-export function pageView(result: Results, workbook: Workbook, root: string, { tasks, players }: PageLinks): PageView {
+export function pageView(result: Results, workbook: Workbook, root: string, { tasks, playPages }: PageLinks): PageView {
   const { broken, goal, questions, mistakes, comparisons, glossary } = workbook;
   const run = runView(result, root);
   const isOnly = run.tasks.length === 1;
   const outcomes = run.tasks.map((view, i) =>
-    outcomeView(withNextSteps(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }),
+    outcomeView(withNextSteps(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, playPages, isOnly }),
   );
   const progress = withGraded(workbook.progress, result.tasks.filter(isConclusive));
   const map = mapView(taskStatuses(workbook.tasks, progress, workbook.changed));
@@ -164,7 +164,7 @@ function withNextSteps(
   return next.commands.length > 0 ? { ...view, next } : view;
 }
 
-interface OutcomeContext extends Pick<PageLinks, 'players'> {
+interface OutcomeContext extends Pick<PageLinks, 'playPages'> {
   readonly mistakes: readonly LoadedMistake[];
   readonly isOnly: boolean;
 }
@@ -172,7 +172,7 @@ interface OutcomeContext extends Pick<PageLinks, 'players'> {
 function outcomeView(
   view: TaskView,
   result: TaskResult | undefined,
-  { mistakes, players, isOnly }: OutcomeContext,
+  { mistakes, playPages, isOnly }: OutcomeContext,
 ): OutcomeView {
   const diagnoses = view.diagnoses.map((diagnosis, i) => {
     const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
@@ -189,7 +189,7 @@ function outcomeView(
     results: results.map((test) => ({
       ...test,
       isOpen: isOnly && test === featured,
-      player: players.get(test.anchor) ?? '',
+      player: playPages.get(test.anchor) ?? '',
     })),
   };
 }

@@ -29,8 +29,8 @@ interface Page {
 
 /**
  * Renders results as a standalone document from the workbook's `templates` folder. Given `discovery`, an HTML page also
- * includes the task list and study material. Links are relative to the output path `file`. `players` maps test anchors
- * to the interactive pages of their failing runs.
+ * includes the task list and study material. Links are relative to the output path `file`. `playPages` is keyed by test
+ * anchor.
  *
  * The view models determine the content; templates only lay it out. A page fetches nothing, and its Content Security
  * Policy allows only the search and trace viewer scripts. Everything else works without them.
@@ -40,11 +40,11 @@ export async function renderPage(
   result: Results,
   root: string,
   file?: string,
-  players?: ReadonlyMap<string, string>,
+  playPages?: ReadonlyMap<string, string>,
   discovery?: Discovery,
 ): Promise<string> {
   if (format === 'markdown') return renderTemplate(markdownPage(result, root), root);
-  return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, players);
+  return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, playPages);
 }
 
 /** Renders the report for one student of a class. */
@@ -63,9 +63,9 @@ export async function renderWorkbook(
   workbook: Workbook,
   root: string,
   file?: string,
-  players?: ReadonlyMap<string, string>,
+  playPages?: ReadonlyMap<string, string>,
 ): Promise<string> {
-  return renderTemplate(await htmlPage(result, workbook, root, file, players), root);
+  return renderTemplate(await htmlPage(result, workbook, root, file, playPages), root);
 }
 
 async function htmlPage(
@@ -73,12 +73,12 @@ async function htmlPage(
   workbook: Workbook,
   root: string,
   file = join(root, '.grade', 'report.html'),
-  players: ReadonlyMap<string, string> = new Map(),
+  playPages: ReadonlyMap<string, string> = new Map(),
 ): Promise<Page> {
   const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
   const links = {
     tasks: linkTo(join(root, 'tasks')),
-    players: new Map([...players].map(([anchor, player]) => [anchor, `${linkTo(player)}#${anchor}`])),
+    playPages: new Map([...playPages].map(([anchor, path]) => [anchor, `${linkTo(path)}#${anchor}`])),
   };
   const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
   return {

@@ -71,7 +71,7 @@ async function writePage(text: Promise<string>, name: string): Promise<string> {
 
 describe.runIf(report)('the trace viewer', () => {
   test('opens at the violation and supports keyboard stepping', async () => {
-    const { page, complaints } = await openPage(report);
+    const { page, problems } = await openPage(report);
     // The viewer draws a run when it becomes visible, which may be after the page loads.
     const [transcript, count] = [page.locator('.told'), page.locator('.count:not(:empty)')];
     expect(await count.textContent()).toBe('4 of 4, event 4, 12 ms');
@@ -95,7 +95,7 @@ describe.runIf(report)('the trace viewer', () => {
     }
     await page.keyboard.press('Home');
     expect(await page.locator('.states td').first().textContent()).toBe('follower');
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
   test.each([
@@ -159,14 +159,12 @@ describe.runIf(report)('the trace viewer', () => {
       resultOf({ told: [transcript] }),
       resultOf({ told: [{ ...transcript, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
     ];
-    const { page, complaints } = await openPage(
-      await writePage(renderReplay(mine, reference, workbook), 'replay.html'),
-    );
+    const { page, problems } = await openPage(await writePage(renderReplay(mine, reference, workbook), 'replay.html'));
     const count = page.locator('.count:visible');
     await page.getByRole('button', { name: 'First difference' }).click();
     expect(await count.textContent()).toMatch(/^4 of 4/);
     await page.getByRole('button', { name: 'The reference' }).click();
     expect(await count.textContent()).toMatch(/^3 of 3/);
-    expect(complaints).toEqual([]);
+    expect(problems).toEqual([]);
   });
 });

@@ -15,7 +15,7 @@ const sequence = {
   id: 'X',
   above: [],
   hints: ['Why?', 'The rule.', 'Do it.'],
-  more: ['In short.'],
+  afterLastHint: ['In short.'],
   below: [],
 } as const;
 

@@ -20,7 +20,7 @@ const stepNames = ['a question', 'the rule', 'the fix'] as const;
  */
 export function hintLevelLines(
   result: TaskResult,
-  { hints, more }: HintSequence,
+  { hints, afterLastHint }: HintSequence,
   step: number,
   options: ReportOptions,
   isWatchMode: boolean,
@@ -31,7 +31,7 @@ export function hintLevelLines(
   const fix = isWatchMode ? 'Fix it, then save.' : `Fix it, then ${again}`;
   if (step > HINT_LEVELS) {
     const head = formatHeading(result, 'the last hint again, and the fix in short', options);
-    return [head, ...paragraphs([hints[2], ...more, fix], options)];
+    return [head, ...paragraphs([hints[2], ...afterLastHint, fix], options)];
   }
   const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${stepNames[step - 1] ?? ''}`, options);
   const next =

@@ -24,7 +24,7 @@ export interface ReplayOptions extends ReportOptions {
   /** Show every failing test, with every effect, write and field of its run. */
   readonly isFull: boolean;
   /** Show all runs, including passing ones, without minimizing them. */
-  readonly isWhole: boolean;
+  readonly showsAllRuns: boolean;
 }
 
 /**
@@ -41,7 +41,7 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
       ];
     }
     const shown =
-      options.isFull || options.isWhole
+      options.isFull || options.showsAllRuns
         ? transcribed
         : transcribed.filter(({ name }) => name === featuredTestName(task));
     const others = transcribed.filter((test) => !shown.includes(test));
@@ -86,7 +86,7 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
       width,
       paint,
       isFull,
-      isCut: failure !== undefined,
+      shortensLongRun: failure !== undefined,
       file,
       ...(run === failed && { mark }),
     }),

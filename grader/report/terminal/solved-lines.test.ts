@@ -7,10 +7,10 @@ import type { SolvedView } from '../views/solved-view.ts';
 import { widthOf } from './wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
-const standings = taskStatuses([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {
+const statuses = taskStatuses([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {
   'task-01-a': { best: 20, last: 20 },
 });
-const next = standings[1] ?? null;
+const next = statuses[1] ?? null;
 const solved: SolvedView = {
   designs: 'one-way, another-way',
   solution: 'npx grade solution task-01',
@@ -20,7 +20,7 @@ const solved: SolvedView = {
 
 test('shows other designs, interview questions and the next task, each with its command or key', () => {
   const goal = `**Goal.** A message\narrives. ${'You write the answer to it. '.repeat(9)}`;
-  expect(solvedLines(solved, { standings, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
+  expect(solvedLines(solved, { statuses, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
     "  ✓ Solved. 1 of 2 tasks done.
 
       Other correct solutions                             npx grade solution task-01
@@ -35,7 +35,7 @@ test('shows other designs, interview questions and the next task, each with its 
         it. You write the answer to it. You write the answer to it. You write the
         answer to it. You write the answer to it. You write the answer to it. You w…"
   `);
-  const keys = solvedLines(solved, { standings, next, goal }, true, options).flatMap(
+  const keys = solvedLines(solved, { statuses, next, goal }, true, options).flatMap(
     (line) => / {2}(key .)$/.exec(line)?.[1] ?? [],
   );
   expect(keys).toEqual(['key s', 'key i', 'key n']);
@@ -43,14 +43,14 @@ test('shows other designs, interview questions and the next task, each with its 
 
 test('omits empty sections and reports when all tasks are solved', () => {
   expect(
-    solvedLines({ ...solved, designs: '', questions: [] }, { standings, next: null, goal: '' }, false, options),
+    solvedLines({ ...solved, designs: '', questions: [] }, { statuses, next: null, goal: '' }, false, options),
   ).toEqual(['  ✓ Solved. 1 of 2 tasks done.', '', '  All tasks are solved.']);
 });
 
 test('fits a small terminal in height and width', () => {
   const lines = solvedLines(
     { ...solved, designs: 'a-long-name, '.repeat(9), questions: ['word '.repeat(25), 'word '.repeat(25)] },
-    { standings, next, goal: 'word '.repeat(99) },
+    { statuses, next, goal: 'word '.repeat(99) },
     false,
     options,
   );

@@ -13,7 +13,7 @@ const GOAL_LINES = 3;
 
 export interface ProgressAfterSolving {
   /** The learner's progress on every task. */
-  readonly standings: readonly TaskStatus[];
+  readonly statuses: readonly TaskStatus[];
   /** Null when all tasks are solved. */
   readonly next: TaskStatus | null;
   /** The opening of the next task's statement, as Markdown. */
@@ -26,7 +26,7 @@ export interface ProgressAfterSolving {
  */
 export function solvedLines(
   { designs, solution, questions, interview, fuzz }: SolvedView,
-  { standings, next, goal }: ProgressAfterSolving,
+  { statuses, next, goal }: ProgressAfterSolving,
   hasKeys: boolean,
   options: ReportOptions,
 ): readonly string[] {
@@ -37,10 +37,10 @@ export function solvedLines(
     const gap = Math.max(2, availableWidth + 2 - widthOf(title) - widthOf(action));
     return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
-  const changed = changedTasks(standings);
-  const electives = electiveStatuses(standings);
+  const changed = changedTasks(statuses);
+  const electives = electiveStatuses(statuses);
   const counts = [
-    formatTasksDone(numberedStatuses(standings), 'task'),
+    formatTasksDone(numberedStatuses(statuses), 'task'),
     ...(electives.some(({ isDone }) => isDone) ? [formatTasksDone(electives, 'elective')] : []),
   ];
   return [
@@ -63,7 +63,7 @@ export function solvedLines(
           goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), availableWidth, GOAL_LINES),
         )
       : ['', `  ${paint.good(completionText(changed))}`]),
-    ...electiveLines(standings, options, '  '),
+    ...electiveLines(statuses, options, '  '),
     ...changedLines(changed, options, '  '),
   ];
 }

@@ -76,10 +76,10 @@ function problemLines({ message, frame, conclusion }: ProblemView, { width, pain
 
 function resultLines(results: readonly TestView[], options: ReportOptions): readonly string[] {
   const columns = columnsFor(results, options.width);
-  const left = findOmittedRuns(results);
+  const omittedRuns = findOmittedRuns(results);
   return results.flatMap((test) => [
     ...testLines(test, columns, options.paint),
-    ...detailLines(test, options.width - DETAIL_INDENT.length, left.has(test) ? test.replay : undefined).map(
+    ...detailLines(test, options.width - DETAIL_INDENT.length, omittedRuns.has(test) ? test.replay : undefined).map(
       (line) => `${DETAIL_INDENT}${line}`,
     ),
   ]);

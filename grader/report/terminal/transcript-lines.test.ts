@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
 import { plain } from './paint.ts';
 import { runTranscriptLines, transcriptLine } from './transcript-lines.ts';
 
-const event = (number: number, node = 'S1', isQuiet = false): Scene => ({
+const event = (number: number, node = 'S1', isQuiet = false): CondensedEvent => ({
   number,
   at: number,
   nodes: [node],
@@ -12,7 +12,7 @@ const event = (number: number, node = 'S1', isQuiet = false): Scene => ({
   more: [],
   ...(isQuiet && { isQuiet }),
 });
-const runOf = (events: readonly Scene[], ending?: RunEnding): RunTranscript => ({
+const runOf = (events: readonly CondensedEvent[], ending?: RunEnding): RunTranscript => ({
   during: '',
   events: 0,
   hash: '',
@@ -20,12 +20,12 @@ const runOf = (events: readonly Scene[], ending?: RunEnding): RunTranscript => (
   story: events,
   ...(ending && { ending }),
 });
-const linesOf = (run: RunTranscript, wrong?: Scene): readonly string[] =>
+const linesOf = (run: RunTranscript, wrong?: CondensedEvent): readonly string[] =>
   runTranscriptLines(run, {
     width: 60,
     paint: plain,
     isFull: false,
-    isCut: true,
+    shortensLongRun: true,
     file: 'a.ts',
     ...(wrong?.number !== undefined && {
       mark: { event: wrong.number, cause: { function: 'onVote', did: 'leads', should: 'waits' } },

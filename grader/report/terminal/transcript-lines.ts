@@ -1,5 +1,5 @@
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import type { FaultMark } from '../views/fault-mark.ts';
@@ -14,14 +14,14 @@ const CONTEXT_EVENTS = 4;
 /** Minimum number of consecutive events worth collapsing into one line. */
 const GAP_MIN = 4;
 
-/** One event of a transcript (a `Scene`): its number, virtual time, headline and detail lines. */
-type Row = Pick<Scene, 'number' | 'at' | 'text' | 'more'>;
+/** One event of a transcript: its number, virtual time, headline and detail lines. */
+type EventLine = Pick<CondensedEvent, 'number' | 'at' | 'text' | 'more'>;
 
 export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'paint'> {
   /** Show every effect, write and field. */
   readonly isFull: boolean;
   /** Shorten a long run to the events relevant to its failure. */
-  readonly isCut: boolean;
+  readonly shortensLongRun: boolean;
   readonly mark?: FaultMark | undefined;
   readonly file: string;
 }
@@ -29,53 +29,56 @@ export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'pa
 /** Formats a run event by event, marking the faulty step with ▶ and the violation with ✗. */
 export function runTranscriptLines(
   run: RunTranscript,
-  { width, paint, isFull, isCut, mark, file }: TranscriptLineOptions,
+  { width, paint, isFull, shortensLongRun, mark, file }: TranscriptLineOptions,
 ): readonly string[] {
   const { story, ending } = run;
-  const rows = rowsOf(run, isFull);
-  const visible = isFull || !story ? new Set(rows) : selectEvents(story, mark, ending, isCut ? EVENTS_MAX : Infinity);
+  const rows = eventLinesOf(run, isFull);
+  const visible =
+    isFull || !story ? new Set(rows) : selectEvents(story, mark, ending, shortensLongRun ? EVENTS_MAX : Infinity);
   const numberWidth = widest(rows.map(({ number }) => numberText(number)));
   const timeWidth = widest(rows.map(timeText));
   const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
   const availableWidth = width - margin.length;
   const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause, file));
 
-  const formatRow = (row: Row): readonly string[] => {
-    const isWrong = mark !== undefined && row.number === mark.event;
-    const isEnd = row === rows.at(-1) && ending !== undefined && breaksAtEnd(ending);
-    const head = `${isEnd ? '✗' : isWrong ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
+  const formatEvent = (row: EventLine): readonly string[] => {
+    const isFaulty = mark !== undefined && row.number === mark.event;
+    const isEnd = row === rows.at(-1) && ending !== undefined && isCausedByLastEvent(ending);
+    const head = `${isEnd ? '✗' : isFaulty ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
     const [first = '', ...rest] = [
       ...wrapHanging(row.text, availableWidth),
       ...row.more.flatMap((line) => wrapHanging(line, availableWidth - 2).map((one) => `  ${one}`)),
     ];
     const remarks = [
-      ...(isWrong && fault ? causeLines(fault, { width: availableWidth, paint }) : []),
+      ...(isFaulty && fault ? causeLines(fault, { width: availableWidth, paint }) : []),
       ...(isEnd ? wrap(escapeText(ending.summary), availableWidth).map(paint.bad) : []),
     ];
     return [
-      isWrong || isEnd ? paint.bad(head) + paint.strong(first) : head + first,
+      isFaulty || isEnd ? paint.bad(head) + paint.strong(first) : head + first,
       ...[...rest, ...remarks].map((line) => margin + line),
     ];
   };
   return groupByMembership(rows, visible).flatMap((group) =>
     group.length < GAP_MIN || group.some((row) => visible.has(row))
-      ? group.flatMap(formatRow)
+      ? group.flatMap(formatEvent)
       : [margin + paint.dim(`… ${describeOmitted(group)}`)],
   );
 }
 
 /** Returns the symbol that `runTranscriptLines` prints beside the faulty event: ✗ if it is also the violation. */
 export function markerOf(run: RunTranscript, { event }: FaultMark, isFull: boolean): string {
-  return run.ending && breaksAtEnd(run.ending) && rowsOf(run, isFull).at(-1)?.number === event ? '✗' : '▶';
+  return run.ending && isCausedByLastEvent(run.ending) && eventLinesOf(run, isFull).at(-1)?.number === event
+    ? '✗'
+    : '▶';
 }
 
 /** `lines` is the full transcript, and `story` its condensed list of events. */
-function rowsOf({ story, lines }: RunTranscript, isFull: boolean): readonly Row[] {
-  return isFull || !story ? parseRows(lines) : story;
+function eventLinesOf({ story, lines }: RunTranscript, isFull: boolean): readonly EventLine[] {
+  return isFull || !story ? parseEventLines(lines) : story;
 }
 
-/** Whether the last event caused the failure. False for a liveness failure. */
-function breaksAtEnd({ isEvent, rule }: RunEnding): boolean {
+/** False for a liveness failure. */
+function isCausedByLastEvent({ isEvent, rule }: RunEnding): boolean {
   return isEvent || rule === undefined;
 }
 
@@ -83,7 +86,7 @@ function numberText(number: number | undefined): string {
   return number === undefined ? '' : `#${number}`;
 }
 
-function timeText({ at }: Row): string {
+function timeText({ at }: EventLine): string {
   return `${at} ms`;
 }
 
@@ -107,9 +110,9 @@ export function transcriptLine(line: string, width: number): readonly string[] {
   );
 }
 
-/** Parses transcript lines into one row per event. */
-function parseRows(lines: readonly string[]): readonly Row[] {
-  const rows: (Row & { readonly more: string[] })[] = [];
+/** Groups a transcript's lines by event. */
+function parseEventLines(lines: readonly string[]): readonly EventLine[] {
+  const rows: (EventLine & { readonly more: string[] })[] = [];
   for (const line of lines) {
     const [, number, at, text = ''] = /^ *(?:#(\d+) +)?(\d+) ms {2}(.*)$/s.exec(line) ?? [];
     if (at === undefined) rows.at(-1)?.more.push(line.trim());
@@ -123,11 +126,11 @@ function parseRows(lines: readonly string[]): readonly Row[] {
  * `maxEvents`, only the latest state changes remain; for a liveness failure, those of the stuck servers.
  */
 function selectEvents(
-  events: readonly Scene[],
+  events: readonly CondensedEvent[],
   mark: FaultMark | undefined,
   ending: RunEnding | undefined,
   maxEvents: number,
-): ReadonlySet<Row> {
+): ReadonlySet<EventLine> {
   const eventful = events.filter(({ isQuiet }) => !isQuiet);
   const at = mark ? events.findIndex(({ number }) => number === mark.event) : -1;
   const always = [
@@ -135,7 +138,7 @@ function selectEvents(
     ...events.slice(-1),
   ];
   if (eventful.length <= maxEvents) return new Set([...eventful, ...always]);
-  const stuckNodes = ending && !breaksAtEnd(ending) ? ending.nodes : [];
+  const stuckNodes = ending && !isCausedByLastEvent(ending) ? ending.nodes : [];
   const relevant =
     stuckNodes.length === 0
       ? eventful
@@ -149,7 +152,7 @@ function groupByMembership<T>(rows: readonly T[], selected: ReadonlySet<T>): rea
   return starts.map((start, n) => rows.slice(start, starts[n + 1]));
 }
 
-function describeOmitted(group: readonly (Row & { readonly isQuiet?: true })[]): string {
+function describeOmitted(group: readonly (EventLine & { readonly isQuiet?: true })[]): string {
   const numbers = group.flatMap(({ number }) => number ?? []);
   const [first, last] = [numbers[0], numbers.at(-1)];
   const which = first === undefined ? 'more' : first === last ? `event ${first}` : `events ${first} to ${last}`;

@@ -15,15 +15,15 @@ const task: Task = {
 test.each([
   [{ kind: 'first' }, 'li\\u{1b}ve.ts'],
   [{ kind: 'again' }, 'li\\u{1b}ve.ts rerun'],
-  [{ kind: 'around' }, 'li\\u{1b}ve.ts rerun, because its grading files changed'],
+  [{ kind: 'dependency-changed' }, 'li\\u{1b}ve.ts rerun, because its grading files changed'],
   [{ kind: 'reset' }, 'li\\u{1b}ve.ts reset'],
-  [{ kind: 'gone' }, 'li\\u{1b}ve.ts was deleted'],
+  [{ kind: 'deleted' }, 'li\\u{1b}ve.ts was deleted'],
   [{ kind: 'saved', lines: 0 }, 'li\\u{1b}ve.ts saved, nothing changed'],
   [{ kind: 'saved', lines: null }, 'li\\u{1b}ve.ts saved'],
   [{ kind: 'saved', lines: 3 }, 'li\\u{1b}ve.ts saved, 3 lines changed'],
 ] as const)('formats the header for %j', (trigger, line) => {
   expect(triggerLine(task, trigger, null)).toBe(line);
-  expect(triggerLine(task, trigger, 1234)).toBe(trigger.kind === 'gone' ? line : `${line}: graded in 1.23 s`);
+  expect(triggerLine(task, trigger, 1234)).toBe(trigger.kind === 'deleted' ? line : `${line}: graded in 1.23 s`);
 });
 
 test('reports fixed, broken and newly passing tests both live and in the footer', () => {

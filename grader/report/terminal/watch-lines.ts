@@ -10,18 +10,15 @@ import type { ReportOptions } from './paint.ts';
 import { runView, taskView } from '../views/view.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
-/**
- * The reason that watch mode graded a task: startup (`first`), a request to rerun (`again`), a change to the files that
- * grade it (`around`), or the learner's file being reset, deleted (`gone`) or saved.
- */
+/** The reason that watch mode graded a task. `first` is the grading at startup, and `again` a requested rerun. */
 export type GradingTrigger =
-  | { readonly kind: 'first' | 'again' | 'around' | 'reset' | 'gone' }
+  | { readonly kind: 'first' | 'again' | 'dependency-changed' | 'reset' | 'deleted' }
   /** `lines` counts the lines changed since the last grading; null if the file is too large to diff. */
   | { readonly kind: 'saved'; readonly lines: number | null };
 
 /** Formats the header: the trigger and, once grading has finished, its duration. */
 export function triggerLine(task: Task, trigger: GradingTrigger, tookMs: number | null): string {
-  const took = tookMs === null || trigger.kind === 'gone' ? '' : `: graded in ${(tookMs / 1000).toFixed(2)} s`;
+  const took = tookMs === null || trigger.kind === 'deleted' ? '' : `: graded in ${(tookMs / 1000).toFixed(2)} s`;
   return `${describeTrigger(task, trigger)}${took}`;
 }
 
@@ -32,11 +29,11 @@ function describeTrigger({ submission }: Task, trigger: GradingTrigger): string 
       return file;
     case 'again':
       return `${file} rerun`;
-    case 'around':
+    case 'dependency-changed':
       return `${file} rerun, because its grading files changed`;
     case 'reset':
       return `${file} reset`;
-    case 'gone':
+    case 'deleted':
       return `${file} was deleted`;
     case 'saved':
       return `${file} saved${describeChangedLines(trigger.lines)}`;

@@ -16,7 +16,7 @@ const failing = (name: string, title: string): FailedTestResult => ({
 
 test('a separate finding names its test by the title', () => {
   const [shown, other] = [failing('first', 'votes once'), failing('second', 'persists its vote')];
-  const { more } = hintsForCounterexample(
+  const { afterLastHint } = hintsForCounterexample(
     {
       kind: 'counterexample',
       test: shown,
@@ -24,5 +24,5 @@ test('a separate finding names its test by the title', () => {
     },
     { task: 'task-05-a', title: '', file: 'a.ts', tests: [shown, other], points: 0, maxPoints: 2 },
   );
-  expect(more).toEqual(['Separate finding, in “persists its vote”: the vote is lost.']);
+  expect(afterLastHint).toEqual(['Separate finding, in “persists its vote”: the vote is lost.']);
 });

@@ -17,7 +17,7 @@ export interface HintSequence {
   readonly id: string;
   readonly hints: readonly [question: string, rule: string, fix: string];
   /** Extra paragraphs shown when the last hint is requested again. */
-  readonly more: readonly string[];
+  readonly afterLastHint: readonly string[];
   /** Paragraphs shown before the hints (and `below`, after them) when all levels are printed together. */
   readonly above: readonly string[];
   readonly below: readonly string[];
@@ -47,7 +47,7 @@ export function hintsForMistake(
   return {
     id,
     hints: [cause ? `${describeLocation(cause)} ${question}` : question, rule, fix],
-    more: [`In short: ${mistake.fix}`, ...alternatives],
+    afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
     above: [
       `Most likely: ${title} (${id})`,
       `What points to it: ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
@@ -74,7 +74,7 @@ export function hintsForCounterexample(
   return {
     id: `cause ${cause?.function ?? test.name}`,
     hints: [questionFor(test, cause), ruleFor(test, task), pointerFor(test, cause, task)],
-    more: separate,
+    afterLastHint: separate,
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
     below: separate,
   };

@@ -66,7 +66,7 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     );
     const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
     const found = program && findPortabilityProblem(program, compiled.map);
-    const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.what}.`;
+    const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.description}.`;
     return {
       problem: null,
       ...(partlyWritten && { partlyWritten }),

@@ -1,14 +1,14 @@
 import type { Program } from 'acorn';
-import { EXCHANGE } from '../../harness/cluster/exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK } from '../../harness/cluster/exchange.ts';
 import { freshName } from './fresh-name.ts';
 
 /**
- * Generates an export, named by `EXCHANGE`, through which the harness can replace a compiled module's exported
+ * Generates the export `REPLACE_FUNCTIONS_HOOK`, with which the harness can replace a compiled module's exported
  * functions, even for calls within the module. This works because esbuild makes all top-level variables assignable.
  */
 export function exportReplacerSource(code: string, { body }: Program): string {
   const imported = body.flatMap((node) => (node.type === 'ImportDeclaration' ? node.specifiers : []));
-  const [replacer, by] = [freshName(EXCHANGE, code), freshName('$by', code)];
+  const [replacer, by] = [freshName(REPLACE_FUNCTIONS_HOOK, code), freshName('$by', code)];
   const assignments = body
     .flatMap((node) => (node.type === 'ExportNamedDeclaration' && !node.source ? node.specifiers : []))
     .flatMap(({ local, exported }) =>
@@ -19,5 +19,5 @@ export function exportReplacerSource(code: string, { body }: Program): string {
         : [],
     );
   if (assignments.length === 0) return '';
-  return `const ${replacer} = (${by}) => { ${assignments.join(' ')} };\nexport { ${replacer} as ${EXCHANGE} };\n`;
+  return `const ${replacer} = (${by}) => { ${assignments.join(' ')} };\nexport { ${replacer} as ${REPLACE_FUNCTIONS_HOOK} };\n`;
 }

@@ -13,7 +13,7 @@ function warningFor(contents: string): string | undefined {
     ...{ sourcemap: 'external', outfile: 'out.js', write: false },
   });
   const [map = '', code = ''] = outputFiles.map(({ text }) => text);
-  return findPortabilityProblem(parseCode(code, 'module') as Program, map)?.what;
+  return findPortabilityProblem(parseCode(code, 'module') as Program, map)?.description;
 }
 
 test.each([
@@ -103,7 +103,8 @@ describe('compared with a real compartment', () => {
   const local = (JSON.parse(output) as readonly string[]).filter((name) => !IGNORED.test(name));
   const isolated = new Set(runInCompartments([asScript(LIST_BUILT_INS)])[0] as readonly string[]);
   const warningOf = (name: string): string =>
-    findPortabilityProblem(parseCode(name, 'module') as Program, '{ "sources": [""], "mappings": "AAAA" }')?.what ?? '';
+    findPortabilityProblem(parseCode(name, 'module') as Program, '{ "sources": [""], "mappings": "AAAA" }')
+      ?.description ?? '';
 
   test('warns about every built-in that is missing, and says so of no other', () => {
     expect(local.filter((name) => !isolated.has(name) && !warningOf(name))).toEqual([]);

@@ -18,7 +18,7 @@ const OLDEST_REGEXP_SYNTAX = 2024;
 const MUTATOR = /^(Object|Reflect)\.(assign|definePropert(y|ies)|deleteProperty|set|setPrototypeOf)$/;
 
 export interface PortabilityProblem {
-  readonly what: string;
+  readonly description: string;
   readonly line: number;
   readonly column: number;
 }
@@ -29,14 +29,14 @@ export function findPortabilityProblem(program: Program, map: string): Portabili
     const index = new ModuleIndex(program);
     let sourceMap: SourceMap | undefined;
     for (const path of index.references) {
-      const what = describeSyntax(path) ?? describeChange(path, index) ?? describeUse(path, index);
-      if (what === undefined) continue;
+      const description = describeSyntax(path) ?? describeChange(path, index) ?? describeUse(path, index);
+      if (description === undefined) continue;
       const { line = 0, column = 0 } = path[0].loc?.start ?? {};
       sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
       const entry = sourceMap.findEntry(line - 1, column);
       // esbuild's own helper functions have no source position.
       if ('originalLine' in entry && entry.generatedLine === line - 1)
-        return { what, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+        return { description, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
     }
   } catch (error) {
     // Deeply nested code can overflow the stack.

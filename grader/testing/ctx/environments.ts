@@ -78,7 +78,7 @@ const simulation: Environment = async (host, { part, message }, watch) => {
 };
 
 const explorer: Environment = async (host, { message }, watch) => {
-  const { moves } = await explore({
+  const { transitions } = await explore({
     model: {
       name: 'one message',
       servers: SERVERS.length,
@@ -90,7 +90,7 @@ const explorer: Environment = async (host, { message }, watch) => {
     checkers: [],
     open: (init) => watch(host.openNode(0, init)),
   });
-  return emittedIn(moves.flatMap(({ events }) => events));
+  return emittedIn(transitions.flatMap(({ events }) => events));
 };
 
 function emittedIn(events: readonly TraceEvent[]): Emitted {

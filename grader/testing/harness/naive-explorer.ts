@@ -32,13 +32,13 @@ interface Server {
   readonly disk: StateCopy;
   readonly timers: readonly string[];
   /**
-   * Set while a handler is suspended at an `await`. Promises can't be copied, so the node is rebuilt from an earlier
-   * state (`contents`) by replaying its inputs (`told`). `heard` holds the actions since that state, as text.
+   * Set while a handler is suspended at an `await`. Promises can't be copied, so the node is rebuilt by replaying
+   * `inputs` on an earlier state, `contents`.
    */
   readonly waiting: null | {
     readonly contents: StateCopy;
-    readonly told: readonly StepInput[];
-    readonly heard: readonly string[];
+    readonly inputs: readonly StepInput[];
+    readonly actionKeys: readonly string[];
     readonly rpcs: readonly Rpc[];
   };
 }
@@ -52,11 +52,11 @@ interface GlobalState {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** An event at one server. 'hear' delivers the message in `letter`. */
+/** An event at one server. 'hear' delivers a message. */
 type Action =
   | { readonly do: 'start' | 'crash' | 'restart' }
   | { readonly do: 'fire'; readonly timer: string }
-  | { readonly do: 'hear'; readonly letter: Envelope };
+  | { readonly do: 'hear'; readonly envelope: Envelope };
 
 /** The result of one action on one server. */
 interface Transition {
@@ -137,7 +137,7 @@ class NaiveExplorer {
       servers: servers.map(({ waiting, state, ...rest }) => ({
         ...rest,
         state: this.#withoutStale(state),
-        waiting: waiting && [waiting.contents, waiting.heard],
+        waiting: waiting && [waiting.contents, waiting.actionKeys],
       })),
       envelopes: isReordering ? envelopes.map(canonicalText).sort() : envelopes,
       checkerStates,
@@ -195,9 +195,9 @@ class NaiveExplorer {
       case 'fire':
         return this.#applyAction(world, step.node, { do: 'fire', timer: step.timer });
       case 'ask':
-        return this.#applyAction(world, step.node, { do: 'hear', letter: request(step.node, step.message) });
+        return this.#applyAction(world, step.node, { do: 'hear', envelope: request(step.node, step.message) });
       case 'inject':
-        return this.#applyAction(world, step.to, { do: 'hear', letter: injected(step) });
+        return this.#applyAction(world, step.to, { do: 'hear', envelope: injected(step) });
       case 'crash':
       case 'restart':
         return this.#applyAction(world, step.node, { do: step.do });
@@ -214,7 +214,7 @@ class NaiveExplorer {
       current = { ...current, envelopes };
       const to = current.servers.find(({ id }) => id === envelope.to) as Server;
       if (among.includes(envelope.from) && among.includes(envelope.to) && canReceive(to, envelope))
-        current = await this.#applyAction(current, envelope.to, { do: 'hear', letter: envelope });
+        current = await this.#applyAction(current, envelope.to, { do: 'hear', envelope });
     }
     return current;
   }
@@ -235,7 +235,7 @@ class NaiveExplorer {
     for (const server of world.servers) {
       for (const envelope of isReordering ? world.envelopes : []) {
         if (envelope.to === server.id && canReceive(server, envelope))
-          next.push(...(await this.#expand(world, server, { do: 'hear', letter: envelope }, {})));
+          next.push(...(await this.#expand(world, server, { do: 'hear', envelope }, {})));
       }
       for (const possibility of this.#model.may) {
         const visibleState = server.isUp ? server.state : server.disk;
@@ -252,9 +252,7 @@ class NaiveExplorer {
     const [envelope, ...envelopes] = world.envelopes as readonly [Envelope, ...Envelope[]];
     const rest = { ...world, envelopes };
     const server = world.servers.find(({ id }) => id === envelope.to) as Server;
-    const received = canReceive(server, envelope)
-      ? await this.#expand(rest, server, { do: 'hear', letter: envelope }, {})
-      : [];
+    const received = canReceive(server, envelope) ? await this.#expand(rest, server, { do: 'hear', envelope }, {}) : [];
     return [...received, rest];
   }
 
@@ -329,7 +327,7 @@ class NaiveExplorer {
       contents,
     });
     let state = node.born;
-    for (const input of server.waiting?.told ?? []) state = (await node.step(input)).after;
+    for (const input of server.waiting?.inputs ?? []) state = (await node.step(input)).after;
     const run = new NodeRun(node, {
       id,
       now: 0,
@@ -344,7 +342,7 @@ class NaiveExplorer {
     if (action.do === 'restart') run.events.push({ kind: 'restart', at: 0, node: id, state });
     await run.run(this.#input(action));
     const { events } = run;
-    if (run.fault || run.isEndless) return [{ after: server, envelopes: [], events, fails: true, isCrash: false }];
+    if (run.fault || run.isLivelocked) return [{ after: server, envelopes: [], events, fails: true, isCrash: false }];
     const completed: Transition = {
       after: this.#serverAfter(server, action, contents, run),
       envelopes: this.#envelopesOf(server, run.sent),
@@ -369,11 +367,11 @@ class NaiveExplorer {
   #serverAfter({ id, incarnation, waiting }: Server, action: Action, contents: StateCopy, run: NodeRun): Server {
     const fireable = this.#model.may.flatMap((one) => (one.do === 'fire' ? [one.timer] : []));
     const timers = [...run.timers].filter((name) => fireable.includes(name)).sort();
-    const received = [...(waiting?.heard ?? []), canonicalText(action)];
+    const received = [...(waiting?.actionKeys ?? []), canonicalText(action)];
     const isQuiet = !run.isPending && run.rpcs.length === 0;
     const suspended = isQuiet
       ? null
-      : { contents, told: [...(waiting?.told ?? []), ...run.inputs], heard: received, rpcs: run.rpcs };
+      : { contents, inputs: [...(waiting?.inputs ?? []), ...run.inputs], actionKeys: received, rpcs: run.rpcs };
     return { id, incarnation, isUp: true, state: run.state, disk: run.disk, timers, waiting: suspended };
   }
 
@@ -396,14 +394,14 @@ class NaiveExplorer {
   #input(action: Action): Pick<StepInput, 'event' | 'request' | 'settle'> {
     if (action.do === 'fire') return { event: { kind: 'timer', name: action.timer } };
     if (action.do !== 'hear') return { event: { kind: 'start' } };
-    const { kind, from, message, reply, rpc } = action.letter;
+    const { kind, from, message, reply, rpc } = action.envelope;
     if (kind === 'reply') {
       const event = { kind: 'reply', from, request: message as Message, reply } as const;
       return rpc === null ? { event } : { event, settle: { kind: 'reply', id: rpc, reply } };
     }
-    const text = canonicalText(action.letter);
+    const text = canonicalText(action.envelope);
     let number = this.#requests.findIndex((one) => canonicalText(one) === text);
-    if (number < 0) number = this.#requests.push(action.letter) - 1;
+    if (number < 0) number = this.#requests.push(action.envelope) - 1;
     const event =
       kind === 'client'
         ? ({ kind: 'client', message } as const)
@@ -443,7 +441,7 @@ function injected({
 }
 
 function canReceive({ isUp, incarnation, waiting }: Server, envelope: Envelope): boolean {
-  if (!isUp || waiting?.heard.includes(canonicalText({ do: 'hear', letter: envelope }))) return false;
+  if (!isUp || waiting?.actionKeys.includes(canonicalText({ do: 'hear', envelope }))) return false;
   if (envelope.kind !== 'reply') return true;
   if (envelope.incarnation !== incarnation) return false;
   return (
@@ -471,7 +469,7 @@ function actionFor(server: Server, possibility: Possibility): Action | undefined
 }
 
 function received(server: Server, envelope: Envelope): Action | undefined {
-  return canReceive(server, envelope) ? { do: 'hear', letter: envelope } : undefined;
+  return canReceive(server, envelope) ? { do: 'hear', envelope } : undefined;
 }
 
 function addUnique(envelopes: readonly Envelope[], envelope: Envelope): readonly Envelope[] {

@@ -16,9 +16,9 @@ export function pbftTraceBuilder(adversaries?: Adversaries): TraceBuilder<PbftNo
   return new TraceBuilder<PbftNodeState>({ S1: {}, S2: {}, S3: {}, S4: {}, C1: {}, C2: {} }, pbftShape, adversaries);
 }
 
-/** Two client requests. `a` and `b` build their protocol messages for view 0, sequence number 1. */
+/** Two client requests, and builders of their messages for view 0, sequence number 1. */
 export const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)] as const;
-export const [a, b] = [ballots(requestA), ballots(requestB)] as const;
+export const [messagesForA, messagesForB] = [ballots(requestA), ballots(requestB)] as const;
 
 export const reply = (replica: string, result: string, timestamp = 1, client = 'C1') =>
   signedBy(replica, { type: 'reply', view: 0, timestamp, client, replica, result });

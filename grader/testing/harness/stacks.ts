@@ -39,7 +39,7 @@ export function specOf(request: Partial<RunRequest> = {}): RunSpec {
 /** Simulates a run and returns the observations derived from its trace. */
 export async function runAndObserve(request: Partial<RunRequest>, replica?: ReplicaPart): Promise<ParsedTrace> {
   const spec = specOf(request);
-  const { trace, stuck, run } = await runStack(spec, stackOf(spec.stack, replica));
-  if (!trace) throw new Error(stuck ?? run.error?.fault.summary ?? 'a limit was reached');
+  const { trace, noProgressReason, run } = await runStack(spec, stackOf(spec.stack, replica));
+  if (!trace) throw new Error(noProgressReason ?? run.error?.fault.summary ?? 'a limit was reached');
   return parseLabTrace(trace);
 }

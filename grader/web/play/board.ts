@@ -19,7 +19,7 @@ export class Board {
   #run: DiagramIndex | undefined;
   #sequenceDiagram: SequenceDiagram | undefined;
 
-  /** `onPick` receives the simulated time of a clicked diagram row ("moment"). */
+  /** `onPick` receives the simulated time of a clicked diagram row. */
   constructor(onPick: (atMs: number) => void) {
     this.#onPick = onPick;
     new ResizeObserver(() => this.#draw()).observe(this.element);
@@ -32,17 +32,16 @@ export class Board {
     else this.element.replaceChildren(html('p', {}, 'This run can’t be drawn.'));
   }
 
-  /** A node's current role or condition, as text and CSS classes (`look`). */
-  statusOf(node: string): { readonly text: string; readonly look: string } {
+  /** Returns a node's current role or condition. */
+  statusOf(node: string): { readonly text: string; readonly cssClasses: string } {
     const run = this.#run;
     const column = run?.diagram.nodes.findIndex(({ id }) => id === node) ?? -1;
-    if (!run || column < 0) return { text: '', look: '' };
-    // `standing` holds the node's role and its term, ballot, view or round (`era`).
-    const { standing, condition } = run.at(column, run.last);
-    if (condition !== 'up') return { text: condition, look: '' };
-    return standing
-      ? { text: standing.text, look: `${eraClass(standing.era)} ${standing.role}` }
-      : { text: '', look: '' };
+    if (!run || column < 0) return { text: '', cssClasses: '' };
+    const { eraRole, condition } = run.at(column, run.last);
+    if (condition !== 'up') return { text: condition, cssClasses: '' };
+    return eraRole
+      ? { text: eraRole.text, cssClasses: `${eraClass(eraRole.era)} ${eraRole.role}` }
+      : { text: '', cssClasses: '' };
   }
 
   #draw(): void {
@@ -54,9 +53,8 @@ export class Board {
     const sequenceDiagram = (this.#sequenceDiagram = new SequenceDiagram(run, layout));
     sequenceDiagram.goTo(run.last);
     sequenceDiagram.element.addEventListener('click', (event) => {
-      const moment =
-        moments[sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top)];
-      if (moment) this.#onPick(moment.at);
+      const row = moments[sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top)];
+      if (row) this.#onPick(row.at);
     });
     const headers = nodes.map(({ id }) =>
       html('div', { style: `width: ${layout.column}px` }, [html('strong', {}, id)]),

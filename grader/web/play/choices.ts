@@ -91,12 +91,12 @@ export class ChoicesPanel {
 
   #sections(): readonly HTMLElement[] {
     return [...new Set(this.#options.map(({ node }) => node))].map((node) => {
-      const { text, look } = this.#board.statusOf(node);
+      const { text, cssClasses } = this.#board.statusOf(node);
       const buttons = this.#options.flatMap((option, index) =>
         option.node === node ? [html('li', {}, this.#button(option, KEYS[index]))] : [],
       );
       return html('section', {}, [
-        html('h3', {}, [node, ' ', html('span', { class: `stands ${look}` }, text)]),
+        html('h3', {}, [node, ' ', html('span', { class: `stands ${cssClasses}` }, text)]),
         html('ul', {}, buttons),
       ]);
     });

@@ -57,7 +57,7 @@ export class EngineThread {
             resolve({ stuck });
           };
           // A comparison with the reference solution is optional, so abort it without involving the user.
-          if (request.isBesideReference) this.abortIfHung();
+          if (request.isComparison) this.abortIfHung();
           else this.onTimeout(stuck);
         }, STEP_TIMEOUT_MS);
       };
@@ -66,8 +66,8 @@ export class EngineThread {
         restartTimer();
         if (data === 'heartbeat') return;
         if ('begins' in data) {
-          steps[data.place] = data.begins;
-          startedCount = data.place + 1;
+          steps[data.stepIndex] = data.begins;
+          startedCount = data.stepIndex + 1;
           return;
         }
         cancelTimer();

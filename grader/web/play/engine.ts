@@ -7,7 +7,7 @@ import { hasFailed } from '../../harness/cluster/simulation.ts';
 import { playRandomSteps, openManualRun, playManualRun } from '../../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
-import type { Stage } from '../../harness/protocol/stage.ts';
+import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { compareWithReference } from '../../harness/localize/cause/compare-with-reference.ts';
 import { findCause } from '../../harness/localize/cause/find-cause.ts';
 import { repeatRun } from '../../harness/localize/cause/repeat-run.ts';
@@ -22,23 +22,23 @@ type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>
 
 export interface EngineRequest {
   /** The cluster's settings. Defaults to the protocol's. */
-  readonly stage?: Stage | undefined;
+  readonly stage?: RunSetup | undefined;
   readonly schedule: Schedule;
-  /** Random steps to take after the schedule. */
-  readonly more?: { readonly steps: number; readonly seed: number };
+  /** Taken after the schedule. */
+  readonly randomSteps?: { readonly steps: number; readonly seed: number };
   /**
    * Compare with the reference solution instead of returning the run's state. For a failed run, find the faulty call.
    */
-  readonly isBesideReference?: true;
+  readonly isComparison?: true;
 }
 
 /**
- * A message from the worker. `'heartbeat'` is a heartbeat. `begins` announces a step and its index (`place`), so that
- * the page can identify a step that hangs. The other messages are final results.
+ * A message from the worker. `begins` announces a step, so that the page can identify a step that hangs. `position`,
+ * `fault` and `cause` are final results.
  */
 export type EngineMessage =
   | 'heartbeat'
-  | { readonly begins: ScheduleStep; readonly place: number }
+  | { readonly begins: ScheduleStep; readonly stepIndex: number }
   | { readonly position: PlayPosition }
   | { readonly fault: string }
   | { readonly cause: Cause | null | undefined };
@@ -69,9 +69,9 @@ export function start(
   const host = new RealmCodeHost(submission);
   const comparisonHost = createTrialHost(submission);
   const send = (message: EngineMessage): void => postMessage(message);
-  // The run in progress, kept between requests.
-  let open: StepwiseRun | undefined;
-  let currentStage: Stage | undefined;
+  // Kept between requests.
+  let currentRun: StepwiseRun | undefined;
+  let currentStage: RunSetup | undefined;
 
   /** Returns the call that differs from the reference: null if none does, undefined if unknown. */
   const findDifference = async (
@@ -84,39 +84,39 @@ export function start(
       return (await playManualRun(part, schedule, open, stage)).run;
     });
     return isFailed
-      ? (await findCause(comparisonHost, rerun, nodeFactoryOf(part)))?.cause
+      ? (await findCause(comparisonHost, rerun, { functionGroups: nodeFactoryOf(part).together }))?.cause
       : compareWithReference(comparisonHost, rerun);
   };
 
   const handleRequest = async (request: EngineRequest): Promise<void> => {
-    const { schedule, stage, more } = request;
+    const { schedule, stage, randomSteps } = request;
     send('heartbeat');
-    if (request.isBesideReference)
-      return send({ cause: await findDifference(request, open !== undefined && hasFailed(open.run)) });
+    if (request.isComparison)
+      return send({ cause: await findDifference(request, currentRun !== undefined && hasFailed(currentRun.run)) });
     const fault = await host.load(0);
     if (fault) return send({ fault: fault.summary });
     if (!isEqual(stage ?? null, currentStage ?? null)) {
-      open?.close();
-      open = undefined;
+      currentRun?.close();
+      currentRun = undefined;
       currentStage = stage;
     }
-    const executedSteps = open?.run.schedule ?? [];
+    const executedSteps = currentRun?.run.schedule ?? [];
     const divergence = executedSteps.findIndex((step, index) => !isEqual(step, schedule[index]));
     // Restart the cluster only if the schedule doesn't extend the current run.
-    if (!open || divergence >= 0) {
-      open?.close();
-      open = await openManualRun(part, (init) => host.openNode(0, init), stage);
+    if (!currentRun || divergence >= 0) {
+      currentRun?.close();
+      currentRun = await openManualRun(part, (init) => host.openNode(0, init), stage);
     }
-    const run = open;
+    const run = currentRun;
     for (let index = run.run.schedule.length; index < schedule.length; index++) {
       // Replayed steps are known to terminate, so an occasional heartbeat is enough.
-      if (index >= divergence) send({ begins: schedule[index] as ScheduleStep, place: index });
+      if (index >= divergence) send({ begins: schedule[index] as ScheduleStep, stepIndex: index });
       else if (index % 100 === 0) send('heartbeat');
       await run.play(schedule.slice(index, index + 1));
     }
-    if (more)
-      await playRandomSteps(run, randomFor(more.seed, 'goes on by itself'), more.steps, (step, index) =>
-        send({ begins: step, place: schedule.length + index }),
+    if (randomSteps)
+      await playRandomSteps(run, randomFor(randomSteps.seed, 'goes on by itself'), randomSteps.steps, (step, index) =>
+        send({ begins: step, stepIndex: schedule.length + index }),
       );
     send({ position: positionOf(run) });
   };

@@ -72,10 +72,10 @@ class PlayController {
       this.#status.showTimeout(stuck, this.#choices);
       this.#back.disabled = false;
     };
-    [this.#startingPoint] = setup.places;
-    this.#history = new StepHistory(this.#startingPoint.opening);
+    [this.#startingPoint] = setup.startingPoints;
+    this.#history = new StepHistory(this.#startingPoint.initialSteps);
     this.#undoAutoplay.hidden = true;
-    this.#compareButton.hidden = !setup.isYours;
+    this.#compareButton.hidden = !setup.runsLearnerCode;
     this.#puzzle =
       setup.puzzle &&
       new PuzzlePanel(
@@ -161,7 +161,7 @@ class PlayController {
     this.#seed += 1;
     const result = await this.#request({
       schedule: this.#history.taken,
-      more: { steps: AUTOPLAY_STEPS, seed: this.#seed },
+      randomSteps: { steps: AUTOPLAY_STEPS, seed: this.#seed },
     });
     if ('position' in result) this.#history.recordAutoplay(result.position.schedule);
     await this.#handleResult(result);
@@ -186,8 +186,8 @@ class PlayController {
 
   /** Returns the call that differs from the reference solution: null if none does, undefined if unknown. */
   async #compareWithReference(): Promise<Cause | null | undefined> {
-    if (!this.#setup.isYours) return undefined;
-    const result = await this.#request({ schedule: this.#history.taken, isBesideReference: true });
+    if (!this.#setup.runsLearnerCode) return undefined;
+    const result = await this.#request({ schedule: this.#history.taken, isComparison: true });
     return 'cause' in result ? result.cause : undefined;
   }
 
@@ -205,23 +205,27 @@ class PlayController {
     await this.#navigate(() => this.#history.moveBy(-1));
   }
 
-  /** Loads the URL fragment, which either names a starting point in `places` or encodes a saved run. */
+  /** Loads the URL fragment, which either names a starting point or encodes a saved run. */
   async #loadFromUrl(): Promise<void> {
-    const { places } = this.#setup;
+    const { startingPoints } = this.#setup;
     const text = location.hash.slice(1);
-    const named = text === '' ? places[0] : places.find(({ name }) => name === text);
+    const named = text === '' ? startingPoints[0] : startingPoints.find(({ name }) => name === text);
     if (named) return this.#begin(named);
     const run = await decodeFragment(text);
     const { stage } = readRunSetup(run);
-    this.#enter(places.find((startingPoint) => isEqual(startingPoint.stage ?? null, stage ?? null)) ?? places[0]);
+    this.#enter(
+      startingPoints.find((startingPoint) => isEqual(startingPoint.stage ?? null, stage ?? null)) ?? startingPoints[0],
+    );
     const saved = readPlayedRun(run, 'The text after # in the URL', this.#replayTarget);
-    await this.#navigate(() => this.#history.load(typeof saved === 'string' ? this.#startingPoint.opening : saved));
+    await this.#navigate(() =>
+      this.#history.load(typeof saved === 'string' ? this.#startingPoint.initialSteps : saved),
+    );
     if (typeof saved === 'string') this.#status.warn(saved);
   }
 
   #enter(startingPoint: StartingPoint): void {
     this.#startingPoint = startingPoint;
-    this.#history = new StepHistory(startingPoint.opening);
+    this.#history = new StepHistory(startingPoint.initialSteps);
   }
 
   async #begin(startingPoint: StartingPoint): Promise<void> {

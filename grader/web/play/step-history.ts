@@ -2,16 +2,16 @@ import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
 
 /** The undo history of an interactive run: a schedule and a cursor into it. */
 export class StepHistory {
-  /** The initial steps, such as starting the nodes, which can't be undone. */
-  readonly #opening: Schedule;
+  /** These steps, such as starting the nodes, can't be undone. */
+  readonly #initialSteps: Schedule;
   #steps: Schedule;
   #cursor: number;
   /** The index at which the randomly chosen steps begin. */
   #autoplayStart = Infinity;
 
-  constructor(opening: Schedule) {
-    this.#opening = this.#steps = opening;
-    this.#cursor = opening.length;
+  constructor(initialSteps: Schedule) {
+    this.#initialSteps = this.#steps = initialSteps;
+    this.#cursor = initialSteps.length;
   }
 
   get taken(): Schedule {
@@ -19,7 +19,7 @@ export class StepHistory {
   }
 
   get isAtStart(): boolean {
-    return this.#cursor === this.#opening.length;
+    return this.#cursor === this.#initialSteps.length;
   }
 
   get isAtEnd(): boolean {
@@ -32,7 +32,7 @@ export class StepHistory {
   }
 
   goTo(taken: number): void {
-    this.#cursor = Math.max(this.#opening.length, Math.min(this.#steps.length, taken));
+    this.#cursor = Math.max(this.#initialSteps.length, Math.min(this.#steps.length, taken));
   }
 
   goToTime(atMs: number): void {

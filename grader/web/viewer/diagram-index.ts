@@ -8,7 +8,7 @@ export interface NodeState {
   readonly state: FieldValues;
   readonly disk: FieldValues;
   /** The node's role, and its term, ballot, view or round. */
-  readonly standing: EraRole | undefined;
+  readonly eraRole: EraRole | undefined;
   readonly condition: 'up' | 'down' | 'paused';
 }
 
@@ -20,10 +20,10 @@ export interface Segment {
   readonly nodeState: NodeState;
 }
 
-const emptyState: NodeState = { state: {}, disk: {}, standing: undefined, condition: 'up' };
+const emptyState: NodeState = { state: {}, disk: {}, eraRole: undefined, condition: 'up' };
 const conditions = { crash: 'down', restart: 'up', pause: 'paused', resume: 'up' } as const;
 
-/** Indexes a diagram for looking up node states, messages and causal history by row ("moment"). */
+/** Indexes a diagram for looking up node states, messages and causal history by row. */
 export class DiagramIndex {
   readonly diagram: Diagram;
   /** Each node's segments, in row order. */
@@ -51,26 +51,26 @@ export class DiagramIndex {
     return this.#segments[node] ?? [];
   }
 
-  at(node: number, moment: number): NodeState {
-    return this.segmentsOf(node).findLast(({ from }) => from <= moment)?.nodeState ?? emptyState;
+  at(node: number, rowIndex: number): NodeState {
+    return this.segmentsOf(node).findLast(({ from }) => from <= rowIndex)?.nodeState ?? emptyState;
   }
 
-  arrivalsAt(moment: number): readonly Arrow[] {
-    return this.#arrivals.get(moment) ?? [];
+  arrivalsAt(rowIndex: number): readonly Arrow[] {
+    return this.#arrivals.get(rowIndex) ?? [];
   }
 
-  sendsAt(moment: number): readonly Arrow[] {
-    return this.#sends.get(moment) ?? [];
+  sendsAt(rowIndex: number): readonly Arrow[] {
+    return this.#sends.get(rowIndex) ?? [];
   }
 
   /**
    * Returns a row and all rows that causally precede it. For the last row of a failed run, starts from every node
    * involved.
    */
-  causalPastOf(moment: number): ReadonlySet<number> {
+  causalPastOf(rowIndex: number): ReadonlySet<number> {
     const { ending } = this.diagram;
     const past = new Set<number>();
-    const stack = moment === this.last && ending ? [...ending.causes] : [moment];
+    const stack = rowIndex === this.last && ending ? [...ending.causes] : [rowIndex];
     for (let one = stack.pop(); one !== undefined; one = stack.pop()) {
       if (past.has(one)) continue;
       past.add(one);
@@ -81,11 +81,11 @@ export class DiagramIndex {
 
   #findCauses(): readonly (readonly number[])[] {
     const latest = new Map<number, number>();
-    return this.diagram.moments.map(({ node }, moment) => {
-      const causes = this.arrivalsAt(moment).flatMap(({ from }) => (from < moment ? [from] : []));
+    return this.diagram.moments.map(({ node }, rowIndex) => {
+      const causes = this.arrivalsAt(rowIndex).flatMap(({ from }) => (from < rowIndex ? [from] : []));
       if (node === undefined) return causes;
       const before = latest.get(node);
-      latest.set(node, moment);
+      latest.set(node, rowIndex);
       return before === undefined ? causes : [...causes, before];
     });
   }
@@ -107,7 +107,7 @@ function buildSegments({ moments }: Diagram, node: number): readonly Segment[] {
       nodeState: {
         state: applyChanges(nodeState.state, change?.state),
         disk: applyChanges(nodeState.disk, change?.disk),
-        standing: change?.standing ?? nodeState.standing,
+        eraRole: change?.standing ?? nodeState.eraRole,
         condition: condition ?? nodeState.condition,
       },
     });

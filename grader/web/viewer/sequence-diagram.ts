@@ -38,8 +38,8 @@ export function eraClass(era: number): string {
 }
 
 /**
- * Renders a run as an SVG sequence diagram, with a column per node and a row ("moment") per event. Only the rows near
- * the viewport are drawn.
+ * Renders a run as an SVG sequence diagram, with a column per node and a row per event. Only the rows near the viewport
+ * are drawn.
  */
 export class SequenceDiagram {
   readonly element: HTMLElement;
@@ -64,9 +64,9 @@ export class SequenceDiagram {
   }
 
   /** A row's y offset, allowing for the extra "Reference:" line below the faulty call. */
-  topOf(moment: number): number {
+  topOf(rowIndex: number): number {
     const { fault } = this.#run.diagram;
-    return (moment + (fault?.should !== undefined && moment > fault.moment ? 1 : 0)) * this.#layout.row;
+    return (rowIndex + (fault?.should !== undefined && rowIndex > fault.moment ? 1 : 0)) * this.#layout.row;
   }
 
   rowAt(y: number): number {
@@ -87,7 +87,7 @@ export class SequenceDiagram {
     this.#drawn = { from, to: to === this.#run.last ? Infinity : to };
     const { nodes, arrows, moments, partitions } = this.#run.diagram;
     const isVisible = (first: number, last: number): boolean => first <= to && last >= from;
-    const rows = moments.slice(from, to + 1).map((moment, i) => [from + i, moment] as const);
+    const rows = moments.slice(from, to + 1).map((row, i) => [from + i, row] as const);
     const visibleArrows = arrows.filter((arrow) => isVisible(arrow.from, arrow.to ?? arrow.from + 1));
     // Draw the arrows that are relevant to the current step on top.
     visibleArrows.sort((a, b) => this.#zOrder(a) - this.#zOrder(b));
@@ -103,9 +103,9 @@ export class SequenceDiagram {
           .flatMap((one) => this.#lifeline(node, one)),
       ),
       ...visibleArrows.flatMap((arrow) => this.#arrow(arrow)),
-      ...rows.flatMap(([i, moment]) => this.#mark(i, moment)),
+      ...rows.flatMap(([i, row]) => this.#mark(i, row)),
     );
-    this.#labels.replaceChildren(...rows.flatMap(([i, moment]) => this.#rowLabels(i, moment)));
+    this.#labels.replaceChildren(...rows.flatMap(([i, row]) => this.#rowLabels(i, row)));
   }
 
   #x(node: number): number {
@@ -113,15 +113,15 @@ export class SequenceDiagram {
     return gutter + (node + 0.5) * column;
   }
 
-  #y(moment: number): number {
-    return this.topOf(moment) + 0.5 * this.#layout.row;
+  #y(rowIndex: number): number {
+    return this.topOf(rowIndex) + 0.5 * this.#layout.row;
   }
 
   /** A row's CSS class. Earlier rows are `past` if they causally precede the current one, and `aside` otherwise. */
-  #rowClass(moment: number): string {
-    if (moment === this.#current) return 'now';
-    if (moment > this.#current) return 'later';
-    return this.#causalPast.has(moment) ? 'past' : 'aside';
+  #rowClass(rowIndex: number): string {
+    if (rowIndex === this.#current) return 'now';
+    if (rowIndex > this.#current) return 'later';
+    return this.#causalPast.has(rowIndex) ? 'past' : 'aside';
   }
 
   #currentRow(): SVGElement {
@@ -154,15 +154,13 @@ export class SequenceDiagram {
     });
   }
 
-  /**
-   * Draws a lifeline segment: thick while the node leads, dashed while it is down. `standing` holds its role and era.
-   */
+  /** Draws a lifeline segment: thick while the node leads, dashed while it is down. */
   #lifeline(node: number, { from, to, nodeState }: Segment): readonly SVGElement[] {
     const position = { x1: this.#x(node), x2: this.#x(node), y1: this.#y(from), y2: this.#y(to) };
-    const { standing, condition } = nodeState;
+    const { eraRole, condition } = nodeState;
     const isFaulty = this.#run.diagram.nodes[node]?.faulty !== undefined;
-    const classes = `${condition === 'up' ? (standing?.role ?? 'follows') : condition}${isFaulty ? ' faulty' : ''}`;
-    return [svg('line', { class: `life ${classes} ${standing ? eraClass(standing.era) : ''}`, ...position })];
+    const classes = `${condition === 'up' ? (eraRole?.role ?? 'follows') : condition}${isFaulty ? ' faulty' : ''}`;
+    return [svg('line', { class: `life ${classes} ${eraRole ? eraClass(eraRole.era) : ''}`, ...position })];
   }
 
   #zOrder({ from, to }: Arrow): number {
@@ -205,9 +203,9 @@ export class SequenceDiagram {
     return route;
   }
 
-  #isWrong(moment: number): boolean {
+  #isWrong(rowIndex: number): boolean {
     const { ending, fault } = this.#run.diagram;
-    return (moment === this.#run.last && ending !== null) || moment === fault?.moment;
+    return (rowIndex === this.#run.last && ending !== null) || rowIndex === fault?.moment;
   }
 
   #mark(i: number, { node, mark, writes }: DiagramRow): readonly SVGElement[] {

@@ -4,18 +4,18 @@ import { eraClass, type Layout } from './sequence-diagram.ts';
 import type { NodeState, DiagramIndex } from './diagram-index.ts';
 
 /**
- * Renders every node's state after one event of a sequence diagram, aligned with the diagram's columns. `moment` is the
- * event's index. Changed fields are highlighted.
+ * Renders every node's state after one row of a sequence diagram, aligned with the diagram's columns. Changed fields
+ * are highlighted.
  */
-export function renderStateTable(run: DiagramIndex, moment: number, { gutter, column }: Layout): HTMLTableElement {
+export function renderStateTable(run: DiagramIndex, rowIndex: number, { gutter, column }: Layout): HTMLTableElement {
   const { nodes, moments } = run.diagram;
-  const nodeStates = nodes.map((_, node) => run.at(node, moment));
+  const nodeStates = nodes.map((_, node) => run.at(node, rowIndex));
   const names = [
     ...new Set([...nodeStates.map(({ state }) => state), ...nodeStates.map(({ disk }) => disk)].flatMap(Object.keys)),
   ];
-  const changes = moments[moment]?.changes ?? [];
+  const changes = moments[rowIndex]?.changes ?? [];
   const isChanged = (node: number, name: string): boolean =>
-    moment > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
+    rowIndex > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
   const rows = names.map((name) =>
     html('tr', {}, [
       html('th', { scope: 'row' }, name),

@@ -158,8 +158,8 @@ export class Viewer {
 
   #selectClickedRow(event: MouseEvent): void {
     const sequenceDiagram = this.#sequenceDiagram as SequenceDiagram;
-    const moment = sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top);
-    if (moment <= this.#run.last) this.goTo(moment);
+    const rowIndex = sequenceDiagram.rowAt(event.clientY - sequenceDiagram.element.getBoundingClientRect().top);
+    if (rowIndex <= this.#run.last) this.goTo(rowIndex);
   }
 
   /** Recomputes the layout for the available width. */
@@ -221,11 +221,9 @@ export class Viewer {
   #renderHeaders({ gutter, column }: Layout): readonly HTMLElement[] {
     const { nodes } = this.#run.diagram;
     return nodes.map(({ id, faulty }, node) => {
-      // `standing` holds the node's role and its term, ballot, view or round (`era`).
-      const { standing, condition } = this.#run.at(node, this.#step);
-      const status = condition === 'up' ? standing?.text : condition;
-      const classes =
-        standing && condition === 'up' ? `standing ${eraClass(standing.era)} ${standing.role}` : 'standing';
+      const { eraRole, condition } = this.#run.at(node, this.#step);
+      const status = condition === 'up' ? eraRole?.text : condition;
+      const classes = eraRole && condition === 'up' ? `standing ${eraClass(eraRole.era)} ${eraRole.role}` : 'standing';
       return html(
         'div',
         { style: `width: ${column}px; ${node === 0 ? `margin-left: ${gutter}px` : ''}`, title: faulty },

@@ -6,8 +6,8 @@ import { readDownload, type Download, type Entrant } from '../../../class/downlo
 import { fileNameKey } from '../../../class/file-name-key.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
-import { findOthersAffected, hasOtherResults, withEarlierPrints } from '../../../class/partial-regrade.ts';
-import { planClass, rosterFitOf, type ClassPlan } from '../../../class/plan-class.ts';
+import { findOthersAffected, hasOtherResults, withEarlierFingerprints } from '../../../class/partial-regrade.ts';
+import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
 import {
   readSettings,
@@ -37,7 +37,13 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
-import { resolveDeadline, resolveOwnDeadline, resolveRoster, resolveSeeds, resolveShard } from './class-settings.ts';
+import {
+  resolveDeadline,
+  resolveIndividualDeadline,
+  resolveRoster,
+  resolveSeeds,
+  resolveShard,
+} from './class-settings.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
@@ -70,15 +76,14 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     terminal.note('Using the stored roster. Pass --people to read the file again.');
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
-  const [rootEntries, taskEntries, suites, mistakes] = await Promise.all([
+  const [rootEntries, taskEntries, suiteFingerprints, mistakes] = await Promise.all([
     readdir(root),
     readdir(join(root, 'tasks')),
     fingerprintSuites(root, tasks),
     tryLoadMistakes(session),
   ]);
-  // `unjudged` lists the submissions that got no result because of a grader error.
-  const { unjudged, isInterrupted } = await interruptible(async (signal) => ({
-    unjudged: await gradeClass(
+  const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
+    graderErrors: await gradeClass(
       {
         root,
         out,
@@ -86,8 +91,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
         entrants,
         tasks,
         chosen: settings.tasks,
-        known: { top: rootEntries, tasks: taskEntries },
-        suites,
+        workbookNames: { top: rootEntries, tasks: taskEntries },
+        suiteFingerprints,
         options,
         mistakes,
       },
@@ -102,11 +107,12 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     return exitCodes.interrupted;
   }
   await mergeTimes([out], out);
-  await reportClassResults(session, { out, settings, tasks, mistakes, suites, formats });
+  await reportClassResults(session, { out, settings, tasks, mistakes, suiteFingerprints, formats });
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);
-  if (unjudged.length === 0) return exitCodes.passed;
-  for (const { id, why } of unjudged) terminal.note(escapeText(`Internal grader error: ${id} has no result. ${why}`));
+  if (graderErrors.length === 0) return exitCodes.passed;
+  for (const { id, why } of graderErrors)
+    terminal.note(escapeText(`Internal grader error: ${id} has no result. ${why}`));
   terminal.note('Run the same command again to retry. The other results are saved.');
   return exitCodes.graderError;
 }
@@ -158,7 +164,9 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   if (only && selectedIds.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
   const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
   const deadline =
-    only && storedDeadline ? resolveOwnDeadline(args, storedDeadline, only) : resolveDeadline(args, storedDeadline);
+    only && storedDeadline
+      ? resolveIndividualDeadline(args, storedDeadline, only)
+      : resolveDeadline(args, storedDeadline);
 
   const { entrants, ...plan } = planClass(download, { tasks: chosen, roster, deadline });
   const settings = { ...seeds, tasks: chosen, shard, deadline, roster, ...plan };
@@ -184,7 +192,7 @@ function confineToSelected(
   download: Download,
 ): ClassSettings {
   const affected = findOthersAffected(only, settings, earlier, download);
-  if (affected.length === 0) return withEarlierPrints(only, settings, earlier);
+  if (affected.length === 0) return withEarlierFingerprints(only, settings, earlier);
   throw new UsageError(
     `With --only, nothing may change for others, but these options would affect ${plural(affected.length, 'other submission')}, such as ${affected[0]}. Leave out --only, or the option that differs from the last run.`,
   );
@@ -199,7 +207,7 @@ async function requireSubmissions(
   const download = await readDownload(
     folder,
     tasks.map(({ manifest }) => manifest.file),
-    rosterFitOf(roster),
+    createRosterMatchScorer(roster),
   );
   if (download.entrants.length > 0) return download;
   const [refused] = download.refused;

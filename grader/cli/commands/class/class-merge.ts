@@ -33,8 +33,8 @@ export async function mergeClassResults(
     })),
   );
   const { tasks } = await session.loadTasks();
-  const suites = await fingerprintSuites(root, tasks);
-  const merged = await mergeShards(shards, suites);
+  const suiteFingerprints = await fingerprintSuites(root, tasks);
+  const merged = await mergeShards(shards, suiteFingerprints);
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
   const out = await resolveOutputFolder(
     session,
@@ -53,7 +53,7 @@ export async function mergeClassResults(
     settings: merged.settings,
     tasks,
     mistakes: await tryLoadMistakes(session),
-    suites,
+    suiteFingerprints,
     formats,
   });
   return exitCodes.passed;

@@ -39,18 +39,22 @@ export function resolveDeadline(
 }
 
 /** With `--only`, `--due` and `--late-penalty` apply to those submissions, and the class keeps its own. */
-export function resolveOwnDeadline(
+export function resolveIndividualDeadline(
   { due, latePenalty, ...args }: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,
   stored: Deadline,
   submissions: readonly string[],
 ): Deadline {
   let deadline = resolveDeadline(args, stored) ?? stored;
   if (due !== undefined) deadline = grantExtension(deadline, due, submissions);
-  return latePenalty === undefined ? deadline : setOwnPenalty(deadline, parsePenalty(latePenalty), submissions);
+  return latePenalty === undefined ? deadline : setIndividualPenalty(deadline, parsePenalty(latePenalty), submissions);
 }
 
 /** Repeating the class's penalty changes nothing, so that an appeal can repeat the class's options. */
-function setOwnPenalty(deadline: Deadline, latePenalty: number | null, submissions: readonly string[]): Deadline {
+function setIndividualPenalty(
+  deadline: Deadline,
+  latePenalty: number | null,
+  submissions: readonly string[],
+): Deadline {
   if (latePenalty !== null && latePenalty === deadline.latePenalty) return deadline;
   const { penalties: earlier = [], ...rest } = deadline;
   const penalties = earlier.filter(({ submission }) => !submissions.includes(submission));

@@ -141,11 +141,11 @@ async function checkVariants(
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
   for (const [kind, isolation] of hosts) {
-    const { judged, ...outcome } = await gradeVariants(session, prepared, variants, options, isolation);
-    if (!judged) return { tasks, problems, variants: variants.length, ...outcome };
-    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, judged)));
-    if (first) problems.push(...findHostDifferences(first, judged));
-    first = judged;
+    const { graded, ...outcome } = await gradeVariants(session, prepared, variants, options, isolation);
+    if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
+    tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
+    if (first) problems.push(...findHostDifferences(first, graded));
+    first = graded;
   }
   return {
     tasks,
@@ -156,14 +156,14 @@ async function checkVariants(
   };
 }
 
-function listDiagnoses(judged: readonly GradedVariant[]): readonly DiagnosedMutant[] {
-  return judged.flatMap(({ variant: { task, design, planted }, result: { diagnoses = [] } }) =>
+function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
+  return graded.flatMap(({ variant: { task, design, planted }, result: { diagnoses = [] } }) =>
     planted ? [{ task: task.id, design, ...planted, diagnoses }] : [],
   );
 }
 
-/** `judged` holds the graded variants. It is absent after an interruption or a grader error. */
-type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly GradedVariant[] };
+/** `graded` is absent after an interruption or a grader error. */
+type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly graded?: readonly GradedVariant[] };
 
 async function gradeVariants(
   session: Session,
@@ -183,16 +183,16 @@ async function gradeVariants(
   if (run.interrupted) return { interrupted: true };
   if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
   const { diagnoseVariants } = await import('../../../authoring/diagnose-variants.ts');
-  return { interrupted: false, judged: await diagnoseVariants(session.root, variants, run, mistakes) };
+  return { interrupted: false, graded: await diagnoseVariants(session.root, variants, run, mistakes) };
 }
 
-function checkOf({ id, manifest }: Task, host: CodeHostKind, judged: readonly GradedVariant[]): TaskCheck {
+function checkOf({ id, manifest }: Task, host: CodeHostKind, graded: readonly GradedVariant[]): TaskCheck {
   return checkTask({
     task: id,
     title: manifest.title,
     host,
     reaches: manifest.reaches ?? [],
-    graded: judged.filter(({ variant }) => variant.task.id === id),
+    graded: graded.filter(({ variant }) => variant.task.id === id),
   });
 }
 

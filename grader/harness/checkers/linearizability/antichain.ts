@@ -36,7 +36,7 @@ export class Antichain {
    * it.
    */
   add(added: Configuration): boolean {
-    if (this.covers(added)) return false;
+    if (this.hasDominatorOf(added)) return false;
     let byWeight = this.#byState.get(added.state);
     if (!byWeight) this.#byState.set(added.state, (byWeight = new Map<number, Configuration[]>()));
     const weight = weightOf(added, this.#sets);
@@ -56,8 +56,7 @@ export class Antichain {
     return true;
   }
 
-  /** Whether any member dominates this configuration. */
-  covers(configuration: Configuration): boolean {
+  hasDominatorOf(configuration: Configuration): boolean {
     const byWeight = this.#byState.get(configuration.state);
     if (!byWeight) return false;
     const weight = weightOf(configuration, this.#sets);

@@ -112,7 +112,7 @@ function checkKey(
 ): Verdict {
   const { frontier, failing } = search(history, transitions, configurationsMax);
   if (!failing) return { verdict: 'linearizable' };
-  if (frontier.isCut) return { verdict: 'undecided', key };
+  if (frontier.isTruncated) return { verdict: 'undecided', key };
   const timeline = buildTimeline(history);
   const operation = findFirstViolation(timeline, failing, transitions, configurationsMax);
   const possible = possibleResults(historyUntil(timeline, operation), operation, transitions, configurationsMax);
@@ -121,14 +121,14 @@ function checkKey(
 
 function isRefuted(history: readonly Operation[], transitions: TransitionTable, configurationsMax: number): boolean {
   const { frontier, failing } = search(history, transitions, configurationsMax);
-  return failing !== undefined && !frontier.isCut;
+  return failing !== undefined && !frontier.isTruncated;
 }
 
 /** Searches with a low limit first, and with the full limit only if that is inconclusive. */
 function search(history: readonly Operation[], transitions: TransitionTable, configurationsMax: number): SearchOutcome {
   const timeline = buildTimeline(dropIrrelevant(history, transitions));
   const firstPass = advanceFrontier(timeline, transitions, Math.min(FIRST_PASS_LIMIT, configurationsMax));
-  return firstPass.failing && firstPass.frontier.isCut
+  return firstPass.failing && firstPass.frontier.isTruncated
     ? advanceFrontier(timeline, transitions, configurationsMax)
     : firstPass;
 }

@@ -51,7 +51,7 @@ export function dominates(a: Configuration, b: Configuration, sets: ResultSets):
     const statusB = b.statuses[i] as number;
     if (statusA === statusB) continue;
     if ((statusA & DONE & ~statusB) !== 0 || (statusB & COVERED & ~statusA) !== 0) return false;
-    if (!sets.covers(resultSetOf(statusA), resultSetOf(statusB))) return false;
+    if (!sets.isSuperset(resultSetOf(statusA), resultSetOf(statusB))) return false;
   }
   return true;
 }

@@ -103,8 +103,8 @@ async function findConflictingOperations(
         isViolated: isViolated(candidate, specification, { configurationsMax: MAX_SHRINK_CONFIGURATIONS }),
       });
     },
-    judge: (candidate) => (candidate.isViolated ? candidate.kept : null),
-    isSpent: () => tries >= MAX_SHRINK_ATTEMPTS,
+    evaluate: (candidate) => (candidate.isViolated ? candidate.kept : null),
+    isBudgetSpent: () => tries >= MAX_SHRINK_ATTEMPTS,
     // Try one candidate at a time.
     width: 1,
   });

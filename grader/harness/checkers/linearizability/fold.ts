@@ -91,7 +91,7 @@ export function linearizability({
         frontier.completeWith(slot, codec.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
       else if (clientEvent.kind === 'fail') frontier.fail(slot);
       else frontier.markIndefinite(slot);
-      if (frontier.configurations.length > 0 || frontier.isCut) return;
+      if (frontier.configurations.length > 0 || frontier.isTruncated) return;
       broken =
         clientEvent.kind === 'return'
           ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions)
@@ -190,7 +190,7 @@ class FrontierCodec {
 
   deserialize({ open, indefinite, configurations, isCut }: KeyMemory, clients: readonly NodeId[]): Frontier {
     const frontier = new Frontier(this.transitions, this.#sets, this.#max);
-    frontier.isCut = isCut;
+    frontier.isTruncated = isCut;
     frontier.slots.push(...clients.map((client) => ({ kind: this.transitions.kindOf(open[client]) })));
     frontier.spare.push(...indefinite.map((call) => this.transitions.kindOf(call)));
     frontier.configurations = configurations.map(({ state, statuses, spare }) => ({
@@ -224,7 +224,7 @@ class FrontierCodec {
       open,
       indefinite: calls.map(({ call }) => call),
       configurations: configurations.sort(byText).map(({ kept }) => kept),
-      isCut: frontier.isCut,
+      isCut: frontier.isTruncated,
     };
   }
 

@@ -59,9 +59,9 @@ export class Frontier {
   /** Kinds of the indefinite operations that may still take effect. */
   readonly spare: CallKind[] = [];
   configurations: readonly Configuration[] = [{ state: INITIAL, statuses: [], spare: [] }];
-  #updates: { readonly place: number; readonly earlier: readonly number[] }[] = [];
+  #updates: { readonly updateSlot: number; readonly earlier: readonly number[] }[] = [];
   /** Whether configurations were dropped at the limit. The remaining ones are still valid. */
-  isCut = false;
+  isTruncated = false;
 
   constructor(transitions: TransitionTable, sets: ResultSets, configurationsMax: number) {
     this.#transitions = transitions;
@@ -74,7 +74,7 @@ export class Frontier {
     copy.slots.push(...this.slots);
     copy.spare.push(...this.spare);
     copy.configurations = this.configurations;
-    copy.isCut = this.isCut;
+    copy.isTruncated = this.isTruncated;
     return copy;
   }
 
@@ -175,7 +175,7 @@ export class Frontier {
       const isUnobserved = unobserved.has(base);
       if (!isUnobserved && !bases.has(base)) continue;
       if (survivors.size + todo.length > this.#configurationsMax) {
-        this.isCut = true;
+        this.isTruncated = true;
         return;
       }
       const others = this.#candidates(base, slot);
@@ -185,7 +185,7 @@ export class Frontier {
       for (const operationId of others) {
         if (this.#kindOf(operationId).isBlind) continue;
         for (const { next, isSeen } of this.#placementsOf(base, operationId, enablers, false)) {
-          if (isSeen ? bases.add(next) : !bases.covers(next) && unobserved.add(next)) todo.push(next);
+          if (isSeen ? bases.add(next) : !bases.hasDominatorOf(next) && unobserved.add(next)) todo.push(next);
         }
       }
     }
@@ -232,19 +232,19 @@ export class Frontier {
     const found: number[] = [];
     const flagMask = isCovered ? DONE | COVERED : DONE;
     const requiredFlags = isCovered ? COVERED : 0;
-    for (const { place, earlier } of this.#updates) {
-      const status = statuses[place] as number;
-      if (place === slot || (status & flagMask) !== requiredFlags) continue;
+    for (const { updateSlot, earlier } of this.#updates) {
+      const status = statuses[updateSlot] as number;
+      if (updateSlot === slot || (status & flagMask) !== requiredFlags) continue;
       const isLater = earlier.some((other) => {
         const first = statuses[other] as number;
         return (
           other !== slot &&
           (first & flagMask) === requiredFlags &&
           (first & COVERED & ~status) === 0 &&
-          this.#sets.covers(resultSetOf(status), resultSetOf(first))
+          this.#sets.isSuperset(resultSetOf(status), resultSetOf(first))
         );
       });
-      if (!isLater) found.push(place);
+      if (!isLater) found.push(updateSlot);
     }
     for (let k = 0; k < this.spare.length; k++)
       if ((spare[2 * k + Number(isCovered)] as number) > 0) found.push(SPARE_ID_OFFSET + k);
@@ -262,7 +262,7 @@ export class Frontier {
       const earlier: number[] = [];
       for (let i = 0; i < slots.length; i++)
         if (slots[i]?.kind === kind && (slots[i]?.returnsAt ?? NaN) < returnsAt) earlier.push(i);
-      this.#updates.push({ place: index, earlier });
+      this.#updates.push({ updateSlot: index, earlier });
     }
   }
 

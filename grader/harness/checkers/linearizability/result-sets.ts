@@ -15,7 +15,7 @@ export class ResultSets {
   }
 
   /** Whether `set` is a superset of `other`. */
-  covers(set: number, other: number): boolean {
+  isSuperset(set: number, other: number): boolean {
     return set === other || this.items(other).every((result) => this.items(set).includes(result));
   }
 

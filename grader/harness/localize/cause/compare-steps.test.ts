@@ -147,47 +147,51 @@ test('does not compare ballots in different representations', () => {
   expect(diff(promising(102), promising(101))).toEqual(['promised becomes 102', 'promised becomes 101']);
 });
 
-test('inSubstance ignores the order of effects', () => {
+test('ignoreAllowedDifferences ignores the order of effects', () => {
   const [persist, answer] = [
     { kind: 'persist' },
     { kind: 'answer', request: null, reply: { ok: true } },
   ] as unknown as readonly [EmittedEffect, EmittedEffect];
   expect(
-    firstDifference([step({}, [answer, persist])], [step({}, [persist, answer])], { inSubstance: true }),
+    firstDifference([step({}, [answer, persist])], [step({}, [persist, answer])], { ignoreAllowedDifferences: true }),
   ).toBeUndefined();
-  expect(firstDifference([step({}, [answer])], [step({}, [persist, answer])], { inSubstance: true })?.did).toBe(
-    'writes nothing to disk',
-  );
+  expect(
+    firstDifference([step({}, [answer])], [step({}, [persist, answer])], { ignoreAllowedDifferences: true })?.did,
+  ).toBe('writes nothing to disk');
 });
 
-test('inSubstance allows sending a message later, but not earlier or never', () => {
+test('ignoreAllowedDifferences allows sending a message later, but not earlier or never', () => {
   const [quiet, asking, wrong] = [step(), step({}, [vote('S2')]), step({ currentTerm: 4 })];
-  const inSubstance = true;
-  expect(firstDifference([quiet, asking, wrong], [asking, quiet, quiet], { inSubstance })?.did).toBe(
+  const ignoreAllowedDifferences = true;
+  expect(firstDifference([quiet, asking, wrong], [asking, quiet, quiet], { ignoreAllowedDifferences })?.did).toBe(
     'currentTerm becomes 4',
   );
-  expect(firstDifference([asking, quiet], [quiet, asking], { inSubstance })?.should).toBe(
+  expect(firstDifference([asking, quiet], [quiet, asking], { ignoreAllowedDifferences })?.should).toBe(
     'sends S2 no such RequestVote',
   );
-  expect(firstDifference([quiet, quiet], [asking, quiet], { inSubstance })?.did).toBe('sends S2 no such RequestVote');
-  expect(firstDifference([quiet, asking], [asking, asking], { inSubstance })?.did).toBe('sends S2 no such RequestVote');
+  expect(firstDifference([quiet, quiet], [asking, quiet], { ignoreAllowedDifferences })?.did).toBe(
+    'sends S2 no such RequestVote',
+  );
+  expect(firstDifference([quiet, asking], [asking, asking], { ignoreAllowedDifferences })?.did).toBe(
+    'sends S2 no such RequestVote',
+  );
   expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends S2 no such RequestVote');
 });
 
-test('exceptOmissions ignores missing effects other than writes', () => {
+test('ignoreOmissions ignores missing effects other than writes', () => {
   const [persist, voteRequest] = [{ kind: 'persist' } as EmittedEffect, vote('S2')];
-  const exceptOmissions = true;
+  const ignoreOmissions = true;
   expect(
-    firstDifference([step(), step({ currentTerm: 1 })], [step({}, [voteRequest]), step()], { exceptOmissions })?.did,
+    firstDifference([step(), step({ currentTerm: 1 })], [step({}, [voteRequest]), step()], { ignoreOmissions })?.did,
   ).toBe('currentTerm becomes 1');
-  expect(firstDifference([step()], [step({}, [persist])], { exceptOmissions })?.did).toBe('writes nothing to disk');
+  expect(firstDifference([step()], [step({}, [persist])], { ignoreOmissions })?.did).toBe('writes nothing to disk');
   const other = {
     kind: 'send',
     to: 'S2',
     message: { type: 'RequestVote', term: 3, lastLogIndex: 0, lastLogTerm: 0 },
     id: 1,
   } as EmittedEffect;
-  expect(firstDifference([step({}, [other])], [step({}, [voteRequest])], { exceptOmissions })?.should).toBe(
+  expect(firstDifference([step({}, [other])], [step({}, [voteRequest])], { ignoreOmissions })?.should).toBe(
     'sends S2 RequestVote(term 2, last entry 0 of term 0)',
   );
 });

@@ -2,7 +2,7 @@ import { isEqual, isRecord } from '../../kernel/plain.ts';
 import type { EmittedEffect, TraceEvent } from '../../trace/events.ts';
 import { short } from '../../kernel/short.ts';
 import {
-  describeAnswer,
+  describeClientReply,
   describeApplied,
   describeMessage,
   describeReply,
@@ -75,13 +75,10 @@ export function toStepRecords(events: readonly TraceEvent[]): readonly StepRecor
 }
 
 interface CompareOptions {
-  /**
-   * Ignores differences allowed between correct solutions: digest format, effect order, and messages that are only sent
-   * later.
-   */
-  readonly inSubstance?: boolean;
+  /** Correct solutions may differ in digest format, in effect order, and by sending a message later. */
+  readonly ignoreAllowedDifferences?: boolean;
   /** Ignores effects, other than writes, that only the other run emits. */
-  readonly exceptOmissions?: boolean;
+  readonly ignoreOmissions?: boolean;
 }
 
 /**
@@ -91,15 +88,15 @@ interface CompareOptions {
 export function firstDifference(
   steps: readonly StepRecord[],
   others: readonly StepRecord[],
-  { inSubstance = false, exceptOmissions = false }: CompareOptions = {},
+  { ignoreAllowedDifferences = false, ignoreOmissions = false }: CompareOptions = {},
 ): StepDifference | undefined {
   const aligned = hoistDelayedSends(steps, others);
-  const alignedOthers = inSubstance ? delayMatchingSends(aligned, others) : others;
+  const alignedOthers = ignoreAllowedDifferences ? delayMatchingSends(aligned, others) : others;
   for (const [i, step] of aligned.entries()) {
-    const other = exceptOmissions ? withoutOmissions(step, alignedOthers[i]) : alignedOthers[i];
+    const other = ignoreOmissions ? withoutOmissions(step, alignedOthers[i]) : alignedOthers[i];
     if (!other || other.event !== step.event) return undefined;
-    if (inSubstance && step.function === 'digest') continue;
-    const difference = diffSteps(step, other, inSubstance);
+    if (ignoreAllowedDifferences && step.function === 'digest') continue;
+    const difference = diffSteps(step, other, ignoreAllowedDifferences);
     // An extra write delays this run, so the later steps no longer line up.
     if (!difference && countWrites(step) > countWrites(other)) return undefined;
     if (!difference) continue;
@@ -193,12 +190,16 @@ type Mismatch = Required<Pick<StepDifference, 'did' | 'should' | 'fields'>> & Pi
 
 const DEVIATIONS_MAX = 8;
 
-function diffSteps(step: StepRecord, other: StepRecord, inSubstance = false): Mismatch | undefined {
+function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences = false): Mismatch | undefined {
   if (step.threw !== undefined)
     return other.threw === undefined ? { did: step.threw, should: describeResult(other), fields: [] } : undefined;
   if (other.threw !== undefined) return { did: describeResult(step), should: other.threw, fields: [] };
   if (usesOtherRepresentation(step, other)) return undefined;
-  const pairs = [...diffResults(step, other), ...diffStates(step, other), ...diffEffects(step, other, inSubstance)];
+  const pairs = [
+    ...diffResults(step, other),
+    ...diffStates(step, other),
+    ...diffEffects(step, other, ignoreAllowedDifferences),
+  ];
   // Truncation can make different values format identically. Prefer the visible differences.
   const visible = pairs.filter(({ did, should }) => did !== should);
   const shown = visible.length > 0 ? visible : pairs;
@@ -412,7 +413,7 @@ function describeEffect(effect: EmittedEffect): Phrase {
     case 'reply':
       return ['replies to', effect.to, describeReply(effect.request, effect.reply)];
     case 'answer':
-      return ['replies to', 'the client', describeAnswer(effect.reply)];
+      return ['replies to', 'the client', describeClientReply(effect.reply)];
     case 'persist':
       return ['writes to disk', '', ''];
     case 'apply':

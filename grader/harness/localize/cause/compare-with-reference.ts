@@ -10,14 +10,14 @@ import { runTrial, type Reproducer } from './trials.ts';
  * call that behaves differently, or null if none does.
  */
 export async function compareWithReference(host: CodeHost, reproduce: Reproducer): Promise<Cause | null> {
-  const { attempt, calls } = await runTrial(host, reproduce, {});
+  const { outcome, calls } = await runTrial(host, reproduce, {});
   // A completed write or resolved promise resumes an earlier call, so find the last event that started one.
-  const node = attempt.steps.at(-1)?.node;
+  const node = outcome.steps.at(-1)?.node;
   const lastEvent = calls.findLast(({ during }) => during?.node === node)?.during?.event;
   for (const call of calls.filter(({ during }) => during?.event === lastEvent)) {
-    const { attempt: withReference } = await runTrial(host, reproduce, { call });
-    const difference = firstDifference(attempt.steps, withReference.steps, { inSubstance: true });
-    if (difference) return buildCause(call, attempt, difference);
+    const { outcome: withReference } = await runTrial(host, reproduce, { call });
+    const difference = firstDifference(outcome.steps, withReference.steps, { ignoreAllowedDifferences: true });
+    if (difference) return buildCause(call, outcome, difference);
   }
   return null;
 }

@@ -1,4 +1,4 @@
-import type { StopBefore } from '../../cluster/calls.ts';
+import type { Breakpoint } from '../../cluster/calls.ts';
 import { formatterOf } from '../../transcript/describe.ts';
 import { formatTrigger } from '../../transcript/transcript.ts';
 import type { Cause } from '../findings.ts';
@@ -13,26 +13,26 @@ export interface CauseSearchResult {
   readonly cause: Cause;
   readonly faultyEvent?: number;
   /** The call at which the debugger should break. */
-  readonly stopBefore?: StopBefore;
+  readonly stopBefore?: Breakpoint;
 }
 
-/** Describes the call that caused `failed`, given a trial (`attempt`) that recorded the call's actions (`doings`). */
+/** Describes the call that caused `failed`, given a trial that recorded the call's actions. */
 export function describeFaultyCall(
   failed: RerunOutcome,
   call: TrialCall,
-  { attempt, doings }: TrialResult,
+  { outcome, actions }: TrialResult,
   difference: StepDifference | undefined,
 ): CauseSearchResult {
-  const { after = {} } = attempt.steps.findLast(({ node }) => node === call.during?.node) ?? {};
-  const order = describeSuspiciousOrder(doings, formatterOf(after));
+  const { after = {} } = outcome.steps.findLast(({ node }) => node === call.during?.node) ?? {};
+  const order = describeSuspiciousOrder(actions, formatterOf(after));
   // An async call can go wrong at a later step than its first.
   const { node, stepNumber } = (difference?.stepNumber === undefined ? call.during : difference) ?? {};
   const eventNumber =
-    failed.run && attempt.run && node !== undefined && stepNumber !== undefined
-      ? numberInFailedRun(failed.run, attempt.run, node, stepNumber)
+    failed.run && outcome.run && node !== undefined && stepNumber !== undefined
+      ? numberInFailedRun(failed.run, outcome.run, node, stepNumber)
       : undefined;
   const cause = {
-    ...buildCause(call, attempt, difference),
+    ...buildCause(call, outcome, difference),
     ...(eventNumber !== undefined && { eventNumber }),
     ...(order && { order }),
   };
@@ -43,7 +43,7 @@ export function describeFaultyCall(
 /** Builds a `Cause`. An effect emitted after a write is attributed to the event whose handler produced it. */
 export function buildCause(
   { function: name, during }: TrialCall,
-  attempt: RerunOutcome,
+  outcome: RerunOutcome,
   difference: StepDifference | undefined,
 ): Cause {
   const event = during && formatTrigger(during.node, during.event);
@@ -51,7 +51,7 @@ export function buildCause(
   if (!difference)
     return {
       ...(during &&
-        attempt.steps.some((step) => step.event === event) && {
+        outcome.steps.some((step) => step.event === event) && {
           node: during.node,
           event,
           eventKey: eventKeyOf(during.event),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as pushing from '../../../../solutions/task-07-apply-channel/accepted/callback-push.ts';
 import { bindTo } from '../../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../../testing/harness/reference-parts.ts';
-import { EXCHANGE } from '../../cluster/exchange.ts';
+import { REPLACE_FUNCTIONS_HOOK } from '../../cluster/exchange.ts';
 import type { Scenario } from '../../cluster/scenario.ts';
 import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
@@ -184,24 +184,24 @@ const shrunkRun = runWhere(({ retry, serve }) => retry && serve);
 
 test('uses other runs to separate two functions that fail only together', async () => {
   expect(await findCause(host, shrunkRun)).toBeUndefined();
-  expect((await findCause(host, shrunkRun, { elsewhere: [shrunkRun, runWhere(({ retry }) => retry)] }))?.cause).toEqual(
+  expect((await findCause(host, shrunkRun, { otherRuns: [shrunkRun, runWhere(({ retry }) => retry)] }))?.cause).toEqual(
     {
       function: 'retry',
       isAlone: true,
     },
   );
   // A run in which the reference also fails is no evidence.
-  expect(await findCause(host, shrunkRun, { elsewhere: [runWhere(() => true)] })).toBeUndefined();
+  expect(await findCause(host, shrunkRun, { otherRuns: [runWhere(() => true)] })).toBeUndefined();
 });
 
 test('ignores other runs that only show an incompatibility with the reference', async () => {
   // This run passes when both functions are the submission's.
   expect(
-    await findCause(host, shrunkRun, { elsewhere: [runWhere(({ retry, serve }) => retry && !serve)] }),
+    await findCause(host, shrunkRun, { otherRuns: [runWhere(({ retry, serve }) => retry && !serve)] }),
   ).toBeUndefined();
   // This run also fails without the submission's `retry`.
   expect(
-    await findCause(host, shrunkRun, { elsewhere: [runWhere(({ retry, serve }) => retry || serve)] }),
+    await findCause(host, shrunkRun, { otherRuns: [runWhere(({ retry, serve }) => retry || serve)] }),
   ).toBeUndefined();
 });
 
@@ -272,7 +272,7 @@ function fakeCompiledModule(own: {
   const module = {
     quorumMatch,
     nextCommitIndex,
-    [EXCHANGE]: (replace: <Value>(value: Value, name: string) => Value) => {
+    [REPLACE_FUNCTIONS_HOOK]: (replace: <Value>(value: Value, name: string) => Value) => {
       quorumMatch = replace(quorumMatch, 'quorumMatch');
       nextCommitIndex = replace(nextCommitIndex, 'nextCommitIndex');
       Object.assign(module, { quorumMatch, nextCommitIndex });

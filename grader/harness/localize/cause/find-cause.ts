@@ -20,9 +20,9 @@ const WHOLE_TEST_CALLS_MAX = 4;
 
 interface CauseSearchOptions {
   /** Groups of functions that must be replaced with the reference solution's as a whole. */
-  readonly together?: readonly FunctionGroup[] | undefined;
+  readonly functionGroups?: readonly FunctionGroup[] | undefined;
   /** Other runs of the same scenario, which may show the same failure. */
-  readonly elsewhere?: readonly Reproducer[];
+  readonly otherRuns?: readonly Reproducer[];
 }
 
 /**
@@ -43,7 +43,7 @@ export async function findCause(
   const trials = new Trials(host, reproduce);
   const failed = await trials.run({});
   const found = await searchForCause(trials, new Trials(host, reproduce), failed, options);
-  const faultyEvent = found && findFaultyTurn(found.cause, failed.attempt)?.faultyEvent;
+  const faultyEvent = found && findFaultyTurn(found.cause, failed.outcome)?.faultyEvent;
   return found && { ...found, ...(faultyEvent !== undefined && { faultyEvent }) };
 }
 
@@ -52,51 +52,52 @@ async function searchForCause(
   trials: Trials,
   waitTrials: Trials,
   failed: TrialResult,
-  { together = [], elsewhere = [] }: CauseSearchOptions,
+  { functionGroups = [], otherRuns = [] }: CauseSearchOptions,
 ): Promise<CauseSearchResult | undefined> {
-  const { failure } = failed.attempt;
+  const { failure } = failed.outcome;
   if (failure === undefined) return undefined;
-  const harmfulWait = await waitTrials.withinBudget(() => findHarmfulWait(waitTrials, failed, elsewhere));
+  const harmfulWait = await waitTrials.withinBudget(() => findHarmfulWait(waitTrials, failed, otherRuns));
   if (harmfulWait) return harmfulWait;
-  const called = calledGroups(failed.calls, together);
+  const called = calledGroups(failed.calls, functionGroups);
   // Give up unless the budget allows at least one trial per group.
   if (trials.work * (called.length + 1) > WORK_MAX) return undefined;
   const minimal = await findMinimalFailingGroups(trials, failure, called);
-  const culprits = minimal.areSure
+  const culprits = minimal.eachFailsAlone
     ? minimal
-    : ((await trials.withinBudget(() => isolateInOtherRuns(trials, failure, minimal, elsewhere))) ?? minimal);
-  const found = await findFaultyCall(trials, failed, culprits, together);
+    : ((await trials.withinBudget(() => isolateInOtherRuns(trials, failure, minimal, otherRuns))) ?? minimal);
+  const found = await findFaultyCall(trials, failed, culprits, functionGroups);
   if (found && (arisesInExtraHandler(failed, found) || (await triggersExtraHandler(trials, failed, called, found))))
     return undefined;
-  const isAlone = culprits.areSure && culprits.groups.length === 1;
+  const isAlone = culprits.eachFailsAlone && culprits.groups.length === 1;
   return found && isAlone ? { ...found, cause: { ...found.cause, isAlone } } : found;
 }
 
 /**
- * Whether replacing the suspect also stops calls to a handler that the reference lacks (`ownCalls`), such as `onTimer`.
+ * Whether replacing the suspect also stops calls to a handler that the reference lacks, such as `onTimer`.
  * If so, the bug could equally be in that handler.
  */
 async function triggersExtraHandler(
   trials: Trials,
-  { ownCalls }: TrialResult,
+  { extraHandlerCalls }: TrialResult,
   called: readonly FunctionGroup[],
   { cause }: CauseSearchResult,
 ): Promise<boolean> {
-  if (ownCalls.length === 0) return false;
+  if (extraHandlerCalls.length === 0) return false;
   const without = await trials.runWithOnly(called.filter((group) => !group.includes(cause.function)));
-  const stillCalled = new Set(without.ownCalls.map((call) => call.function));
-  return ownCalls.some((call) => !stillCalled.has(call.function));
+  const stillCalled = new Set(without.extraHandlerCalls.map((call) => call.function));
+  return extraHandlerCalls.some((call) => !stillCalled.has(call.function));
 }
 
 /**
  * Whether the difference arises in a handler that the reference lacks, such as `onRequest`. Replacing the suspect may
  * merely have disabled that handler, which can't read the reference's private data.
  */
-function arisesInExtraHandler({ calls, ownCalls }: TrialResult, { cause }: CauseSearchResult): boolean {
+function arisesInExtraHandler({ calls, extraHandlerCalls }: TrialResult, { cause }: CauseSearchResult): boolean {
   const isAtCauseEvent = ({ during }: ExtraHandlerCall): boolean =>
     during !== undefined && formatTrigger(during.node, during.event) === cause.event;
   return (
-    ownCalls.some(isAtCauseEvent) && !calls.some((call) => call.function === cause.function && isAtCauseEvent(call))
+    extraHandlerCalls.some(isAtCauseEvent) &&
+    !calls.some((call) => call.function === cause.function && isAtCauseEvent(call))
   );
 }
 
@@ -104,8 +105,8 @@ function arisesInExtraHandler({ calls, ownCalls }: TrialResult, { cause }: Cause
 async function findFaultyCall(
   trials: Trials,
   failed: TrialResult,
-  { groups, areSure }: Suspects,
-  together: readonly FunctionGroup[],
+  { groups, eachFailsAlone }: Suspects,
+  functionGroups: readonly FunctionGroup[],
 ): Promise<CauseSearchResult | undefined> {
   const fromSubmission = groups.flat();
   const alone = await trials.runWithOnly(groups);
@@ -113,15 +114,21 @@ async function findFaultyCall(
   const [only, ...rest] = suspects;
   // Several suspects share private data. In a table test, blame the first whose visible behaviour differs from the
   // reference's.
-  const { attempt: reference } = await trials.runWithOnly([]);
+  const { outcome: reference } = await trials.runWithOnly([]);
   const divergence = rest.length > 0 ? findFirstDivergentCall(failed, reference, suspects) : undefined;
   if (divergence) return divergence;
   const findFixIn = (among: readonly string[]): Promise<CauseSearchResult | undefined> => {
-    const functions = among.filter((name) => !together.flat().includes(name));
+    const functions = among.filter((name) => !functionGroups.flat().includes(name));
     const searchInSubmission = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, failed, { functions, areSure, reference, failed: failed.attempt });
+      findLastFixingCall(trials, failed, { functions, eachFailsAlone, reference, failed: failed.outcome });
     const searchInReference = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, alone, { functions, own: fromSubmission, areSure, reference, failed: failed.attempt });
+      findLastFixingCall(trials, alone, {
+        functions,
+        fromSubmission,
+        eachFailsAlone,
+        reference,
+        failed: failed.outcome,
+      });
     // A lone suspect is best tested among reference functions. Several suspects may share data that the reference can't
     // read.
     const [first, second] =
@@ -132,17 +139,17 @@ async function findFaultyCall(
   const callers = fromSubmission.filter((name) => !suspects.includes(name));
   const found =
     (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
-  const last = failed.attempt.isError
+  const last = failed.outcome.isError
     ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
     : undefined;
-  const name = areSure && rest.length === 0 ? only : last;
+  const name = eachFailsAlone && rest.length === 0 ? only : last;
   return found ?? (name === undefined ? undefined : { cause: { function: name } });
 }
 
 /** Returns the groups of the functions that were called, ordered by their last call. */
-function calledGroups(calls: readonly TrialCall[], together: readonly FunctionGroup[]): readonly FunctionGroup[] {
+function calledGroups(calls: readonly TrialCall[], functionGroups: readonly FunctionGroup[]): readonly FunctionGroup[] {
   const inOrder = [...new Set(calls.toReversed().map((call) => call.function))].toReversed();
-  const groupOf = (name: string): FunctionGroup => together.find((group) => group.includes(name)) ?? [name];
+  const groupOf = (name: string): FunctionGroup => functionGroups.find((group) => group.includes(name)) ?? [name];
   return inOrder.filter((name, i) => !inOrder.slice(i + 1).some((later) => groupOf(name).includes(later))).map(groupOf);
 }
 
@@ -152,7 +159,7 @@ interface Suspects {
    * Whether each group causes the failure on its own. Otherwise one may be correct and only needed to read another's
    * private data.
    */
-  readonly areSure: boolean;
+  readonly eachFailsAlone: boolean;
 }
 
 /**
@@ -165,22 +172,22 @@ async function findMinimalFailingGroups(
   groups: readonly FunctionGroup[],
 ): Promise<Suspects> {
   const failsWith = async (fromSubmission: readonly FunctionGroup[]): Promise<boolean> =>
-    (await trials.runWithOnly(fromSubmission)).attempt.failure === failure;
+    (await trials.runWithOnly(fromSubmission)).outcome.failure === failure;
   // If the reference fails too, for example on ballots in the submission's format, testing groups alone proves nothing.
-  if (await failsWith([])) return { groups, areSure: groups.length === 1 };
+  if (await failsWith([])) return { groups, eachFailsAlone: groups.length === 1 };
   const culprits: FunctionGroup[] = [];
   for (const group of groups) if (await failsWith([group])) culprits.push(group);
   if (culprits.length > 0)
     return {
       groups: (await trials.withinBudget(() => findSoleFixingGroup(trials, groups, culprits))) ?? culprits,
-      areSure: true,
+      eachFailsAlone: true,
     };
   let remaining = groups;
   for (const group of groups) {
     const others = remaining.filter((other) => other !== group);
     if (others.length > 1 && (await failsWith(others))) remaining = others;
   }
-  return { groups: remaining, areSure: false };
+  return { groups: remaining, eachFailsAlone: false };
 }
 
 /**
@@ -196,7 +203,7 @@ async function isolateInOtherRuns(
 ): Promise<Suspects | undefined> {
   for (const reproduce of otherRuns) {
     const failureWith = async (fromSubmission: readonly FunctionGroup[]): Promise<string | undefined> =>
-      (await trials.run({ own: fromSubmission.flat() }, reproduce)).attempt.failure;
+      (await trials.run({ own: fromSubmission.flat() }, reproduce)).outcome.failure;
     if ((await failureWith([])) === failure || (await failureWith(groups)) !== failure) continue;
     const culprits: FunctionGroup[] = [];
     for (const group of groups) {
@@ -206,7 +213,7 @@ async function isolateInOtherRuns(
       )
         culprits.push(group);
     }
-    if (culprits.length > 0) return { groups: culprits, areSure: true };
+    if (culprits.length > 0) return { groups: culprits, eachFailsAlone: true };
   }
   return undefined;
 }
@@ -221,7 +228,7 @@ async function findSoleFixingGroup(
   culprits: readonly FunctionGroup[],
 ): Promise<readonly FunctionGroup[] | undefined> {
   const isFixedWithout = async (group: FunctionGroup): Promise<boolean> =>
-    (await trials.runWithOnly(groups.filter((other) => other !== group))).attempt.failure === undefined;
+    (await trials.runWithOnly(groups.filter((other) => other !== group))).outcome.failure === undefined;
   for (const group of culprits) if (await isFixedWithout(group)) return [group];
   const others: FunctionGroup[] = [];
   for (const group of groups) if (!culprits.includes(group) && (await isFixedWithout(group))) others.push(group);
@@ -246,7 +253,7 @@ async function findInnermostGroups(
     return (
       caller !== group &&
       result !== undefined &&
-      !result.attempt.isError &&
+      !result.outcome.isError &&
       !result.calls.some((call) => group.includes(call.function))
     );
   };
@@ -257,14 +264,14 @@ async function findInnermostGroups(
 
 /** Returns the first call of a table-test row that differs from the reference's, if it is a call of a suspect. */
 function findFirstDivergentCall(
-  { attempt }: TrialResult,
+  { outcome }: TrialResult,
   reference: RerunOutcome,
   suspects: readonly string[],
 ): CauseSearchResult | undefined {
   if (reference.failure !== undefined) return undefined;
   const difference =
-    firstDifference(attempt.steps, reference.steps, { inSubstance: true }) ??
-    firstDifference(attempt.steps, reference.steps);
+    firstDifference(outcome.steps, reference.steps, { ignoreAllowedDifferences: true }) ??
+    firstDifference(outcome.steps, reference.steps);
   const name = suspects.find((one) => one === difference?.function);
   return difference && name !== undefined ? { cause: { ...toCauseFields(difference), function: name } } : undefined;
 }
@@ -278,8 +285,8 @@ async function findFixingFunction(
   [only, ...rest]: readonly string[],
 ): Promise<CauseSearchResult | undefined> {
   if (only === undefined || rest.length > 0) return undefined;
-  const { attempt } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
-  return attempt.failure === undefined ? { cause: { function: only } } : undefined;
+  const { outcome } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
+  return outcome.failure === undefined ? { cause: { function: only } } : undefined;
 }
 
 /** Whether the run is a liveness failure that is too long to rerun for each suspect call within the budget. */
@@ -290,9 +297,8 @@ function isLongStall({ run }: RerunOutcome): boolean {
 interface CallSearch {
   readonly functions: readonly string[];
   /** The functions that keep the submission's code. Defaults to all. */
-  readonly own?: readonly string[];
-  /** Whether each function causes the failure on its own. */
-  readonly areSure: boolean;
+  readonly fromSubmission?: readonly string[];
+  readonly eachFailsAlone: boolean;
   /** The outcome when the reference handles every call. */
   readonly reference: RerunOutcome;
   /** The outcome when the submission handles every call. */
@@ -302,25 +308,30 @@ interface CallSearch {
 /** Finds the last call of `functions` whose replacement fixes the failure, and the difference that it makes. */
 async function findLastFixingCall(
   trials: Trials,
-  { attempt, calls }: TrialResult,
-  { functions, own, areSure, reference, failed }: CallSearch,
+  { outcome, calls }: TrialResult,
+  { functions, fromSubmission, eachFailsAlone, reference, failed }: CallSearch,
 ): Promise<CauseSearchResult | undefined> {
-  if (attempt.failure === undefined) return undefined;
-  if (attempt.run?.ceiling || isLongStall(attempt)) return undefined;
+  if (outcome.failure === undefined) return undefined;
+  if (outcome.run?.ceiling || isLongStall(outcome)) return undefined;
   const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
   // Only a rerun of a whole test has no steps.
-  const callsMax = attempt.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;
+  const callsMax = outcome.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;
   for (const call of suspicious.slice(0, callsMax)) {
-    const { attempt: patched } = await trials.run({ call, ...(own && { own }) });
+    const { outcome: patched } = await trials.run({ call, ...(fromSubmission && { own: fromSubmission }) });
     // The trial may pass only because the reference can't read the submission's private data and so does less than
     // usual.
-    if (patched.failure !== undefined || matchesReference(attempt.steps, patched.steps, reference.steps)) continue;
+    if (patched.failure !== undefined || matchesReference(outcome.steps, patched.steps, reference.steps)) continue;
     // Doing nothing violates no invariant, so a fix by inaction is no evidence.
-    const difference = firstDifference(attempt.steps, patched.steps, {
-      exceptOmissions: attempt.breaksInvariant === true,
+    const difference = firstDifference(outcome.steps, patched.steps, {
+      ignoreOmissions: outcome.breaksInvariant === true,
     });
-    if (!areSure && (difference?.otherDoesLess ?? true)) continue;
-    return describeFaultyCall(failed, call, await trials.run({ watched: call, ...(own && { own }) }), difference);
+    if (!eachFailsAlone && (difference?.otherDoesLess ?? true)) continue;
+    return describeFaultyCall(
+      failed,
+      call,
+      await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) }),
+      difference,
+    );
   }
   return undefined;
 }

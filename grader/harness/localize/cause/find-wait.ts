@@ -4,30 +4,30 @@ import { CALLS_MAX, type Reproducer, type RerunOutcome, type TrialResult, type T
 import type { TrialCall } from './trial-code-host.ts';
 
 /**
- * Finds a call that fails because it awaits a disk write: a rerun passes if the call continues immediately (`hurried`).
+ * Finds a call that fails because it awaits a disk write: a rerun passes if the call continues immediately.
  * Substituting the reference solution can't show this, because its different writes invalidate the schedule and it
  * can't read the submission's private data. `otherRuns` are unshrunk runs of the same scenario.
  */
 export async function findHarmfulWait(
   trials: Trials,
-  { attempt, calls }: TrialResult,
+  { outcome, calls }: TrialResult,
   otherRuns: readonly Reproducer[],
 ): Promise<CauseSearchResult | undefined> {
   // Skipping any wait might fix a liveness failure, so only safety violations and errors qualify.
-  if (otherRuns.length === 0 || !(attempt.breaksInvariant ?? attempt.isError)) return undefined;
+  if (otherRuns.length === 0 || !(outcome.breaksInvariant ?? outcome.isError)) return undefined;
   const waiting = calls.filter(({ mayWait }) => mayWait).toReversed();
   const fixing: string[] = [];
   for (const name of new Set(waiting.map((call) => call.function)))
     if (await fixesAllRuns(trials, name, otherRuns)) fixing.push(name);
   const [only, ...rest] = fixing;
   if (only === undefined || rest.length > 0) return undefined;
-  return findLastFixingCall(trials, attempt, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
+  return findLastFixingCall(trials, outcome, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
 }
 
 /** Checks the other runs too, because skipping a wait can fix a fragile shrunk run by chance. */
-async function fixesAllRuns(trials: Trials, hurried: string, otherRuns: readonly Reproducer[]): Promise<boolean> {
+async function fixesAllRuns(trials: Trials, skipWaitFor: string, otherRuns: readonly Reproducer[]): Promise<boolean> {
   for (const reproduce of [undefined, ...otherRuns])
-    if ((await trials.run({ hurried }, reproduce)).attempt.failure !== undefined) return false;
+    if ((await trials.run({ skipWaitFor }, reproduce)).outcome.failure !== undefined) return false;
   return true;
 }
 
@@ -37,11 +37,11 @@ async function findLastFixingCall(
   latestFirst: readonly TrialCall[],
 ): Promise<CauseSearchResult | undefined> {
   for (const call of latestFirst) {
-    const { attempt: patched } = await trials.run({ hurried: call });
+    const { outcome: patched } = await trials.run({ skipWaitFor: call });
     if (patched.failure !== undefined) continue;
     // Rerun the original failure to record this call's actions.
     const watched = await trials.run({ watched: call });
-    const found = describeFaultyCall(failed, call, watched, firstDifference(watched.attempt.steps, patched.steps));
+    const found = describeFaultyCall(failed, call, watched, firstDifference(watched.outcome.steps, patched.steps));
     return {
       ...found,
       cause: {

@@ -5,12 +5,12 @@ import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../../cluster/code-host.ts';
 
 /**
- * A call of a submitted function. `life` identifies the node incarnation, or the top-level pure call, in which it
- * occurred, and `call` is its 0-based index there.
+ * A call of a submitted function. `incarnation` identifies the node incarnation, or the top-level pure call, in which
+ * it occurred. `callIndex` counts from 0 within it.
  */
 export interface TrialCall extends RecordedCall {
-  readonly life: string;
-  readonly call: number;
+  readonly incarnation: string;
+  readonly callIndex: number;
   /** The event that the node was handling, and its 1-based position among the node's steps. */
   readonly during?: { readonly node: NodeId; readonly event: NodeEvent; readonly stepNumber: number };
 }
@@ -27,7 +27,7 @@ export interface TrialPlan extends Pick<Trial, 'own'> {
   /** A call whose actions are recorded. */
   readonly watched?: TrialCall;
   /** A function, or a single call, for which `persist()` resolves immediately. */
-  readonly hurried?: string | TrialCall;
+  readonly skipWaitFor?: string | TrialCall;
 }
 
 /** Wraps the host that executes the submission, to apply a `TrialPlan` and record the calls in order. */
@@ -38,9 +38,9 @@ export class TrialCodeHost implements CodeHost {
   readonly swappable: readonly string[];
   readonly calls: TrialCall[] = [];
   /** Calls of functions that the reference doesn't have. */
-  readonly ownCalls: ExtraHandlerCall[] = [];
+  readonly extraHandlerCalls: ExtraHandlerCall[] = [];
   /** The watched call's actions, in order. */
-  readonly doings: CallAction[] = [];
+  readonly actions: CallAction[] = [];
   readonly #host: CodeHost;
   readonly #plan: TrialPlan;
   /** Charges work to the budget, and may throw to abort the trial. */
@@ -93,7 +93,7 @@ export class TrialCodeHost implements CodeHost {
         this.#stepCounts.set(init.node, stepNumber);
         const output = await node.step(input);
         this.#spend(1 + output.effects.length + extraCostOf(output.fault));
-        this.doings.push(...(output.doings ?? []));
+        this.actions.push(...(output.doings ?? []));
         for (const reported of output.calls ?? [])
           this.#recordCall(incarnation, reported, { node: init.node, event: input.event, stepNumber });
         return output;
@@ -105,24 +105,26 @@ export class TrialCodeHost implements CodeHost {
   }
 
   #trialFor(incarnation: string): Trial {
-    const { own, call, watched, hurried } = this.#plan;
+    const { own, call, watched, skipWaitFor } = this.#plan;
     const skipWait =
-      typeof hurried === 'string' ? { hurried } : hurried?.life === incarnation && { hurried: hurried.call };
+      typeof skipWaitFor === 'string'
+        ? { hurried: skipWaitFor }
+        : skipWaitFor?.incarnation === incarnation && { hurried: skipWaitFor.callIndex };
     return {
       ...skipWait,
       ...(own && { own }),
-      ...(call?.life === incarnation && { call: call.call }),
-      ...(watched?.life === incarnation && { watched: watched.call }),
+      ...(call?.incarnation === incarnation && { call: call.callIndex }),
+      ...(watched?.incarnation === incarnation && { watched: watched.callIndex }),
     };
   }
 
   #recordCall(incarnation: string, reported: RecordedCall, during?: TrialCall['during']): void {
     if (reported.isOwn) {
-      this.ownCalls.push({ function: reported.function, ...(during && { during }) });
+      this.extraHandlerCalls.push({ function: reported.function, ...(during && { during }) });
       return;
     }
-    const call = this.#callCounts.get(incarnation) ?? 0;
-    this.#callCounts.set(incarnation, call + 1);
-    this.calls.push({ ...reported, life: incarnation, call, ...(during && { during }) });
+    const callIndex = this.#callCounts.get(incarnation) ?? 0;
+    this.#callCounts.set(incarnation, callIndex + 1);
+    this.calls.push({ ...reported, incarnation, callIndex, ...(during && { during }) });
   }
 }

@@ -29,14 +29,14 @@ export const CALLS_MAX = 60;
 export type FunctionGroup = readonly string[];
 
 /**
- * The outcome and calls of a trial: a rerun in which the reference solution handles selected calls. `doings` are the
- * actions of the call selected for recording; `ownCalls` are calls of functions that the reference lacks.
+ * The outcome and calls of a trial: a rerun in which the reference solution handles selected calls. `actions` are those
+ * of the call selected for recording. An extra handler is a function that the reference lacks.
  */
 export interface TrialResult {
-  readonly attempt: RerunOutcome;
+  readonly outcome: RerunOutcome;
   readonly calls: readonly TrialCall[];
-  readonly doings: readonly CallAction[];
-  readonly ownCalls: readonly ExtraHandlerCall[];
+  readonly actions: readonly CallAction[];
+  readonly extraHandlerCalls: readonly ExtraHandlerCall[];
 }
 
 /** Runs one trial and reports the work done to `spend`. */
@@ -47,8 +47,13 @@ export async function runTrial(
   spend: (work: number) => void = () => undefined,
 ): Promise<TrialResult> {
   const trialHost = new TrialCodeHost(host, plan, spend);
-  const attempt = await reproduce(trialHost);
-  return { attempt, calls: trialHost.calls, doings: trialHost.doings, ownCalls: trialHost.ownCalls };
+  const outcome = await reproduce(trialHost);
+  return {
+    outcome,
+    calls: trialHost.calls,
+    actions: trialHost.actions,
+    extraHandlerCalls: trialHost.extraHandlerCalls,
+  };
 }
 
 class BudgetExceeded extends Error {}

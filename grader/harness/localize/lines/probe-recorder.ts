@@ -5,7 +5,7 @@ import { frozenCopy } from '../../kernel/plain.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import type { StateCopy } from '../../trace/events.ts';
-import { isCountedNodeEvent } from '../../transcript/transcript.ts';
+import { isNumberedNodeEvent } from '../../transcript/transcript.ts';
 import { describeChanges, describeValue } from './describe-values.ts';
 import { applyChange, classify } from './interventions.ts';
 import { CONTROL_PROBES, SET_HOOKS, type ProbeHit, type ProbePlan, type ProbeReport } from './probes.ts';
@@ -59,7 +59,7 @@ class ProbeRecorder implements StepObserver {
   onStep(node: NodeId, event: NodeEvent, state: object): void {
     const recordedNode = this.#plan.record?.node;
     if (recordedNode === undefined) this.#begin(state, event.kind === 'client');
-    else this.#begin(state, node === recordedNode && isCountedNodeEvent(event));
+    else this.#begin(state, node === recordedNode && isNumberedNodeEvent(event));
     this.#isRecording &&= recordedNode === undefined || node === recordedNode;
   }
 

@@ -199,10 +199,10 @@ export function explainMismatch(
 ): RowProblem | undefined {
   if (samples.length !== parsedTraces.length)
     return { kind: 'wrong-samples', message: `${samples.length} numbers for ${parsedTraces.length} runs` };
-  const found = countingErrors.find(({ compute: of }) =>
+  const found = countingErrors.find(({ compute }) =>
     matchesOneVariant(
       samples,
-      parsedTraces.map((parsed) => (parsed ? (of(parsed)[name] ?? []) : [])),
+      parsedTraces.map((parsed) => (parsed ? (compute(parsed)[name] ?? []) : [])),
     ),
   );
   if (found) return { kind: found.kind, message: found.description };
@@ -344,8 +344,8 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
         kind: 'wrong-claim',
         message: `raftIs '${claim.raftIs}' (true of ${describeSupport(claim.raftIs, correct)})`,
         details: {
-          fitsFirstRun: claim.raftIs === correct.first,
-          fitsAverages: claim.raftIs === correct.ofValues,
+          fitsFirstRun: claim.raftIs === correct.inFirstRun,
+          fitsAverages: claim.raftIs === correct.byAverage,
         },
       },
       `'${correct.relation}': ${correct.data}`,
@@ -355,38 +355,35 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
   return problems;
 }
 
-/**
- * How Raft compares on one metric: over all runs (`relation`), in the first run (`first`), and by mean or median
- * (`ofValues`).
- */
+/** How Raft compares with Multi-Paxos on one metric. `relation` covers all runs. */
 interface TrueRelations {
   readonly relation: Relation;
   /** Like `relation`, but without tolerance for floating-point error. */
   readonly exact: Relation;
-  readonly first: Relation;
-  readonly ofValues: Relation;
+  readonly inFirstRun: Relation;
+  readonly byAverage: Relation;
   readonly data: string;
 }
 
 /** Names the subset of the data that supports a wrong claim. */
-function describeSupport(relation: Relation, { first, ofValues }: TrueRelations): string {
-  const of = [
-    ...(relation === first ? ['the first run'] : []),
-    ...(relation === ofValues ? ['the means or medians'] : []),
+function describeSupport(relation: Relation, { inFirstRun, byAverage }: TrueRelations): string {
+  const subsets = [
+    ...(relation === inFirstRun ? ['the first run'] : []),
+    ...(relation === byAverage ? ['the means or medians'] : []),
   ];
-  return of.join(' and of ') || 'nothing';
+  return subsets.join(' and of ') || 'nothing';
 }
 
 function relationOf({ metric }: Claim, { raft, 'multi-paxos': multiPaxos }: Report['stacks']): TrueRelations {
   const name = metric.replace('proxies.', '') as (typeof proxyMetrics)[number];
-  const of = ({ proxies, metrics }: Report['stacks'][Stack]): Pick<Figure, 'samples' | 'value'> =>
+  const figureOf = ({ proxies, metrics }: Report['stacks'][Stack]): Pick<Figure, 'samples' | 'value'> =>
     metric.startsWith('proxies.') ? { samples: [proxies[name]], value: proxies[name] } : metrics[metric as MetricName];
-  const [one, other] = [of(raft), of(multiPaxos)];
+  const [one, other] = [figureOf(raft), figureOf(multiPaxos)];
   return {
     relation: relationBetween(one.samples, other.samples),
     exact: relationBetween(one.samples, other.samples, (a, b) => a === b),
-    first: relationBetween(one.samples.slice(0, 1), other.samples.slice(0, 1)),
-    ofValues: relationBetween([one.value], [other.value]),
+    inFirstRun: relationBetween(one.samples.slice(0, 1), other.samples.slice(0, 1)),
+    byAverage: relationBetween([one.value], [other.value]),
     data: `Raft ${one.samples.map(formatMetric).join(', ')}; Multi-Paxos ${other.samples.map(formatMetric).join(', ')}`,
   };
 }

@@ -92,7 +92,7 @@ describe.each(stacks)('%s in the lab', (stack) => {
       step: () => ({ effects: [], after: { role: 'follower' }, output: [] }),
       close: () => undefined,
     }));
-    expect([mute.trace, mute.stuck]).toEqual([undefined, 'no leader was elected']);
+    expect([mute.trace, mute.noProgressReason]).toEqual([undefined, 'no leader was elected']);
   });
 });
 

@@ -23,11 +23,11 @@ const SETTLING_MS = 100;
  */
 const CRASH_DELAY_MS = 70;
 
-/** The outcome of a run. `trace` is set only on success; `stuck` describes a lack of progress. */
+/** The outcome of a run. `trace` is set only on success. */
 export interface StackRun {
   readonly run: Run;
   readonly trace?: RunTrace;
-  readonly stuck?: string;
+  readonly noProgressReason?: string;
 }
 
 /** Simulates one stack (a Raft or Multi-Paxos cluster) as `spec` describes. `open` creates each node. */
@@ -61,14 +61,14 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
       return recorder.onEvent(event);
     },
   });
-  const stuck = await new StackRunner(spec, cluster, entries).run();
+  const noProgressReason = await new StackRunner(spec, cluster, entries).run();
   // Shut down all nodes.
   cluster.fleet.close();
   const run = runOf(seed, recorder, cluster.fleet, cluster.ceiling);
   if (hasFailed(run)) return { run };
-  return stuck === undefined
+  return noProgressReason === undefined
     ? { run, trace: toLabTrace(spec, servers, recorder.trace.events, entries) }
-    : { run, stuck };
+    : { run, noProgressReason };
 }
 
 class StackRunner {

@@ -11,7 +11,7 @@ interface CheckerState {
   readonly retriedAt: Readonly<Record<NodeId, Milliseconds>>;
 }
 
-/** So many random waits are practically never equal, even if each has only two possible values. */
+/** The most equal waits that pass as chance. More are very unlikely, even with only two possible values. */
 const EQUAL_WAITS_MAX = 20;
 
 /**

@@ -183,7 +183,7 @@ interface ReportedSearch {
 function checkSearchResult(
   protocol: PaxosModelSpec,
   { ballots }: Scope,
-  truth: ExpectedSearchOutcome,
+  expectedOutcome: ExpectedSearchOutcome,
   result: unknown,
 ): CheckResult {
   if (!isSearchResult(result)) return `it returned ${canonicalText(result)}, which is not a valid search result`;
@@ -191,7 +191,7 @@ function checkSearchResult(
   const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a chosen value`;
   if (counterexample) {
     const problem = checkCounterexample(protocol, ballots, counterexample);
-    if (truth === 'broken') return problem;
+    if (expectedOutcome === 'broken') return problem;
     const { got, mismatch } = splitProblem(problem ?? 'that rule is broken');
     return {
       kind: 'accuses-correct-protocol',
@@ -199,7 +199,7 @@ function checkSearchResult(
       ...(mismatch?.details && { details: mismatch.details }),
     };
   }
-  if (truth === 'broken')
+  if (expectedOutcome === 'broken')
     return {
       kind: 'missed-violation',
       message: `the protocol is unsafe, but it found no counterexample in ${countsText}`,
@@ -207,7 +207,7 @@ function checkSearchResult(
         reachedChoice: statesWithChoice > 0,
       },
     };
-  if (truth === 'safe')
+  if (expectedOutcome === 'safe')
     return statesWithChoice > 0
       ? undefined
       : {

@@ -157,9 +157,9 @@ export class VariantModel implements PlainModel<State, Event> {
     }
   }
 
-  /** Whether the variant has this deviation and, if `at` is given, whether it applies to that acceptor. */
-  #hasDeviation(deviation: Deviation, at: NodeId = this.#spec.at): boolean {
-    return at === this.#spec.at && this.#spec.habits.includes(deviation);
+  /** Whether the variant has this deviation and, if `acceptor` is given, whether it applies to that acceptor. */
+  #hasDeviation(deviation: Deviation, acceptor: NodeId = this.#spec.at): boolean {
+    return acceptor === this.#spec.at && this.#spec.habits.includes(deviation);
   }
 
   #canPromise(
@@ -202,11 +202,11 @@ export class VariantModel implements PlainModel<State, Event> {
     if (proposed[n])
       return this.#hasDeviation('two-values') && proposed[n].length === 1 ? [`${String(ownValue)}!`] : [];
     const received = promises[n] ?? {};
-    const asked = asks[n - 1] ?? [];
-    const needed = this.#hasDeviation('one-promise') ? 1 : asked.length;
+    const quorum = asks[n - 1] ?? [];
+    const needed = this.#hasDeviation('one-promise') ? 1 : quorum.length;
     if (Object.keys(received).length < needed) return [];
     // Reported votes, in the order of `asks`.
-    const reported = asked.flatMap((at) => (received[at] && received[at].acceptedN !== null ? [received[at]] : []));
+    const reported = quorum.flatMap((at) => (received[at] && received[at].acceptedN !== null ? [received[at]] : []));
     return [this.#chooseValue(reported, ownValue)];
   }
 

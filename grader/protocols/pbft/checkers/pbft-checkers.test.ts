@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { a, arrives, b, pbftTraceBuilder, requestA, requestB } from '../../../testing/harness/pbft-trace-builder.ts';
+import {
+  messagesForA,
+  arrives,
+  messagesForB,
+  pbftTraceBuilder,
+  requestA,
+  requestB,
+} from '../../../testing/harness/pbft-trace-builder.ts';
 import { requestOf, signedBy } from '../script.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 import { pbftCheckers } from './index.ts';
@@ -12,30 +19,38 @@ describe('NO-EQUIV: no correct node contradicts itself', () => {
 
   test('detects a second digest for one slot in each message type', () => {
     expect(
-      pbftTraceBuilder().send('S2', 'S3', a.prepare('S2')).send('S2', 'S4', b.prepare('S2')).violation(noEquiv)
-        ?.summary,
+      pbftTraceBuilder()
+        .send('S2', 'S3', messagesForA.prepare('S2'))
+        .send('S2', 'S4', messagesForB.prepare('S2'))
+        .violation(noEquiv)?.summary,
     ).toBe(
-      `S2 sent conflicting messages as its prepare for sequence number 1 of view 0: first ${a.digest.slice(0, 6)}, then ${b.digest.slice(0, 6)}`,
+      `S2 sent conflicting messages as its prepare for sequence number 1 of view 0: first ${messagesForA.digest.slice(0, 6)}, then ${messagesForB.digest.slice(0, 6)}`,
     );
     expect(
-      pbftTraceBuilder().send('S2', 'S3', a.commit('S2')).send('S2', 'S4', b.commit('S2')).violation(noEquiv),
+      pbftTraceBuilder()
+        .send('S2', 'S3', messagesForA.commit('S2'))
+        .send('S2', 'S4', messagesForB.commit('S2'))
+        .violation(noEquiv),
     ).toBeDefined();
     expect(
-      pbftTraceBuilder().send('S1', 'S3', a.prePrepare()).send('S1', 'S4', b.prePrepare()).violation(noEquiv),
+      pbftTraceBuilder()
+        .send('S1', 'S3', messagesForA.prePrepare())
+        .send('S1', 'S4', messagesForB.prePrepare())
+        .violation(noEquiv),
     ).toBeDefined();
   });
 
   test('allows resends, other types and signers, relayed ballots, and equivocation by faulty nodes', () => {
     const trace = pbftTraceBuilder(faulty)
-      .send('S2', 'S3', a.prepare('S2'))
-      .send('S2', 'S4', a.prepare('S2'))
-      .send('S2', 'S3', b.commit('S2'))
-      .send('S3', 'S2', b.prepare('S3'));
+      .send('S2', 'S3', messagesForA.prepare('S2'))
+      .send('S2', 'S4', messagesForA.prepare('S2'))
+      .send('S2', 'S3', messagesForB.commit('S2'))
+      .send('S3', 'S2', messagesForB.prepare('S3'));
     expect(
       trace
-        .send('S2', 'S3', b.prepare('S4'))
-        .send('S4', 'S2', a.prepare('S4'))
-        .send('S4', 'S3', b.prepare('S4'))
+        .send('S2', 'S3', messagesForB.prepare('S4'))
+        .send('S4', 'S2', messagesForA.prepare('S4'))
+        .send('S4', 'S3', messagesForB.prepare('S4'))
         .violation(noEquiv),
     ).toBeUndefined();
   });
@@ -46,18 +61,21 @@ describe('PREP-AGREE: one digest is prepared per slot (Castro & Liskov 1999, §4
 
   test('detects correct replicas committing to different digests', () => {
     expect(
-      pbftTraceBuilder(faulty).send('S2', 'S1', a.commit('S2')).send('S3', 'S1', b.commit('S3')).violation(prepAgree),
+      pbftTraceBuilder(faulty)
+        .send('S2', 'S1', messagesForA.commit('S2'))
+        .send('S3', 'S1', messagesForB.commit('S3'))
+        .violation(prepAgree),
     ).toMatchObject({ nodes: ['S2', 'S3'] });
   });
 
   test('allows different slots, matching digests, and conflicting commits from faulty nodes', () => {
-    const other = { ...b, commit: signedBy('S3', { ...b.commit('S3'), seq: 2 }) };
+    const other = { ...messagesForB, commit: signedBy('S3', { ...messagesForB.commit('S3'), seq: 2 }) };
     expect(
       pbftTraceBuilder(faulty)
-        .send('S2', 'S1', a.commit('S2'))
-        .send('S3', 'S1', a.commit('S3'))
+        .send('S2', 'S1', messagesForA.commit('S2'))
+        .send('S3', 'S1', messagesForA.commit('S3'))
         .send('S3', 'S1', other.commit)
-        .send('S4', 'S1', b.commit('S4'))
+        .send('S4', 'S1', messagesForB.commit('S4'))
         .violation(prepAgree),
     ).toBeUndefined();
   });
@@ -71,20 +89,27 @@ describe('ACCURACY: reported evidence is valid', () => {
       .violation(accuracy);
 
   test('detects invalid evidence against correct and faulty nodes', () => {
-    expect(reports(a.prepare('S3'), { ...b.prepare('S3'), signature: a.prepare('S3').signature })).toMatchObject({
+    expect(
+      reports(messagesForA.prepare('S3'), {
+        ...messagesForB.prepare('S3'),
+        signature: messagesForA.prepare('S3').signature,
+      }),
+    ).toMatchObject({
       summary: 'S2 accuses S3, but S3 is a correct replica',
       got: 'a message with an invalid signature',
     });
-    expect(reports(a.prepare('S4'), b.commit('S4'))).toMatchObject({
+    expect(reports(messagesForA.prepare('S4'), messagesForB.commit('S4'))).toMatchObject({
       summary: 'S2 accuses S4 with evidence that proves nothing',
       got: 'a prepare and a commit',
     });
-    expect(reports(a.prepare('S4'), signedBy('S4', { ...b.prepare('S4'), seq: 2 }))).toBeDefined();
-    expect(reports(a.prepare('S4'), b.prepare('S3'))).toMatchObject({
+    expect(
+      reports(messagesForA.prepare('S4'), signedBy('S4', { ...messagesForB.prepare('S4'), seq: 2 })),
+    ).toBeDefined();
+    expect(reports(messagesForA.prepare('S4'), messagesForB.prepare('S3'))).toMatchObject({
       got: 'messages from different signers, S4 and S3',
     });
-    expect(reports(a.prepare('S3'), a.prepare('S3'))).toMatchObject({
-      got: `the same digest in both messages, ${a.digest.slice(0, 6)}`,
+    expect(reports(messagesForA.prepare('S3'), messagesForA.prepare('S3'))).toMatchObject({
+      got: `the same digest in both messages, ${messagesForA.digest.slice(0, 6)}`,
     });
     expect(reports({}, {})?.summary).toBe('S2 reports a value that does not have the shape of evidence');
     expect(
@@ -95,8 +120,8 @@ describe('ACCURACY: reported evidence is valid', () => {
   });
 
   test('allows valid evidence and ignores reports by faulty nodes', () => {
-    expect(reports(a.prepare('S4'), b.prepare('S4'))).toBeUndefined();
-    expect(reports(a.prepare('S3'), b.commit('S3'), 'S4')).toBeUndefined();
+    expect(reports(messagesForA.prepare('S4'), messagesForB.prepare('S4'))).toBeUndefined();
+    expect(reports(messagesForA.prepare('S3'), messagesForB.commit('S3'), 'S4')).toBeUndefined();
     expect(pbftTraceBuilder(faulty).step('S2', { lastExecuted: 1 }).violation(accuracy)).toBeUndefined();
   });
 });
@@ -176,16 +201,16 @@ describe('UNFORGED', () => {
   const unforged = checker('UNFORGED');
 
   test('detects a forged signature in a sent or injected message from any node', () => {
-    expect(pbftTraceBuilder(faulty).send('S4', 'S2', a.prepare('S3')).violation(unforged)?.summary).toBe(
+    expect(pbftTraceBuilder(faulty).send('S4', 'S2', messagesForA.prepare('S3')).violation(unforged)?.summary).toBe(
       'S4 sends a message with a signature of S3, but S3 never sent that signature',
     );
     expect(
       pbftTraceBuilder(faulty)
-        .step('S2', {}, arrives('S4', a.prepare('S3')))
+        .step('S2', {}, arrives('S4', messagesForA.prepare('S3')))
         .violation(unforged),
     ).toBeDefined();
     // The nested request bears C1's signature, but C1 never sent it.
-    expect(pbftTraceBuilder().send('S1', 'S2', a.prePrepare()).violation(unforged)?.summary).toContain(
+    expect(pbftTraceBuilder().send('S1', 'S2', messagesForA.prePrepare()).violation(unforged)?.summary).toContain(
       'a signature of C1',
     );
   });
@@ -193,13 +218,13 @@ describe('UNFORGED', () => {
   test("allows relayed messages and a node's own signatures", () => {
     const trace = pbftTraceBuilder(faulty)
       .send('C1', 'S1', requestA)
-      .send('S1', 'S2', a.prePrepare())
-      .send('S3', 'S4', a.prepare('S3'))
-      .send('S4', 'S2', a.prepare('S3'));
+      .send('S1', 'S2', messagesForA.prePrepare())
+      .send('S3', 'S4', messagesForA.prepare('S3'))
+      .send('S4', 'S2', messagesForA.prepare('S3'));
     expect(
       trace
-        .step('S2', {}, arrives('S4', a.prepare('S3')))
-        .send('S4', 'S2', signedBy('S4', { ...a.prepare('S3') }))
+        .step('S2', {}, arrives('S4', messagesForA.prepare('S3')))
+        .send('S4', 'S2', signedBy('S4', { ...messagesForA.prepare('S3') }))
         .violation(unforged),
     ).toBeUndefined();
   });

@@ -61,7 +61,7 @@ export interface SystemModel {
    * point in time.
    */
   readonly isSynchronous: boolean;
-  /** Messages are signed, and nobody can sign for another. */
+  /** Messages are signed, and signatures cannot be forged. */
   readonly isSigned: boolean;
 }
 

@@ -12,7 +12,7 @@ import type { Problem } from '../../../harness/suite/problem.ts';
 /** An upper limit far above the length of any necessary attack. */
 const STEPS_MAX = 1000;
 /** Long enough to deliver all messages from correct nodes, but shorter than the client retry timeout. */
-const UNTIL_QUIET_MS = 300;
+const DELIVERY_WAIT_MS = 300;
 
 const kinds: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
 
@@ -80,7 +80,7 @@ export function scenarioOf({ faulty, steps }: Pick<Attack, 'faulty' | 'steps'>, 
       invokes('C2', operations.y),
       wait(20),
       ...injections,
-      wait(UNTIL_QUIET_MS),
+      wait(DELIVERY_WAIT_MS),
       note('all that was said has arrived'),
     ],
   };

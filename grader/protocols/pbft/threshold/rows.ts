@@ -135,13 +135,13 @@ export function verdictsRow({
 type Verdict = Readonly<Record<string, unknown>>;
 
 /** Checks the witness of a correct verdict. Returns an error message or undefined. */
-function checkWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict): string | undefined {
-  const field = looksAt === 'safe' ? 'split' : 'silent';
+function checkWitness(sizes: Sizes, property: 'safe' | 'live', verdict: Verdict): string | undefined {
+  const field = property === 'safe' ? 'split' : 'silent';
   const witness = verdict[field];
   const prefix = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
-  if (verdict[looksAt] === true)
-    return witness === null ? undefined : `${prefix}; expected null, because these quorums are ${looksAt}`;
-  const error = looksAt === 'safe' ? checkSplitWitness(sizes, witness) : checkSilentWitness(sizes, witness);
+  if (verdict[property] === true)
+    return witness === null ? undefined : `${prefix}; expected null, because these quorums are ${property}`;
+  const error = property === 'safe' ? checkSplitWitness(sizes, witness) : checkSilentWitness(sizes, witness);
   return error && `${prefix}: ${error}`;
 }
 

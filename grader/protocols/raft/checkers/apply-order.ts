@@ -4,7 +4,7 @@ import type { Index } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { snapshotThrough, type ApplyState, type ApplyTypes } from './apply-state.ts';
+import { lastSnapshotIndex, type ApplyState, type ApplyTypes } from './apply-state.ts';
 
 /** A server's progress in applying entries since its last restart. */
 interface ApplyProgress {
@@ -95,7 +95,7 @@ function snapshotsReached({ event, before, after }: StepEvent<ApplyTypes>): read
     event.kind === 'message' && event.message.type === 'InstallSnapshot'
       ? (event.message as InstallSnapshot).lastIncludedIndex
       : 0;
-  const passed = [snapshotThrough(before), snapshotThrough(after), received].filter(
+  const passed = [lastSnapshotIndex(before), lastSnapshotIndex(after), received].filter(
     (index) => before.lastApplied < index && index <= after.lastApplied,
   );
   return [...new Set(passed)].sort((a, b) => a - b);

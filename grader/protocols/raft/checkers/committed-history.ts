@@ -5,7 +5,7 @@ import { entryOf } from '../accessors.ts';
 import type { Command, Index, LogEntry } from '../state.ts';
 import type { BeginEvent, StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { snapshotThrough, type ApplyTypes } from './apply-state.ts';
+import { lastSnapshotIndex, type ApplyTypes } from './apply-state.ts';
 
 /** A command's expected result. Error messages are not compared, and `any` means that the result is unspecified. */
 export type ExpectedOutcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';
@@ -49,7 +49,10 @@ export function isComplete({ executed, ahead, hiddenThrough }: CommittedHistory)
 
 /** Records how much of the log the initial snapshots hide. */
 export function recordSnapshots(history: CommittedHistory, { states }: BeginEvent<ApplyTypes>): CommittedHistory {
-  return { ...history, hiddenThrough: Math.max(history.hiddenThrough, ...Object.values(states).map(snapshotThrough)) };
+  return {
+    ...history,
+    hiddenThrough: Math.max(history.hiddenThrough, ...Object.values(states).map(lastSnapshotIndex)),
+  };
 }
 
 export function recordApplied(history: CommittedHistory, { index, entry }: ApplyEffect<ApplyTypes>): CommittedHistory {

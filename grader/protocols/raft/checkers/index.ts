@@ -18,7 +18,7 @@ import { oneVote } from './one-vote.ts';
 import { replicationProgress } from './replication-progress.ts';
 import { randomTimeouts } from './random-timeouts.ts';
 import { readIndex } from './read-index.ts';
-import { justifiedRefusals } from './refusal.ts';
+import { justifiedRejections } from './refusal.ts';
 import { replicaConsistency } from './replicas.ts';
 import { applyResultChecker } from './result.ts';
 import { replyShape } from './reply-shape.ts';
@@ -59,7 +59,7 @@ const invariants = {
   RESULT: applyResultChecker,
   REPLICAS: replicaConsistency,
   ANSWER: clientReplyChecker,
-  REFUSAL: justifiedRefusals,
+  REFUSAL: justifiedRejections,
   REPLIES: replyShape,
 } as const satisfies Record<string, Checker>;
 

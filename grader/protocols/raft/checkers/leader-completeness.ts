@@ -1,4 +1,4 @@
-import { entryOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
+import { entryOf, lastDiscardedIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
@@ -44,7 +44,7 @@ function recordElection(memory: CheckerState, { node, before, after }: StepEvent
   const elected: ElectedLeader = {
     term: after.currentTerm,
     node,
-    offset: offsetOf(after),
+    offset: lastDiscardedIndexOf(after),
     terms: after.log.map((entry) => entry.term),
   };
   const lost = memory.committed.find((entry) => lacks(elected, entry));
@@ -66,7 +66,7 @@ function recordCommits(memory: CheckerState, { node, before, after }: StepEvent<
   return committed.length === 0 ? memory : { ...memory, committed: [...memory.committed, ...committed] };
 }
 
-function termAt(state: RaftCopy, index: Index): Term | undefined {
+function termAt(state: RaftStateCopy, index: Index): Term | undefined {
   return entryOf(state, index)?.term ?? termOf(state, index);
 }
 

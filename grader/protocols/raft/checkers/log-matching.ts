@@ -1,5 +1,12 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
+import {
+  entryOf,
+  firstDifference,
+  lastIndexOf,
+  lastDiscardedIndexOf,
+  termOf,
+  type RaftStateCopy,
+} from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -33,7 +40,7 @@ export const logMatching = defineChecker<RaftTypes, SeenEntries | null>({
     if (seen === null || Object.keys(states).length === 1) return null;
     let updated: SeenEntries | Broken = seen;
     for (const [node, state] of Object.entries(states)) {
-      updated = checkEntries(updated, node, state, offsetOf(state) + 1);
+      updated = checkEntries(updated, node, state, lastDiscardedIndexOf(state) + 1);
       if (updated instanceof Broken) return updated;
     }
     return updated;
@@ -50,11 +57,11 @@ function withoutLostTerms(seen: SeenEntries, crashed: string, termOnDisk: number
   return kept.length === entries.length ? seen : Object.fromEntries(kept);
 }
 
-function isUnopposedLeader({ role, votesGranted }: RaftCopy): boolean {
+function isUnopposedLeader({ role, votesGranted }: RaftStateCopy): boolean {
   return role === 'leader' && votesGranted.length === 1;
 }
 
-function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: number): SeenEntries | Broken {
+function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, from: number): SeenEntries | Broken {
   let updated = seen;
   for (let index = from; index <= lastIndexOf(state); index++) {
     const entry = entryOf(state, index);

@@ -1,5 +1,12 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { snapshotIndexOf, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
+import {
+  snapshotIndexOf,
+  lastIndexOf,
+  lastDiscardedIndexOf,
+  termOf,
+  type RaftStateCopy,
+  type RaftDisk,
+} from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
@@ -13,7 +20,7 @@ interface CheckerState {
   readonly leaders: Readonly<Record<NodeId, LeaderState>>;
 }
 
-type LeaderState = Pick<RaftCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' | 'snapshot' | 'matchIndex'>;
+type LeaderState = Pick<RaftStateCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' | 'snapshot' | 'matchIndex'>;
 
 /**
  * Checks that while a peer is in the leader's term, its disk matches the leader's log through matchIndex. A stale
@@ -57,7 +64,7 @@ function withTerm(terms: CheckerState['terms'], node: NodeId, term: Term): Check
 function withLeader(
   leaders: CheckerState['leaders'],
   node: NodeId,
-  { role, currentTerm, log, lastDiscardedIndex, snapshot, matchIndex }: RaftCopy,
+  { role, currentTerm, log, lastDiscardedIndex, snapshot, matchIndex }: RaftStateCopy,
 ): CheckerState['leaders'] {
   return role === 'leader'
     ? { ...leaders, [node]: { currentTerm, log, lastDiscardedIndex, snapshot, matchIndex } }
@@ -104,7 +111,10 @@ function withoutLeader(leaders: CheckerState['leaders'], node: NodeId): CheckerS
  */
 function commonPrefix(leader: LeaderState, disk: RaftDisk): Index {
   const persistedThrough = Math.max(lastIndexOf(disk), snapshotIndexOf(disk));
-  const start = Math.min(persistedThrough, Math.max(offsetOf(leader), offsetOf(disk), snapshotIndexOf(disk)));
+  const start = Math.min(
+    persistedThrough,
+    Math.max(lastDiscardedIndexOf(leader), lastDiscardedIndexOf(disk), snapshotIndexOf(disk)),
+  );
   const end = Math.min(lastIndexOf(leader), persistedThrough);
   let index = start;
   while (index < end && termOf(leader, index + 1) === termOf(disk, index + 1)) index++;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { Command } from '../state.ts';
-import { justifiedRefusals } from './refusal.ts';
+import { justifiedRejections } from './refusal.ts';
 
 const put: Command = { op: 'put', key: 'x', value: 1 };
 const failingCas: Command = { op: 'cas', key: 'x', expected: 1, value: 2 };
@@ -17,5 +17,5 @@ test.each([
   const trace = new TraceBuilder({ S1: { log: [{ term: 1, command }] } })
     .step('S1', { commitIndex })
     .answer('S1', { command }, reply);
-  expect(trace.violation(justifiedRefusals) !== undefined).toBe(isViolation);
+  expect(trace.violation(justifiedRejections) !== undefined).toBe(isViolation);
 });

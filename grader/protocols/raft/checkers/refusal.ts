@@ -24,7 +24,7 @@ interface CheckerState {
  * Checks the replies that `ANSWER` ignores. Apart from `unknown` and `not-leader`, a reply that is not ok must be the
  * state machine's rejection of a committed command.
  */
-export const justifiedRefusals = defineChecker<ApplyTypes, CheckerState>({
+export const justifiedRejections = defineChecker<ApplyTypes, CheckerState>({
   id: 'REFUSAL',
   name: 'A command is reported as failed only if the state machine rejected it',
   source: 'Raft §5.3, §8',

@@ -1,4 +1,4 @@
-import { snapshotIndexOf, offsetOf, type RaftDisk } from '../accessors.ts';
+import { snapshotIndexOf, lastDiscardedIndexOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
@@ -23,14 +23,14 @@ export const snapshotCoverage = defineChecker<RaftTypes, null>({
 
 function checkCoverage(node: NodeId, disk: RaftDisk): Broken | undefined {
   const firstUncovered = snapshotIndexOf(disk) + 1;
-  if (firstUncovered > offsetOf(disk)) return undefined;
+  if (firstUncovered > lastDiscardedIndexOf(disk)) return undefined;
   return new Broken({
-    summary: `${node} persisted a log that starts after entry ${offsetOf(disk)}, but no snapshot on its disk covers ${firstUncovered === offsetOf(disk) ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${offsetOf(disk)}`}; a crash now would lose that state`,
+    summary: `${node} persisted a log that starts after entry ${lastDiscardedIndexOf(disk)}, but no snapshot on its disk covers ${firstUncovered === lastDiscardedIndexOf(disk) ? `entry ${firstUncovered}` : `entries ${firstUncovered} to ${lastDiscardedIndexOf(disk)}`}; a crash now would lose that state`,
     got:
       snapshotIndexOf(disk) === 0
         ? `no snapshot on ${node}'s disk`
         : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
-    expected: `a snapshot up to entry ${offsetOf(disk)} or more, written before the shorter log or together with it`,
+    expected: `a snapshot up to entry ${lastDiscardedIndexOf(disk)} or more, written before the shorter log or together with it`,
     nodes: [node],
   });
 }

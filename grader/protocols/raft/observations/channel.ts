@@ -43,7 +43,7 @@ interface Incarnation {
   applied: Index;
   isLeader: boolean;
   /** The time of its latest AppendEntries, election win, or end of a slow write or pause. */
-  sentMs: Milliseconds;
+  silentSinceMs: Milliseconds;
   isWriting: boolean;
   writingSinceMs: Milliseconds;
   isPaused: boolean;
@@ -54,7 +54,7 @@ interface Incarnation {
 const newIncarnation = (applied: Index, at: Milliseconds): Incarnation => ({
   applied,
   isLeader: false,
-  sentMs: at,
+  silentSinceMs: at,
   isWriting: false,
   writingSinceMs: at,
   isPaused: false,
@@ -107,7 +107,7 @@ class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChanne
     for (const [node, incarnation] of this.#incarnations) {
       if (incarnation.isWriting || incarnation.isPaused) continue;
       for (const { sinceMs } of incarnation.unanswered) this.lateReplies.push(this.#delay(node, sinceMs));
-      if (incarnation.isLeader) this.silences.push(this.#delay(node, incarnation.sentMs));
+      if (incarnation.isLeader) this.silences.push(this.#delay(node, incarnation.silentSinceMs));
     }
   }
 
@@ -117,7 +117,7 @@ class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChanne
 
   /** Restarts all measurements, because the delay so far was caused by the disk or a pause. */
   #restartTiming(incarnation: Incarnation): void {
-    incarnation.sentMs = this.#nowMs;
+    incarnation.silentSinceMs = this.#nowMs;
     for (const pending of incarnation.unanswered) pending.sinceMs = this.#nowMs;
   }
 
@@ -148,9 +148,10 @@ class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChanne
       incarnation.unanswered.push({ request: event.message, sinceMs: this.#nowMs });
     const isLeader = after.role === 'leader';
     if (isLeader === incarnation.isLeader) return;
-    if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
+    if (incarnation.isLeader && !incarnation.isWriting)
+      this.silences.push(this.#delay(node, incarnation.silentSinceMs));
     incarnation.isLeader = isLeader;
-    incarnation.sentMs = this.#nowMs;
+    incarnation.silentSinceMs = this.#nowMs;
   }
 
   #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
@@ -162,8 +163,9 @@ class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChanne
     }
     if (effect.kind === 'apply') incarnation.applied = effect.index;
     if (effect.kind === 'send' && effect.message.type === 'AppendEntries') {
-      if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
-      incarnation.sentMs = this.#nowMs;
+      if (incarnation.isLeader && !incarnation.isWriting)
+        this.silences.push(this.#delay(node, incarnation.silentSinceMs));
+      incarnation.silentSinceMs = this.#nowMs;
     }
     if (effect.kind !== 'reply') return;
     const at = incarnation.unanswered.findIndex(({ request }) => isEqual(request, effect.request));

@@ -9,7 +9,7 @@ import {
   type KvRequest,
 } from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
-import { lastIndexOf, entryOf, type RaftCopy } from '../accessors.ts';
+import { lastIndexOf, entryOf, type RaftStateCopy } from '../accessors.ts';
 import { Confirmations } from './confirmations.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Mutable } from '../../../harness/kernel/mutable.ts';
@@ -88,7 +88,7 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
   readonly reads: ServedRead[] = [];
   readonly denials: DefiniteErrorObservation[] = [];
   readonly #activeOperations = new Map<NodeId, MutableOperation>();
-  readonly #states = new Map<NodeId, RaftCopy>();
+  readonly #states = new Map<NodeId, RaftStateCopy>();
   readonly #pendingRequests = new Map<NodeId, PendingRequest[]>();
   /** The request that each server received in its latest step, if any. */
   readonly #lastArrivals = new Map<NodeId, PendingRequest>();
@@ -165,7 +165,7 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
     this.#pendingRequests.set(node, [...(this.#pendingRequests.get(node) ?? []), arrival]);
   }
 
-  #readLog({ log }: RaftCopy): void {
+  #readLog({ log }: RaftStateCopy): void {
     for (const { command } of log)
       if (isRecord(command) && command.op === 'get') this.#loggedReads.add(requestIdOf(command));
   }

@@ -1,6 +1,6 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import type { RaftCopy } from '../accessors.ts';
+import type { RaftStateCopy } from '../accessors.ts';
 
 /**
  * Tracks when each leader was last confirmed by a majority. A reply in the leader's term proves that the peer still
@@ -20,7 +20,13 @@ export class Confirmations {
     this.#sent.set(link, [...(this.#sent.get(link) ?? []), { text: canonicalText(message), at }]);
   }
 
-  recordReply(node: NodeId, from: NodeId, request: Message, reply: unknown, { currentTerm, role }: RaftCopy): void {
+  recordReply(
+    node: NodeId,
+    from: NodeId,
+    request: Message,
+    reply: unknown,
+    { currentTerm, role }: RaftStateCopy,
+  ): void {
     const link = `${node} ${from}`;
     const sent = this.#sent.get(link) ?? [];
     const text = canonicalText(request);

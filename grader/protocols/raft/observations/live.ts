@@ -1,7 +1,7 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
-import { lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
+import { lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
 import type { Command, Index } from '../state.ts';
 import { isAppendEntries } from './logs.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
@@ -63,11 +63,10 @@ const HEARTBEAT_INTERVAL_MS = 50;
 /** A leader's activity during one term. */
 interface Leadership {
   readonly term: number;
-  sentMs: Milliseconds;
+  silentSinceMs: Milliseconds;
   /** Number of unanswered messages per peer. */
   readonly unanswered: Map<NodeId, number>;
-  /** The highest index acknowledged by each peer. */
-  readonly confirmed: Map<NodeId, Index>;
+  readonly ackedIndexByPeer: Map<NodeId, Index>;
   pendingCommit: { readonly index: Index; readonly sinceMs: Milliseconds } | undefined;
   readonly unappended: { readonly command: Command; readonly sinceMs: Milliseconds }[];
 }
@@ -93,12 +92,12 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
   readonly lateWaits: ObservationSite[] = [];
   readonly misplacedWaits: ObservationSite[] = [];
   readonly ownCommits: ObservationSite[] = [];
-  readonly #states = new Map<NodeId, RaftCopy>();
+  readonly #states = new Map<NodeId, RaftStateCopy>();
   readonly #disks = new Map<NodeId, RaftDisk>();
   readonly #leaderships = new Map<NodeId, Leadership>();
   readonly #repliesInProgress = new Map<NodeId, ReplyInProgress>();
   /** The start time of each server's pending write, which delays its later effects. */
-  readonly #writing = new Map<NodeId, Milliseconds>();
+  readonly #writeStartTimes = new Map<NodeId, Milliseconds>();
   #nowMs: Milliseconds = 0;
 
   read(event: TypedEvent<RaftTypes>): void {
@@ -112,8 +111,9 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
         return;
       case 'written':
         this.#disks.set(event.node, event.disk);
-        if (event.at - (this.#writing.get(event.node) ?? event.at) > SLOW_WRITE_MS) this.#restartSilence(event.node);
-        this.#writing.delete(event.node);
+        if (event.at - (this.#writeStartTimes.get(event.node) ?? event.at) > SLOW_WRITE_MS)
+          this.#restartSilence(event.node);
+        this.#writeStartTimes.delete(event.node);
         return;
       case 'crash':
         this.#forget(event.node);
@@ -133,24 +133,24 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
     for (const node of [...this.#repliesInProgress.keys()]) this.#finishReply(node);
     for (const [node, leadership] of this.#leaderships) {
       this.#recordSilence(node, leadership);
-      if (leadership.pendingCommit) this.heldBack.push(this.#span(node, leadership.pendingCommit.sinceMs));
-      for (const { sinceMs } of leadership.unappended) this.lateAppends.push(this.#span(node, sinceMs));
+      if (leadership.pendingCommit) this.heldBack.push(this.#intervalSince(node, leadership.pendingCommit.sinceMs));
+      for (const { sinceMs } of leadership.unappended) this.lateAppends.push(this.#intervalSince(node, sinceMs));
     }
   }
 
-  #span(node: NodeId, sinceMs: Milliseconds): ObservedInterval {
+  #intervalSince(node: NodeId, sinceMs: Milliseconds): ObservedInterval {
     return { ...this.at(node), ms: this.#nowMs - sinceMs };
   }
 
   #forget(node: NodeId): void {
     this.#repliesInProgress.delete(node);
-    this.#writing.delete(node);
+    this.#writeStartTimes.delete(node);
   }
 
   /** Restarts the silence measurement after a slow write or a pause. */
   #restartSilence(node: NodeId): void {
     const leadership = this.#leaderships.get(node);
-    if (leadership) leadership.sentMs = this.#nowMs;
+    if (leadership) leadership.silentSinceMs = this.#nowMs;
   }
 
   #readStep(event: StepEvent<RaftTypes>): void {
@@ -170,21 +170,21 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
     if (event.event.kind === 'reply' && isAppendEntries(event.event.request)) {
       this.#recordReply(leadership, event.event.from, event.event.request, event.event.reply as AppendEntriesReply);
       const hasCommitted = after.commitIndex > before.commitIndex;
-      if (!hasCommitted && !this.#writing.has(node))
+      if (!hasCommitted && !this.#writeStartTimes.has(node))
         this.#repliesInProgress.set(node, { from: event.event.from, to: new Set() });
     }
     this.#recordAppends(event, leadership, before, after);
     this.#recordCommit(node, leadership, before, after);
   }
 
-  #leadershipOf(node: NodeId, { currentTerm }: RaftCopy): Leadership {
+  #leadershipOf(node: NodeId, { currentTerm }: RaftStateCopy): Leadership {
     const known = this.#leaderships.get(node);
     if (known?.term === currentTerm) return known;
     const leadership: Leadership = {
       term: currentTerm,
-      sentMs: this.#nowMs,
+      silentSinceMs: this.#nowMs,
       unanswered: new Map(),
-      confirmed: new Map(),
+      ackedIndexByPeer: new Map(),
       pendingCommit: undefined,
       unappended: [],
     };
@@ -195,37 +195,37 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
   #recordReply(leadership: Leadership, from: NodeId, request: AppendEntries, reply: AppendEntriesReply): void {
     leadership.unanswered.set(from, Math.max(0, (leadership.unanswered.get(from) ?? 0) - 1));
     if (!reply.success || request.term !== leadership.term) return;
-    leadership.confirmed.set(
+    leadership.ackedIndexByPeer.set(
       from,
-      Math.max(leadership.confirmed.get(from) ?? 0, request.prevLogIndex + request.entries.length),
+      Math.max(leadership.ackedIndexByPeer.get(from) ?? 0, request.prevLogIndex + request.entries.length),
     );
   }
 
   #recordAppends(
     { node, event }: StepEvent<RaftTypes>,
     leadership: Leadership,
-    before: RaftCopy,
-    after: RaftCopy,
+    before: RaftStateCopy,
+    after: RaftStateCopy,
   ): void {
     const isInLog = (command: Command): boolean => after.log.some((entry) => isEqual(entry.command, command));
     for (const [i, { command, sinceMs }] of [...leadership.unappended.entries()].reverse()) {
       if (!isInLog(command)) continue;
       leadership.unappended.splice(i, 1);
-      this.lateAppends.push(this.#span(node, sinceMs));
+      this.lateAppends.push(this.#intervalSince(node, sinceMs));
     }
     const command = event.kind === 'client' ? (event.message as { command?: Command }).command : undefined;
     if (command && before.role === 'leader' && !isInLog(command))
       leadership.unappended.push({ command, sinceMs: this.#nowMs });
   }
 
-  #recordCommit(node: NodeId, leadership: Leadership, before: RaftCopy, after: RaftCopy): void {
+  #recordCommit(node: NodeId, leadership: Leadership, before: RaftStateCopy, after: RaftStateCopy): void {
     const peers = this.#states.size - 1;
     if (after.commitIndex > before.commitIndex) {
-      const confirmed = [...leadership.confirmed.values()].filter((index) => index >= after.commitIndex).length;
+      const confirmed = [...leadership.ackedIndexByPeer.values()].filter((index) => index >= after.commitIndex).length;
       this.counted.push({ ...this.at(node), confirmed, peers });
     }
     if (leadership.pendingCommit && after.commitIndex >= leadership.pendingCommit.index) {
-      this.heldBack.push(this.#span(node, leadership.pendingCommit.sinceMs));
+      this.heldBack.push(this.#intervalSince(node, leadership.pendingCommit.sinceMs));
       leadership.pendingCommit = undefined;
     }
     const index = this.#majorityIndex(node, leadership, after);
@@ -234,35 +234,35 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
   }
 
   /** Returns the highest index acknowledged by a majority if that entry is of the leader's term; otherwise 0. */
-  #majorityIndex(node: NodeId, { term, confirmed }: Leadership, state: RaftCopy): Index {
+  #majorityIndex(node: NodeId, { term, ackedIndexByPeer }: Leadership, state: RaftStateCopy): Index {
     const disk = this.#disks.get(node);
     const ownDurableIndex = disk ? Math.min(lastIndexOf(disk), lastIndexOf(state)) : 0;
-    const matchIndices = [ownDurableIndex, ...confirmed.values()].sort((a, b) => b - a);
+    const matchIndices = [ownDurableIndex, ...ackedIndexByPeer.values()].sort((a, b) => b - a);
     const index = matchIndices[Math.floor(this.#states.size / 2)] ?? 0;
     return termOf(state, index) === term ? index : 0;
   }
 
   #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
-    if (effect.kind === 'persist') this.#writing.set(node, this.#nowMs);
-    if (effect.kind === 'answer') return this.#readAnswer(node, effect.request, effect.reply);
+    if (effect.kind === 'persist') this.#writeStartTimes.set(node, this.#nowMs);
+    if (effect.kind === 'answer') return this.#readClientReply(node, effect.request, effect.reply);
     if (effect.kind !== 'send' || !isAppendEntries(effect.message)) return;
     const state = this.#states.get(node);
     if (state && state.role !== 'leader' && effect.message.term === state.currentTerm) this.strays.push(this.at(node));
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
     this.#recordSilence(node, leadership);
-    leadership.sentMs = this.#nowMs;
+    leadership.silentSinceMs = this.#nowMs;
     leadership.unanswered.set(effect.to, (leadership.unanswered.get(effect.to) ?? 0) + 1);
     this.#repliesInProgress.get(node)?.to.add(effect.to);
   }
 
-  #recordSilence(node: NodeId, { sentMs, unanswered }: Leadership): void {
+  #recordSilence(node: NodeId, { silentSinceMs, unanswered }: Leadership): void {
     const counts = [...unanswered.values()];
-    if (this.#nowMs - sentMs > HEARTBEAT_INTERVAL_MS && counts.includes(0) && counts.some((count) => count > 0))
-      this.hushes.push(this.#span(node, sentMs));
+    if (this.#nowMs - silentSinceMs > HEARTBEAT_INTERVAL_MS && counts.includes(0) && counts.some((count) => count > 0))
+      this.hushes.push(this.#intervalSince(node, silentSinceMs));
   }
 
-  #readAnswer(node: NodeId, request: unknown, reply: unknown): void {
+  #readClientReply(node: NodeId, request: unknown, reply: unknown): void {
     const { command } = request as { command?: Command };
     const state = this.#states.get(node);
     if (!state || !command || (reply as { ok?: unknown } | null)?.ok !== true) return;
@@ -282,12 +282,12 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
 }
 
 /** Whether `waiting` grew in a step that appended nothing. Submitted code may have replaced it with a non-array. */
-function isLateWait(before: RaftCopy, after: RaftCopy): boolean {
+function isLateWait(before: RaftStateCopy, after: RaftStateCopy): boolean {
   if (!Array.isArray(before.waiting) || !Array.isArray(after.waiting)) return false;
   return after.waiting.length > before.waiting.length && lastIndexOf(after) <= lastIndexOf(before);
 }
 
-function isMisplacedWait(before: RaftCopy, after: RaftCopy): boolean {
+function isMisplacedWait(before: RaftStateCopy, after: RaftStateCopy): boolean {
   if (!Array.isArray(before.waiting) || !Array.isArray(after.waiting)) return false;
   const added: unknown = after.waiting[before.waiting.length];
   const index = isRecord(added) ? added['index'] : undefined;

@@ -1,7 +1,7 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, InstallSnapshot } from '../messages.ts';
-import { entryOf, firstDifference, lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
+import { entryOf, firstDifference, lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import {
@@ -37,8 +37,8 @@ export interface LogObservations {
 
 /** A server's state before and after handling one event. */
 export interface StepObservation extends ObservationSite {
-  readonly before: RaftCopy;
-  readonly after: RaftCopy;
+  readonly before: RaftStateCopy;
+  readonly after: RaftStateCopy;
 }
 
 export interface AppendReplyObservation extends StepObservation, Answer<AppendEntries, AppendEntriesReply> {
@@ -114,7 +114,7 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   readonly installs: InstallObservation[] = [];
   readonly applies: ApplyObservation[] = [];
   readonly lateChanges: StepObservation[] = [];
-  readonly #states = new Map<NodeId, RaftCopy>();
+  readonly #states = new Map<NodeId, RaftStateCopy>();
   readonly #lastSteps = new Map<NodeId, StepEvent['event']['kind']>();
   readonly #disks = new Map<NodeId, RaftDisk>();
   /** The indices that each server has applied since its last restart. */
@@ -172,7 +172,7 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
     return { ...step, index, term, servers: this.#disks.size, copies: disksWithEntry.length, hasOwnCopy };
   }
 
-  #readApply(node: NodeId, index: Index, state: RaftCopy | undefined): void {
+  #readApply(node: NodeId, index: Index, state: RaftStateCopy | undefined): void {
     const applied = this.#applied.get(node) ?? new Set();
     const isCommitted = state !== undefined && index <= state.commitIndex;
     this.applies.push({ ...this.at(node), index, isCommitted, isAgain: applied.has(index) });
@@ -271,7 +271,7 @@ function observeAppend(step: StepObservation, message: AppendEntries, hasNewLog:
 }
 
 /** Returns the first index at which the log conflicts with the message, or Infinity. */
-function firstConflict(before: RaftCopy, { prevLogIndex, entries }: AppendEntries): Index {
+function firstConflict(before: RaftStateCopy, { prevLogIndex, entries }: AppendEntries): Index {
   const position = entries.findIndex(
     (entry, i) => prevLogIndex + 1 + i <= lastIndexOf(before) && termOf(before, prevLogIndex + 1 + i) !== entry.term,
   );
@@ -296,11 +296,11 @@ function isUnwritten({ message, after }: AppendObservation, reply: AppendEntries
   );
 }
 
-function indices(state: RaftCopy): readonly Index[] {
+function indices(state: RaftStateCopy): readonly Index[] {
   return Array.from({ length: lastIndexOf(state) }, (_, i) => i + 1);
 }
 
-function fitsLog({ prevLogIndex, prevLogTerm, entries }: AppendEntries, state: RaftCopy): boolean {
+function fitsLog({ prevLogIndex, prevLogTerm, entries }: AppendEntries, state: RaftStateCopy): boolean {
   return (
     termOf(state, prevLogIndex) === prevLogTerm &&
     entries.every((entry, i) => isEqual(entry, entryOf(state, prevLogIndex + 1 + i)))

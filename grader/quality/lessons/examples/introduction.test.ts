@@ -65,9 +65,9 @@ test('a write commits once two of three servers have stored it', async () => {
   run.note('client: put x = 1', { node: 'S1', fill: 2 });
   await run.ask('S1', { command: { op: 'put', key: 'x', value: 1 } });
   await run.lose({ to: 'S3' });
-  expect(run.answers('S1')).toEqual([]);
+  expect(run.clientReplies('S1')).toEqual([]);
   await run.deliverAll();
-  expect(run.answers('S1')).toMatchObject([{ ok: true }]);
+  expect(run.clientReplies('S1')).toMatchObject([{ ok: true }]);
   run.note('to the client: ok', { node: 'S1', fill: 'good' });
   await run.fire('S1', 'heartbeat');
   await run.deliverAll({ isReply: false });

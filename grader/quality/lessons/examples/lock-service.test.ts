@@ -70,8 +70,8 @@ test('the storage server rejects the write of a former holder', async () => {
   await finish(run, 'C2');
 
   expect([run.state('C1').token, run.state('C2').token]).toEqual([2, 5]);
-  expect(run.answers('C1')).toMatchObject([{ ok: false, error: 'fenced' }]);
-  expect(run.answers('C2')).toMatchObject([{ ok: true, value: 1 }]);
+  expect(run.clientReplies('C1')).toMatchObject([{ ok: false, error: 'fenced' }]);
+  expect(run.clientReplies('C2')).toMatchObject([{ ok: true, value: 1 }]);
   await expectFigure('lock-service-fencing', run.figure('A fencing token stops the write of a former holder'));
 });
 
@@ -82,7 +82,7 @@ test('an update is lost unless the read raises the highest token', async () => {
   await finish(run, 'C1');
   await finish(run, 'C2');
 
-  for (const client of ['C1', 'C2']) expect(run.answers(client)).toMatchObject([{ ok: true, value: 1 }]);
+  for (const client of ['C1', 'C2']) expect(run.clientReplies(client)).toMatchObject([{ ok: true, value: 1 }]);
   expect(run.state('S2').values).toEqual({ a: 1 });
 });
 

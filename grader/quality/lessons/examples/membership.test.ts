@@ -80,7 +80,7 @@ test('two changes replace S3 with S4', async () => {
   await run.deliverAll();
 
   expect(run.state('S4').configuration.servers).toEqual(['S1', 'S2', 'S4']);
-  expect(run.answers('S1')).toEqual([{ ok: true }, { ok: true }]);
+  expect(run.clientReplies('S1')).toEqual([{ ok: true }, { ok: true }]);
 });
 
 test('without the not-ready rule, a leader lacks committed entries', async () => {
@@ -130,7 +130,7 @@ test('with the not-ready rule, S1 is not elected after the change of S2', async 
   await removeAndRestart(run, 'S2');
   await campaign(run, 'S2', ['S3', 'S4'], 1000);
   await run.ask('S2', removeServer('S1'));
-  expect(run.answers('S2')).toEqual([{ ok: false, error: 'not-ready' }]);
+  expect(run.clientReplies('S2')).toEqual([{ ok: false, error: 'not-ready' }]);
   await run.deliverAll({ among: ['S2', 'S3', 'S4'] });
   await run.lose();
   await campaign(run, 'S1', ['S3'], 2000);

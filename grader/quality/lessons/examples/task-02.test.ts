@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { onAppendEntries } from '../../../../solutions/task-02-log-matching/log-matching.ts';
 import { logOf } from '../../../protocols/raft/data.ts';
-import { wholeLog } from '../../../protocols/raft/log.ts';
+import { uncompactedLog } from '../../../protocols/raft/log.ts';
 import type { AppendEntries, AppendEntriesReply } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
 import { put } from '../../../protocols/raft/script.ts';
@@ -10,7 +10,7 @@ import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, indexHeadings, logCells } from '../figures/grid-figure.ts';
 import { LessonRun } from '../lesson-run.ts';
 
-const context = { log: wholeLog, persist: () => Promise.resolve() } as unknown as RaftContext;
+const context = { log: uncompactedLog, persist: () => Promise.resolve() } as unknown as RaftContext;
 const termsOf = (entries: readonly LogEntry[]) => `[${entries.map(({ term }) => term).join(' ')}]`;
 const followerWith = (log: LogEntry[]): RaftState => ({ ...freshRaftState(), currentTerm: 2, log });
 const leaderLog = logOf(1, 2, 3, 3);

@@ -7,7 +7,7 @@ import {
 } from '../../../../solutions/task-04-state-machine/state-machine.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { logOf } from '../../../protocols/raft/data.ts';
-import { wholeLog } from '../../../protocols/raft/log.ts';
+import { uncompactedLog } from '../../../protocols/raft/log.ts';
 import type { ApplyResult, RaftContext } from '../../../protocols/raft/parts.ts';
 import { freshRaftState, type Command, type LogEntry } from '../../../protocols/raft/state.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
@@ -32,7 +32,7 @@ function applyUpTo(log: LogEntry[], ...commitIndices: readonly number[]) {
   };
   for (const commitIndex of commitIndices) {
     state.commitIndex = commitIndex;
-    applyCommitted(state, { log: wholeLog, apply } as unknown as RaftContext);
+    applyCommitted(state, { log: uncompactedLog, apply } as unknown as RaftContext);
   }
   return applied;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isUpToDate, onRequestVote } from '../../../../solutions/task-05-election-restriction/election.ts';
 import { logOf } from '../../../protocols/raft/data.ts';
-import { wholeLog } from '../../../protocols/raft/log.ts';
+import { uncompactedLog } from '../../../protocols/raft/log.ts';
 import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
 import { put } from '../../../protocols/raft/script.ts';
@@ -85,7 +85,7 @@ test('with the restriction, only the server with the committed entry wins', asyn
 
 test('a voter handles five requests', () => {
   const state = { ...freshRaftState(), currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) };
-  const ctx = { log: wholeLog, persist: () => Promise.resolve(), random: () => 0, setTimer: () => undefined };
+  const ctx = { log: uncompactedLog, persist: () => Promise.resolve(), random: () => 0, setTimer: () => undefined };
   const ask = (candidateId: string, term: number, ...log: readonly number[]) =>
     onRequestVote(state, { type: 'RequestVote', term, candidateId, ...endOf(...log) }, ctx as unknown as RaftContext);
 

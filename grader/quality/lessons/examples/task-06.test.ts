@@ -33,9 +33,9 @@ test('the second of four replies commits the entry', async () => {
   for (const to of ['S2', 'S3']) await run.deliver({ to });
   await run.lose({ from: 'S1' });
   await run.deliver({ from: 'S3' });
-  expect(run.answers('S1')).toEqual([]);
+  expect(run.clientReplies('S1')).toEqual([]);
   await run.deliver({ from: 'S2' });
-  expect(run.answers('S1')).toMatchObject([{ ok: true }]);
+  expect(run.clientReplies('S1')).toMatchObject([{ ok: true }]);
   run.note('to the client: ok', { node: 'S1', fill: 'good' });
   await expectFigure('task-06-majority', run.figure('A leader commits without waiting for two of its followers'));
 
@@ -78,20 +78,20 @@ test('matching waiters by index alone reports success for a lost command', async
       state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
     },
   });
-  expect(run.answers('S1')).toMatchObject([{ ok: true }]);
+  expect(run.clientReplies('S1')).toMatchObject([{ ok: true }]);
   expect(run.violatedRule).toBe('ANSWER');
   run.note('to the client: ok\nbut put x = 1 is lost', { node: 'S1', fill: 'bad' });
   await expectFigure('task-06-wrong-client', run.figure('A client gets the result of a different entry'));
 });
 
 test('comparing the term gives that client an unknown outcome', async () => {
-  expect((await replaceWaitingEntry()).answers('S1')).toEqual([unknownOutcome]);
+  expect((await replaceWaitingEntry()).clientReplies('S1')).toEqual([unknownOutcome]);
 });
 
 test('a single server commits when its write is done', async () => {
   const run = await electS1({ servers: 1 });
   await run.ask('S1', put('x', 1));
-  expect(run.answers('S1')).toMatchObject([{ ok: true }]);
+  expect(run.clientReplies('S1')).toMatchObject([{ ok: true }]);
 });
 
 test('a command with an unknown outcome can still take effect', async () => {
@@ -104,6 +104,6 @@ test('a command with an unknown outcome can still take effect', async () => {
   await run.ask('S2', { command: { op: 'get', key: 'x' } });
   await run.deliverAll();
 
-  expect(run.answers('S1')).toEqual([unknownOutcome]);
-  expect(run.answers('S2')).toEqual([{ ok: true, value: 1 }]);
+  expect(run.clientReplies('S1')).toEqual([unknownOutcome]);
+  expect(run.clientReplies('S2')).toEqual([{ ok: true, value: 1 }]);
 });

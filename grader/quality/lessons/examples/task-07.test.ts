@@ -93,8 +93,8 @@ test('sessions keep a retry from overwriting a later write', async () => {
   });
   expect(values).toEqual([1, 2, 2, 2]);
   expect(withoutSessions.values).toEqual([1, 2, 1, 1]);
-  expect(run.answers('S1')).toEqual([]);
-  expect(run.answers('S2').at(-1)).toEqual({ ok: true, value: 2 });
+  expect(run.clientReplies('S1')).toEqual([]);
+  expect(run.clientReplies('S2').at(-1)).toEqual({ ok: true, value: 2 });
 
   const commands = run.state('S2').log.map(({ command }) => command);
   const commandRow = (label: string, textOf: (command: Command) => string) => ({

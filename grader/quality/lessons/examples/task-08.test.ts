@@ -25,7 +25,7 @@ async function commitTwoWrites(setup: Omit<LessonSetup, 'servers'> = {}) {
   await run.ask('S1', put(2));
   await run.deliverAll({ among: ['S1', 'S2'] });
   await run.lose();
-  expect(run.answers('S1')).toMatchObject([{ ok: true }, { ok: true }]);
+  expect(run.clientReplies('S1')).toMatchObject([{ ok: true }, { ok: true }]);
   return run;
 }
 
@@ -37,7 +37,7 @@ async function failOver(run: LessonRun<RaftState>) {
 
 async function readAtS2(run: LessonRun<RaftState>) {
   await run.ask('S2', { read: true });
-  return run.answers('S2').at(-1);
+  return run.clientReplies('S2').at(-1);
 }
 
 test('the no-op commits the last write of the previous leader', async () => {

@@ -114,7 +114,7 @@ test('two votes for a value under different ballots choose nothing', async () =>
   await attempt(run, 'C3', 'c', ['S1', 'S2'], ['S2']);
   await attempt(run, 'C4', 'd', ['S1', 'S3'], ['S1', 'S3']);
 
-  expect(run.answers('C4')).toEqual([{ chosen: 'b' }]);
+  expect(run.clientReplies('C4')).toEqual([{ chosen: 'b' }]);
   expect(checkTrace(paxosHistory(run.events))).toEqual({ ok: true });
 });
 

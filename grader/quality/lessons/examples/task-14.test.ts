@@ -87,7 +87,7 @@ test('a lost command gets slot 7, and a duplicate has no effect', async () => {
   await run.deliverAll({ among: ['S2', 'S3'] });
 
   expect(run.state('S3').chosen).toMatchObject({ 7: { value: 'e' }, 8: { value: 'd' } });
-  expect(run.answers('S3').at(-1)).toEqual({ ok: true, value: 'e' });
+  expect(run.clientReplies('S3').at(-1)).toEqual({ ok: true, value: 'e' });
 });
 
 test('a restarted leader does not execute its old vote', async () => {

@@ -30,9 +30,9 @@ test('three replicas serve a request, and the client needs two replies', async (
   expect(replicas().map(({ lastExecuted }) => lastExecuted)).toEqual([1, 1, 1]);
   run.note('The request is committed, and all three execute it', { fill: 1 });
   await run.deliver({ from: 'S1', to: 'C1' });
-  expect(run.answers('C1')).toEqual([]);
+  expect(run.clientReplies('C1')).toEqual([]);
   await run.deliver({ from: 'S2', to: 'C1' });
-  expect(run.answers('C1')).toHaveLength(1);
+  expect(run.clientReplies('C1')).toHaveLength(1);
   run.note('accepts the result', { node: 'C1', fill: 'good' });
 
   await expectFigure('task-17-phases', run.figure('One request passes through the three phases of PBFT'));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { onProposal } from '../../../../solutions/task-20-tendermint/tendermint.ts';
-import { isQuorum, timerOf } from '../../../protocols/tendermint/accessors.ts';
+import { isQuorum, timerNameOf } from '../../../protocols/tendermint/accessors.ts';
 import type { Step, TendermintVote } from '../../../protocols/tendermint/messages.ts';
 import { votesOn } from '../../../protocols/tendermint/script.ts';
 import type { ValidatorState } from '../../../protocols/tendermint/state.ts';
@@ -18,7 +18,7 @@ const cellOf = (text: string | undefined): Cell | null =>
 
 const start = (setup: Partial<LessonSetup>) =>
   LessonRun.start<ValidatorState>('task-20-tendermint', { servers: 4, ...setup });
-const timeOut = (run: Run, node: string, step: Step) => run.fire(node, timerOf({ step, height: 1, round: 0 }));
+const timeOut = (run: Run, node: string, step: Step) => run.fire(node, timerNameOf({ step, height: 1, round: 0 }));
 
 /** Returns the name of the value that a node has voted for, if it has voted. */
 function voteOf(run: Run, node: string, type: Step, round: number) {
