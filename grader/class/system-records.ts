@@ -67,8 +67,8 @@ function toRecord({ ':submitters': submitters = [], ':created_at': at = '' }: Gr
 }
 
 /**
- * nbgrader writes `submitted/<student>/<assignment>/timestamp.txt`. A student could add such a file too, so in a folder
- * with another name it counts only if several students, and half of all, have one.
+ * nbgrader writes `submitted/<student>/<assignment>/timestamp.txt`. A student could add such a file too. So unless the
+ * download's folder is named `submitted`, the files count only if several students, and at least half of all, have one.
  */
 async function readNbgrader(download: string, students: readonly string[]): Promise<ReadonlyMap<string, SystemRecord>> {
   const records = new Map<string, SystemRecord>();
@@ -87,7 +87,7 @@ async function readAssignmentFolders(student: string): Promise<readonly Assignme
   for (const name of (await tree.names([]))?.filter((one) => !isClutter(one)) ?? []) {
     const names = await tree.names([name]);
     const text = names?.includes(file) ? await tree.read([name, file], file) : null;
-    // An unreadable file counts as an unreadable time, not as a missing one.
+    // For an unreadable file, store its name, which won't parse as a time. null means that there is no file.
     const time = typeof text === 'string' ? text.slice(0, 100).trim() : text && file;
     assignments.push({ name, isFolder: names !== null, time });
   }

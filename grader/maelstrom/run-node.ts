@@ -18,7 +18,7 @@ export interface NodeSettings {
   /** The folder for the disk file, which is named after the server. */
   readonly dir: string;
   /** Whether to keep existing disk contents. Maelstrom expects each test to start with empty stores. */
-  readonly isKept: boolean;
+  readonly keepsDisk: boolean;
   readonly seed: number;
 }
 
@@ -58,11 +58,11 @@ export interface ServeOptions {
 
 /** Runs a node session on standard input until it ends, and returns the exit code. */
 export async function serve({ open, binding, stdio, settings, outputClosed }: ServeOptions): Promise<ExitCode> {
-  const { dir, isKept, seed } = settings;
+  const { dir, keepsDisk, seed } = settings;
   const session = new NodeSession({
     open,
     binding,
-    openDisk: (node) => openNodeDisk(dir, node, isKept),
+    openDisk: (node) => openNodeDisk(dir, node, keepsDisk),
     seed,
     time: realTime,
     send: (envelope) => stdio.writeLine(JSON.stringify(envelope)),

@@ -42,7 +42,7 @@ export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: R
   if (firstNew >= 0) {
     const index = prevLogIndex + 1 + firstNew;
     // Step 3. If the log has an entry at this index, that entry conflicts with the leader's. Delete it and all later
-    // entries (Raft §5.3). In either case, append the new entries, as in step 2.
+    // entries (Raft §5.3). With or without a conflict, append the new entries, as in step 2.
     if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
     ctx.log.append(state, ...entries.slice(firstNew));
     mustPersist = true;

@@ -63,7 +63,7 @@ async function executeOnce(state: RaftState, index: Index, command: Command, ctx
   // or overwrite a later one (Raft §8, thesis §6.3). The state machine allows no gaps between indices, so it gets a
   // no-op instead.
   await ctx.execute(state.machine, { index, command: { op: 'noop' } });
-  // A retry gets the saved result. The client no longer waits for an old request, so that result doesn't matter.
+  // A retry gets the saved result. An older request gets an error; any result is fine, as its client no longer waits.
   return seq === session.seq
     ? session.result
     : { ok: false, error: 'a later request of this client was executed already' };

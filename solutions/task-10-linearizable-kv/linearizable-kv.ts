@@ -70,7 +70,7 @@ function commandOf(request: KvRequest): Command {
  * not taken effect and never will. Raft §8.
  */
 export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
-  // NOT_LEADER describes only this attempt: an earlier attempt with the same command may still take effect.
+  // The error NOT_LEADER below is definite only for this attempt: an earlier attempt may still take effect.
   if (outcome.ok) return successReply(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':

@@ -60,7 +60,7 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
   // Persist the ballot before sending it. Otherwise the proposer could crash and then use the same ballot for another
   // value (Paxos Made Simple §2.5).
   // No await is needed: the node delays everything that this proposer sends after ctx.persist() until the write is
-  // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
+  // done. Outside this workbook, wait for the write yourself, or a crash can lose a ballot that you have sent.
   void ctx.persist();
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
   scheduleRetry(ctx);
@@ -84,7 +84,7 @@ export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContex
     // Reject a ballot that is lower than the promised one. Otherwise a value could be chosen under the lower ballot,
     // and the higher ballot's proposer wouldn't know about that value (Paxos Made Simple §2.2).
     if (order < 0) return { type: 'nack', n, promised: state.promised };
-    // An equal ballot means a duplicate prepare. Step 3 promises again; this code sends nothing, which is also correct.
+    // An equal ballot means a duplicate or late prepare. Step 3 promises again; sending nothing is also correct.
     // If the first reply was lost, the proposer retries with a new ballot.
     if (order === 0) return undefined;
   }

@@ -140,7 +140,7 @@ export function propose(state: ReplicaState, command: Command, ctx: MultiPaxosCo
 /** Casts the leader's own vote for each proposal, and sends the accept requests under the leader's ballot. */
 function startPhase2(state: ReplicaState, proposals: readonly Proposal[], ctx: MultiPaxosContext): void {
   const n = state.ballot;
-  // A leader always has a ballot. Without proposals, there is nothing to write.
+  // The null check is only for the type checker: a leader has a ballot. Without proposals, there is nothing to write.
   if (n === null || proposals.length === 0) return;
   for (const { slot, v } of proposals) {
     state.accepted[slot] = { n, v };
@@ -179,7 +179,7 @@ export function onAccepted(
   { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
   ctx: MultiPaxosContext,
 ): void {
-  // Votes from different ballots don't add up, because they may be for different values (Paxos Made Simple §2.3).
+  // Votes from different ballots don't add up, even if they are for the same value (Paxos Made Simple §2.3).
   if (state.role !== 'leader' || !isOwnBallot(state, n, ctx)) return;
   const voters = state.votes[slot] as readonly NodeId[] | undefined;
   // A duplicate reply must not count twice. startPhase2 sets `votes[slot]`, so `!voters` is only a precaution.
@@ -204,7 +204,7 @@ function chosenUpTo({ fromSlot, votes }: ReplicaState, ctx: MultiPaxosContext): 
 
 /** Tells every peer up to which slot the log is chosen. The message carries no values. */
 function sendWatermark(state: ReplicaState, ctx: MultiPaxosContext): void {
-  // A leader always has a ballot.
+  // Only for the type checker: a leader always has a ballot.
   if (state.ballot === null) return;
   for (const peer of ctx.peers) ctx.send(peer, { type: 'decide', n: state.ballot, chosenUpTo: chosenUpTo(state, ctx) });
 }

@@ -95,7 +95,7 @@ export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx:
  * replica multicasts a commit. §4.2.
  */
 export function onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: PbftContext): void {
-  // The message is only an unchecked claim: its sender may be Byzantine, and may not be a backup.
+  // The message is only an unchecked claim: its sender might be Byzantine, or might not be a backup.
   const { view, digest, replica } = message;
   // A vote counts only in the current view, between the watermarks, and for the replica that signed it (§4.2).
   if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx)) return;

@@ -136,7 +136,7 @@ function startRound(state: ValidatorState, round: number, ctx: TendermintContext
   if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule({ step: 'propose', height, round }, timeoutMs(round));
   // This validator may have proposed before a crash. A second, different proposal would be equivocation.
   if (`proposal ${round}` in state.signed) return;
-  // Validators may have locked validValue. They would prevote nil for a new value, round after round.
+  // Propose validValue again if there is one. Validators that have locked it would prevote nil for any new value.
   const { validRound } = state;
   const value = validRound >= 0 ? state.validValue : ctx.getValue();
   signAndBroadcast(state, { type: 'proposal', height, round, value, validRound }, ctx);

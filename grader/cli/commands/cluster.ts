@@ -106,8 +106,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         args: [
           `--max-old-space-size=${NODE_MB_MAX}`,
           session.toolkit.node,
-          // `isKept` preserves the node's disk contents across restarts.
-          JSON.stringify({ compiledCode, settings: { dir, isKept: true, seed } }),
+          JSON.stringify({ compiledCode, settings: { dir, keepsDisk: true, seed } }),
         ],
       });
       try {

@@ -44,7 +44,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
       const settings = {
         dir: args.dir === undefined ? nodeFolder(session.root) : resolve(session.cwd, args.dir),
         // Existing disk contents are reused only with `--dir`.
-        isKept: args.dir !== undefined,
+        keepsDisk: args.dir !== undefined,
         seed,
       };
       // The compiled files are removed once the code has loaded.

@@ -10,7 +10,7 @@ export function reportCaveat(caveat: Caveat): void {
   reported ??= caveat;
 }
 
-/** Returns the first caveat since the last call. */
+/** Returns and clears the pending caveat: a warning that the code uses something that its task doesn't support. */
 export function takeCaveat(): Caveat | undefined {
   const caveat = reported;
   reported = undefined;

@@ -14,7 +14,7 @@ import * as programs from './programs.ts';
 
 const stdio = takeOverStdio(() => process.exit(0));
 const open = (birth) => openLive(programs[process.argv[2]], birth, []);
-process.exit(await serve({ open, binding: linKv, stdio, settings: { dir: process.cwd(), isKept: true, seed: 1 } }));
+process.exit(await serve({ open, binding: linKv, stdio, settings: { dir: process.cwd(), keepsDisk: true, seed: 1 } }));
 `;
 
 /** Compiles the test programs. Returns a function that gives the command for running one as a node. */

@@ -4,7 +4,7 @@ import { Project, type Node, type SourceFile, type Type } from 'ts-morph';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 
-/** The type of `#harness` that each released contract writes out as `Exports`. */
+/** For each shipped task, the type in `#harness` that its contract's `Exports` must match. */
 const RELEASED_TYPES: Record<string, string> = {
   'task-01-log-replication': 'LeaderPart',
   'task-02-log-matching': 'FollowerPart',
@@ -111,7 +111,7 @@ function compareMembers(path: string, actual: Type, expected: Type): string[] {
   ];
 }
 
-/** A course's contract may have no "Declared in" comments at all. */
+/** Checks that each "Declared in" comment names the declaring file. Skips contracts that have no such comments. */
 function findWrongOrigins(file: SourceFile) {
   if (!file.getFullText().includes('// Declared in ')) return [];
   return file.getExportDeclarations().flatMap((group) => {

@@ -21,7 +21,7 @@ import type {
 
 /** Returns this replica's signed VIEW-CHANGE for `view`. */
 export function makeViewChange(state: ViewChangeState, view: number, ctx: ViewChangeContext): Signed<ViewChange> {
-  // Include the certificates of executed requests. The new primary may get them from no other replica (§4.4).
+  // Include the certificates of executed requests. This replica might be the only one that reports them (§4.4).
   return ctx.sign({ type: 'view-change' as const, view, checkpoint: state.checkpoint, prepared: state.prepared });
 }
 

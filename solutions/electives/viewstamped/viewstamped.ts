@@ -84,7 +84,7 @@ export function onMissedView(_state: VrState, view: number, ctx: VrContext): voi
 
 /** Handles the request of a replica that has restarted. */
 export function onRecovery(state: VrState, message: Received<Recovery>, ctx: VrContext): void {
-  // In any other status, the log may be stale or empty, and the view may never have started (§4.3).
+  // Respond only in status 'normal'. Otherwise the log may be stale or empty, or the view not yet started (§4.3).
   if (state.status !== 'normal') return;
   const { view, log, commitNumber } = state;
   const response: RecoveryResponse = { type: 'RecoveryResponse', view, nonce: message.nonce };

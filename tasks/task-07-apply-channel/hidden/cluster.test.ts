@@ -62,7 +62,7 @@ const backlog = (length: number): NonNullable<Scenario['start']> => {
   return Object.fromEntries(threeServers.map((id) => [id, { currentTerm: 1, log }]));
 };
 
-/** A message takes at most 10 ms, and a write at most 2 ms. */
+/** A generous bound for two messages of at most 10 ms each, and a write of at most 2 ms. */
 const ROUND_TRIP_MS = 40;
 
 /** The message that carries entry 8 also commits seven entries, which keeps each state machine busy for two seconds. */

@@ -17,7 +17,7 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import { anyLeaderships, space } from './fuzz.ts';
+import { leadershipsTarget, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -415,6 +415,6 @@ test('keeps commits and reads correct through crashes and partitions', async () 
     seeds: 5,
   });
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
-  await sample(anyLeaderships, 20);
+  await sample(leadershipsTarget, 20);
   await simulateAll(idleRuns(space));
 });

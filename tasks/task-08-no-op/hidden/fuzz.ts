@@ -191,6 +191,6 @@ function leadershipsRow(random: Random): Row {
   };
 }
 
-export const anyLeaderships = property({ rule: raftRules.firstEntry, row: leadershipsRow });
+export const leadershipsTarget = property({ rule: raftRules.firstEntry, row: leadershipsRow });
 
-export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true }), anyLeaderships];
+export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true }), leadershipsTarget];
