@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
 const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses']);
-/** Loaded with `require`: an `import` would first scan TypeScript's 9 MB for export names, which takes 50% longer. */
-const LOADED_BY_REQUIRE = 'ts-morph';
+/** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
+const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
 const REQUIRE_SHIM =
   "import { createRequire as createRequireOf } from 'node:module';\nconst require = createRequireOf(import.meta.url);";
 /** On Windows, a rename fails with these codes while a program such as a virus scanner has a file open. */
@@ -148,7 +148,7 @@ const packagesByUrl = {
       if (kind === 'entry-point') return undefined;
       if (BUNDLED.has(path) || isDependency(importer, namespace)) return undefined;
       if (kind === 'require-call') return { path: fileURLToPath(import.meta.resolve(path)), external: true };
-      if (path === LOADED_BY_REQUIRE) return { path, namespace: 'required' };
+      if (LOADED_BY_REQUIRE.has(path) && kind === 'import-statement') return { path, namespace: 'required' };
       return { path: isBuiltin(path) ? path : import.meta.resolve(path), external: true };
     });
     build.onLoad({ filter: /.*/, namespace: 'required' }, ({ path }) => ({

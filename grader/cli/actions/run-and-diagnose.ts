@@ -10,7 +10,7 @@ import { addDiagnoses } from './add-diagnoses.ts';
 /** Grades the learner's files. A terminal shows the progress and the first failure until the result is complete. */
 export async function runAndDiagnose(
   session: Session,
-  request: Pick<RunRequest, 'tasks' | 'options' | 'host' | 'onAbnormalExit'>,
+  request: Pick<RunRequest, 'tasks' | 'options' | 'host' | 'onAbnormalExit' | 'onTest'>,
 ): Promise<RunResult> {
   const { root, toolkit, terminal } = session;
   const { tasks, host } = request;
@@ -28,6 +28,7 @@ export async function runAndDiagnose(
         lastResults: (task) => lastRuns[tasks.indexOf(task)]?.result.tests ?? [],
         onPreview: status.onPreview,
         onTest: (task, line) => {
+          request.onTest?.(task, line);
           status.onTest(task, line);
           prepareDiagnosis?.(task, line);
         },

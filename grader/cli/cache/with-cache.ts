@@ -19,7 +19,7 @@ export interface CacheRequest extends Pick<Environment, 'root' | 'toolkit'> {
 }
 
 /** Runs and diagnoses tasks. */
-export type Grade = (tasks: readonly Task[], listener?: Pick<RunListener, 'onAbnormalExit'>) => Promise<RunResult>;
+export type Grade = (tasks: readonly Task[], listener?: Pick<RunListener, 'onAbnormalExit' | 'onTest'>) => Promise<RunResult>;
 
 interface Inputs {
   readonly shared: readonly Snapshot[];
@@ -55,11 +55,14 @@ export async function withCache(request: CacheRequest, grade: Grade): Promise<Ru
 async function gradeAndStore(request: CacheRequest, before: Inputs, grade: Grade): Promise<RunResult> {
   // A killed process may leave no sign in the verdicts, for example if its test was retried with references.
   const killed = new Set<string>();
-  const [run, canCacheTests] = await Promise.all([
-    grade(request.tasks, { onAbnormalExit: ({ id }) => killed.add(id) }),
-    hasHermeticTests(request, before).catch(() => false),
-  ]);
-  if (!canCacheTests || run.interrupted || run.graderError !== undefined) return run;
+  // The check overlaps the tests. Started any earlier, it would delay their compilation.
+  let check: Promise<boolean> | undefined;
+  const canCacheTests = (): Promise<boolean> => (check ??= hasHermeticTests(request, before).catch(() => false));
+  const run = await grade(request.tasks, {
+    onAbnormalExit: ({ id }) => killed.add(id),
+    onTest: () => void canCacheTests(),
+  });
+  if (!(await canCacheTests()) || run.interrupted || run.graderError !== undefined) return run;
   const repeatable = run.tasks.filter((result) => isRepeatable(result) && !killed.has(result.task));
   if (repeatable.length === 0 || !(await hasHermeticSubmissions(request, run).catch(() => false))) return run;
   // If a file was saved during the run, it is unknown which version was graded.
