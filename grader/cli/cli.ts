@@ -2,6 +2,7 @@ import { isCommand } from '../workbook/command-words.ts';
 import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import { jsonError } from '../report/json.ts';
+import { withSpareChild } from '../runner/spawn-child.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';
@@ -21,7 +22,10 @@ export interface Invocation {
 /** The grader's entry point: runs a command on this process's terminal and returns the exit code. */
 export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode> {
   exitOnBrokenPipe();
-  return runCommand({ root, cwd: process.cwd(), toolkit: toolkitIn(bundle), terminal: createTerminal(argv) }, argv);
+  const toolkit = toolkitIn(bundle);
+  const run = (): Promise<ExitCode> =>
+    runCommand({ root, cwd: process.cwd(), toolkit, terminal: createTerminal(argv) }, argv);
+  return namesOnlyTasks(argv) ? withSpareChild(toolkit.child, run) : run();
 }
 
 /** Runs one command line in a session and returns its exit code. Errors are printed, never thrown. */
@@ -51,10 +55,13 @@ export async function runCommand(environment: Environment, argv: readonly string
  */
 async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
   if (argv.length === 0) return showMap(session);
-  const onlyTasks = !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
-  if (onlyTasks) return (await import('./actions/grade-tasks.ts')).gradeTasks(session, { tasks: argv });
+  if (namesOnlyTasks(argv)) return (await import('./actions/grade-tasks.ts')).gradeTasks(session, { tasks: argv });
   const { runCommandLine } = await import('./command-line.ts');
   return runCommandLine(session, argv);
+}
+
+function namesOnlyTasks(argv: readonly string[]): boolean {
+  return argv.length > 0 && !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
 }
 
 function formatInternalError(error: unknown): string {

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { signalGroup } from '../support/platform.ts';
-import { REPORT_HANG } from './job.ts';
+import { REPORT_HANG, type Job } from './job.ts';
 import { locateHang } from './locate-hang.ts';
 import { writeLine } from './write-line.ts';
 
@@ -26,12 +26,16 @@ thread.on('exit', () => process.exit(0));
 // Importing `node:process` would evaluate all its lazy properties, which takes tens of milliseconds.
 const { stdin } = process;
 let received = '';
+let hasJob = false;
 stdin.setEncoding('utf8');
 stdin.on('data', (chunk: string) => {
   received += chunk;
   for (let end = received.indexOf('\n'); end >= 0; end = received.indexOf('\n')) {
     const line = received.slice(0, end);
     received = received.slice(end + 1);
+    // A spare process starts before the work folder exists. Relative paths must not lead into the workbook.
+    if (!hasJob) process.chdir((JSON.parse(line) as Job).folder);
+    hasJob = true;
     if (line === REPORT_HANG) locateHang((hangReport) => writeLine({ kind: 'stuck', hangReport }));
     else thread.postMessage(line);
   }

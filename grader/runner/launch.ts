@@ -1,14 +1,13 @@
-import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { usageFlags, usageOf } from '../isolate/process-usage.ts';
+import { usageOf } from '../isolate/process-usage.ts';
 import { readLines } from '../isolate/read-lines.ts';
 import { createWatchdog } from '../isolate/watchdog.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
-import { killTree, processTreeOptions } from '../support/platform.ts';
+import { killTree } from '../support/platform.ts';
 import { MESSAGE_FD, GO, WARM_UP, REPORT_HANG, type ChildLine, type Job } from './job.ts';
 import type { Limits } from './limits.ts';
-import { SIMULATION_FLAGS } from './v8-flags.ts';
+import { spawnChild } from './spawn-child.ts';
 
 const TAIL_CHARACTERS = 2000;
 const POLL_MS = 200;
@@ -62,13 +61,7 @@ const stopAll = (): void => running.forEach((stop) => stop());
  * interfere.
  */
 export function launchChild({ file, folder, limits, onLine }: LaunchOptions): SuiteProcess {
-  const flags = [`--max-old-space-size=${limits.heapMbMax}`, ...SIMULATION_FLAGS, ...usageFlags()];
-  const child = spawn(process.execPath, [...flags, file], {
-    ...processTreeOptions,
-    cwd: folder,
-    stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
-    env: childEnvironment(),
-  });
+  const child = spawnChild(file, limits.heapMbMax, folder);
   let cause: ChildExit['kind'] | undefined;
   let finalMessage: ChildExit['finalMessage'];
   let hangReport: HangReport | undefined;
@@ -159,15 +152,6 @@ function watchOutput(child: ChildProcess, limits: Limits, onFlood: () => void) {
 /** Classifies an exit without a final message. V8 prints an out-of-memory error before it aborts. */
 function crashKind(output: string): 'memory' | 'crashed' {
   return /heap out of memory|ERR_WORKER_OUT_OF_MEMORY/.test(output) ? 'memory' : 'crashed';
-}
-
-/** Fixes the locale and time zone so that they can't affect a verdict. */
-function childEnvironment(): NodeJS.ProcessEnv {
-  const inherited = Object.entries(process.env).filter(
-    // Loading extra certificates triples Node's startup time, and the child needs no TLS.
-    ([name]) => name !== 'NODE_OPTIONS' && name !== 'NODE_EXTRA_CA_CERTS' && !name.startsWith('VITEST'),
-  );
-  return { ...Object.fromEntries(inherited), TZ: 'UTC', LC_ALL: 'C', NODE_ENV: 'test' };
 }
 
 /** Returns null for a line that is not a protocol message. */

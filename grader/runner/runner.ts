@@ -202,9 +202,10 @@ function splitTests(
   wanted: NonNullable<RunnerRequest['wanted']> = () => true,
 ): readonly ((test: string) => boolean)[] {
   const tests = manifest.tests.filter(({ name }) => wanted(name));
-  const first = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
-  if (first.size === 0 || first.size === tests.length) return [wanted];
-  return [(test) => first.has(test), (test) => wanted(test) && !first.has(test)];
+  const separate = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
+  if (separate.size === 0 || separate.size === tests.length) return [wanted];
+  // The first group gets the spare process, which is ready sooner.
+  return [(test) => wanted(test) && !separate.has(test), (test) => separate.has(test)];
 }
 
 /** A task's exhaustive suite takes as long as all its other tests, so it runs in parallel if there is a second core. */

@@ -19,7 +19,10 @@ export interface CacheRequest extends Pick<Environment, 'root' | 'toolkit'> {
 }
 
 /** Runs and diagnoses tasks. */
-export type Grade = (tasks: readonly Task[], listener?: Pick<RunListener, 'onAbnormalExit' | 'onTest'>) => Promise<RunResult>;
+export type Grade = (
+  tasks: readonly Task[],
+  listener?: Pick<RunListener, 'onAbnormalExit' | 'onTest'>,
+) => Promise<RunResult>;
 
 interface Inputs {
   readonly shared: readonly Snapshot[];
