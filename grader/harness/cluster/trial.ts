@@ -114,7 +114,7 @@ export function trialModule(module: Module, reference: Module): Module {
   });
 }
 
-/** Looks up a path such as `log.termAt`. Returns the function (`answer`) and, for a method, its object (`owner`). */
+/** Looks up a path such as `log.termAt`. Returns the function and, for a method, its object. */
 function findFunction(module: Module, path: string): { readonly owner?: unknown; readonly implementation?: Callable } {
   const [first = '', method] = path.split('.');
   const owner = method === undefined ? undefined : module[first];
