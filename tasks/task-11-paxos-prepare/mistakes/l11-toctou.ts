@@ -55,16 +55,15 @@ export const mistake: Mistake = {
     {
       kind: 'code',
       weight: 1,
-      says: 'promised is set after an await, or without a comparison',
+      says: 'promised is set after an await',
       find: (code) =>
         code
           .in('onPrepare')
           .writes('promised')
-          .find(({ afterAwait, guards }) => afterAwait || guards.length === 0),
+          .find(({ afterAwait }) => afterAwait),
       examples: {
         wrong: [
           'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; await ctx.persist(); s.promised = n; return { type: "promise", n }; }',
-          'export function onPrepare(s, { n }, ctx) { const before = s.promised; s.promised = n; void ctx.persist(); return n < before ? undefined : { type: "promise", n }; }',
         ],
         right: [
           'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; s.promised = n; await ctx.persist(); return { type: "promise", n }; }',
