@@ -84,7 +84,10 @@ test.each(cases)(
     const replay = await grade('replay', task, '--html', 'replay.html', ...flags);
     expect(replay.out).toContain(`It goes wrong at event ${event}, marked ${marker} above.`);
     expect(replay.out).toMatch(new RegExp(`\\n${marker} +#${event} `));
-    const replayed = diagramsIn('replay.html').find(({ ending }) => ending?.summary === diagram?.ending?.summary);
+    // The report may put the rule's name before the summary.
+    const replayed = diagramsIn('replay.html').find(
+      ({ ending }) => ending && diagram?.ending?.summary.endsWith(ending.summary),
+    );
     expect(replayed && markedIn(replayed)).toBe(event);
   },
 );
