@@ -16,8 +16,8 @@ type Row = readonly (string | number)[];
 export function renderQualityPage(tallies: Tallies): string {
   const blocks = [
     '# Quality measurements',
-    `These figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. None comes from real learners. Percentages are rounded down.`,
-    'Apart from [new code](#new-code), they are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.',
+    'No figure here comes from real learners. Percentages are rounded down.',
+    `Apart from [new code](#new-code), the figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. They are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.`,
     ...newCodeSection(),
     ...mutationSection(tallies),
     ...diagnosisSection(tallies),
@@ -35,7 +35,25 @@ function describeProvenance(tallies: Tallies): string {
 
 /** `npm run proof` can't repeat this measurement: it needs files that nothing has been tuned to. */
 function newCodeSection(): readonly string[] {
-  return ['## New code'];
+  return [
+    '## New code',
+    'A model that saw the lessons and references, but not the tests, put two bugs into each of the 24 references, one at a time: an ordinary slip, and a bug meant to be unexpected. The files are **model-labelled** and are not in this repository. They were graded once, at cf5961d3, and nothing was tuned to them. Whether a named mistake fits was judged afterwards.',
+    table(
+      [
+        'Bugs',
+        'Files',
+        'Found',
+        'Right function',
+        'First marked line: right, wrong, none',
+        'Named mistake: right, wrong, none',
+      ],
+      [
+        ['Ordinary', 24, 24, 24, '14, 8, 2', '13, 0, 11'],
+        ['Unexpected', 24, 19, 18, '14, 4, 1', '5, 3, 11'],
+      ],
+    ),
+    'The five bugs that passed need situations that no test sets up, such as an equal command that is still waiting, or a log that is empty after compaction. A first draft with several bugs is harder to diagnose than these files.',
+  ];
 }
 
 function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
