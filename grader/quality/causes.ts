@@ -13,7 +13,7 @@ import { humanErrorMutations } from './human-errors.ts';
 import { mutateDesigns, mutateReference, readDesigns } from './suites.ts';
 
 /** Mutations per task in the sample. */
-export const CAUSE_SAMPLE = 3;
+export const CAUSE_SAMPLE = 2;
 /** Mutations of a task that is measured by itself. */
 const MUTATIONS_MAX = 100;
 

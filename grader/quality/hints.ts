@@ -10,7 +10,7 @@ import { diagnosisInputs } from './cache.ts';
 import { drawSample, tallyAnswers, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
 
 /** Programs per task in the sample. */
-export const MISTAKE_SAMPLE = { single: 4, pairs: 2 } as const;
+export const MISTAKE_SAMPLE = { single: 4, pairs: 1 } as const;
 /** Pairs of a task that is measured by itself. */
 const PAIRS_MAX = 20;
 

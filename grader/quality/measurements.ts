@@ -29,9 +29,9 @@ export const measurements = {
   mistakes: { step: 'hints', measure: measureMistakes },
   pairs: { step: 'hints', measure: measureMistakePairs },
   causes: { step: 'causes', measure: measureCauses },
-  idle: { step: 'idle', measure: (context) => measureDesigns(context, IDLE) },
-  busy: { step: 'designs', sampleTasks: 3, measure: (context) => measureDesigns(context, BUSY) },
-  fuzz: { step: 'fuzz', sampleTasks: 8, measure: measureFuzzing },
+  idle: { step: 'idle', sampleTasks: 6, measure: (context) => measureDesigns(context, IDLE) },
+  busy: { step: 'designs', sampleTasks: 2, measure: (context) => measureDesigns(context, BUSY) },
+  fuzz: { step: 'fuzz', sampleTasks: 4, measure: measureFuzzing },
   scripts: { step: 'scripts', measure: sweepScripts },
 } as const satisfies Record<string, Measurement>;
 

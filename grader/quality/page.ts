@@ -57,7 +57,7 @@ function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
 function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string[] {
   return [
     '## Diagnosis',
-    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, up to ${MISTAKE_SAMPLE.pairs} programs that combine two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. \`grade dev check\` fails until every catalogued mutant is diagnosed correctly, so the first row shows only that this still holds.`,
+    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. \`grade dev check\` fails until every catalogued mutant is diagnosed correctly, so the first row shows only that this still holds.`,
     ...tallyTable(
       ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
       {
@@ -78,7 +78,7 @@ function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string
 function falseFailureSection({ idle, busy, fuzz }: Tallies): readonly string[] {
   return [
     '## False failures',
-    `Correct designs are graded on seeds outside the default range. On an idle machine, with one grading per processor, the designs of each task share ${IDLE.sampleSeeds} seeds per scenario. A busy machine runs ${BUSY.concurrency} gradings at once, for ${measurements.busy.sampleTasks} tasks with ${BUSY.sampleSeeds} seeds. Fuzzing gives one design each of ${measurements.fuzz.sampleTasks} tasks ${FUZZ_SECONDS} seconds on one core. A run is a simulation, a table row or a generated case.`,
+    `Correct designs are graded on seeds outside the default range. On an idle machine, with one grading per processor, the designs of each of ${measurements.idle.sampleTasks} tasks share ${IDLE.sampleSeeds} seeds per scenario. A busy machine runs ${BUSY.concurrency} gradings at once, for ${measurements.busy.sampleTasks} tasks with ${BUSY.sampleSeeds} seeds. Fuzzing gives one design each of ${measurements.fuzz.sampleTasks} tasks ${FUZZ_SECONDS} seconds on one core. A run is a simulation, a table row or a generated case.`,
     ...tallyTable(
       ['Setting', 'Designs', 'Runs', 'False failures'],
       { 'Idle machine': idle, 'Busy machine': busy, Fuzzing: fuzz },
