@@ -29,8 +29,9 @@ export function renderQualityPage(tallies: Tallies): string {
 }
 
 function describeProvenance(tallies: Tallies): string {
-  const sources = Object.values(tallies).map(({ commit, hardware }) => `${commit} on ${hardware}`);
-  return [...new Set(sources)].join(' and ');
+  const distinct = (key: 'commit' | 'hardware'): string =>
+    [...new Set(Object.values(tallies).map((tally) => tally[key]))].join(' and ');
+  return `${distinct('commit')} on ${distinct('hardware')}`;
 }
 
 /** `npm run proof` can't repeat this measurement: it needs files that nothing has been tuned to. */
@@ -96,10 +97,10 @@ function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string
 function falseFailureSection({ idle, busy, fuzz }: Tallies): readonly string[] {
   return [
     '## False failures',
-    `Correct designs are graded on seeds outside the default range. On an idle machine, with one grading per processor, the designs of each of ${measurements.idle.sampleTasks} tasks share ${IDLE.sampleSeeds} seeds per scenario. A busy machine runs ${BUSY.concurrency} gradings at once, for ${measurements.busy.sampleTasks} tasks with ${BUSY.sampleSeeds} seeds. Fuzzing gives one design each of ${measurements.fuzz.sampleTasks} tasks ${FUZZ_SECONDS} seconds on one core. A run is a simulation, a table row or a generated case.`,
+    `Correct designs are graded on seeds outside the default range. With one grading per processor, the designs of each of ${measurements.idle.sampleTasks} tasks share ${IDLE.sampleSeeds} seeds per scenario. A busy machine runs ${BUSY.concurrency} gradings at once, for ${measurements.busy.sampleTasks} tasks with ${BUSY.sampleSeeds} seeds. Fuzzing gives one design each of ${measurements.fuzz.sampleTasks} tasks ${FUZZ_SECONDS} seconds on one core. A run is a simulation, a table row or a generated case.`,
     ...tallyTable(
       ['Setting', 'Designs', 'Runs', 'False failures'],
-      { 'Idle machine': idle, 'Busy machine': busy, Fuzzing: fuzz },
+      { 'One grading per processor': idle, 'Busy machine': busy, Fuzzing: fuzz },
       ({ designs, runs, failures }) => [designs, runs, failures],
     ),
   ];
@@ -123,7 +124,10 @@ function commandSection(): readonly string[] {
       [
         ['`suites`, `semantic-mutations`', 'the two kinds of mutation'],
         ['`hints`, `causes`', 'the named mistake, and the faulty function'],
-        ['`idle`, `designs`, `fuzz`', 'false failures on an idle machine, on a busy one, and in fuzzing'],
+        [
+          '`idle`, `designs`, `fuzz`',
+          'false failures with one grading per processor, on a busy machine, and in fuzzing',
+        ],
         [
           '`scripts`',
           `false failures of scripted scenarios, on ${formatNumber(SWEEP_SEEDS)} seeds; only on request, because all tasks take hours`,

@@ -40,9 +40,9 @@ test('the page shows the latest figures, their findings and every commit that th
   recordTallies(root, { stryker: { ...stryker, counts: { killed: 199, exempt: 1, unexplained: 0 }, commit: 'bbb' } });
 
   const page = renderQualityPage(readTallies(root));
-  expect(page).toContain('at aaa on 2 cores and bbb on 2 cores.');
+  expect(page).toContain('at aaa and bbb on 2 cores.');
   expect(page).toContain('| Stryker | 200 | 199 (99 %) | 1 | 0 |\n| Semantic | not measured |');
-  expect(page).toContain('| Idle machine | 3 | 1,200 | 1 |');
+  expect(page).toContain('| One grading per processor | 3 | 1,200 | 1 |');
   expect(page).toContain('\n- sorted fails\n');
 });
 
