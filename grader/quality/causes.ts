@@ -1,6 +1,6 @@
 import { findTaskCause } from '../harness/localize/counterexamples.ts';
-import { runVariants } from '../testing/harness/variants.ts';
 import { diagnosisInputs } from './cache.ts';
+import { gradeVariants } from './grade-variants.ts';
 import {
   drawSample,
   tallyAnswers,
@@ -35,15 +35,13 @@ export async function measureCauses({
   );
   const inputs = [await diagnosisInputs(root, task.id), ...sample.map(({ code }) => code)].join('\n');
   return cached(`${task.id}-faulty-functions`, inputs, async () => {
-    const { result, cleanUp } = await runVariants(
+    const results = await gradeVariants(
       root,
       sample.map(({ code }, i) => ({ name: `${task.id} ${i}`, task: task.id, code })),
     );
-    cleanUp();
-    if (result.graderError !== undefined) throw new Error(result.graderError);
     return tallyAnswers(
       sample.flatMap(({ design, in: name, line }, i): Answer[] => {
-        const graded = result.tasks[i];
+        const graded = results[i];
         if (!graded || graded.points === graded.maxPoints) return [];
         const subject = `a mutation of \`${name}\` in ${design}, line ${line}`;
         return [{ subject, expected: [name], reported: findTaskCause(graded)?.function }];

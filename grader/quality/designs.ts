@@ -1,8 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { mapInBatches } from '../harness/suite/in-batches.ts';
 import type { TestResult } from '../results/model.ts';
-import { runVariants, type Variant, type VariantOptions } from '../testing/harness/variants.ts';
+import type { Variant, VariantOptions } from '../testing/harness/variants.ts';
 import { gradingInputs } from './cache.ts';
+import { gradeVariants } from './grade-variants.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
 import { readDesigns } from './suites.ts';
 
@@ -77,10 +78,8 @@ export async function gradeDesigns(
   designs: readonly Variant[],
   options: VariantOptions,
 ): Promise<readonly DesignTest[]> {
-  const { result, cleanUp } = await runVariants(root, designs, options);
-  cleanUp();
-  if (result.graderError !== undefined) throw new Error(result.graderError);
-  return result.tasks.flatMap(({ tests }, i) => tests.map((test) => ({ ...test, design: designs[i]?.name ?? '' })));
+  const results = await gradeVariants(root, designs, options);
+  return results.flatMap(({ tests }, i) => tests.map((test) => ({ ...test, design: designs[i]?.name ?? '' })));
 }
 
 /** Describes each failed test, and each scenario in which the reference also fails. */

@@ -1,8 +1,6 @@
-import { diagnose } from '../diagnosis/diagnose.ts';
-import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import { randomFor, shuffled } from '../harness/kernel/random.ts';
 import { signalLines } from '../report/terminal/signal-lines.ts';
-import { runVariants } from '../testing/harness/variants.ts';
+import { gradeAndDiagnose } from './grade-variants.ts';
 import { strykerMutations } from './mutations.ts';
 import { humanErrorMutations } from './human-errors.ts';
 import { mutateDesigns, isFailed, readDesigns } from './suites.ts';
@@ -26,16 +24,10 @@ export async function listDiagnoses(root: string, task: string, { seed, limit }:
     .slice(0, limit)
     .sort((a, b) => a.design.localeCompare(b.design) || a.line - b.line)
     .map(({ design, line, change, code }) => ({ name: `${design}, line ${line}: ${change}`, task, code }));
-  const { result, cleanUp } = await runVariants(root, variants);
-  try {
-    if (result.graderError !== undefined) throw new Error(result.graderError);
-    const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
-    const diagnosed = tasks.filter(({ diagnoses = [] }) => diagnoses.length > 0);
-    return [
-      `${task}: ${tasks.filter(isFailed).length} of ${variants.length} mutants killed, ${diagnosed.length} diagnosed.`,
-      ...tasks.flatMap((one, i) => (isFailed(one) ? signalLines(variants[i]?.name ?? '', one.diagnoses ?? []) : [])),
-    ];
-  } finally {
-    cleanUp();
-  }
+  const tasks = await gradeAndDiagnose(root, variants);
+  const diagnosed = tasks.filter(({ diagnoses = [] }) => diagnoses.length > 0);
+  return [
+    `${task}: ${tasks.filter(isFailed).length} of ${variants.length} mutants killed, ${diagnosed.length} diagnosed.`,
+    ...tasks.flatMap((one, i) => (isFailed(one) ? signalLines(variants[i]?.name ?? '', one.diagnoses ?? []) : [])),
+  ];
 }

@@ -2,11 +2,9 @@ import { readFileSync } from 'node:fs';
 import { applyMutant, type Mutant } from '../authoring/mutant.ts';
 import { mutateDesign } from '../authoring/mutate-design.ts';
 import { readMutants } from '../authoring/variants.ts';
-import { diagnose } from '../diagnosis/diagnose.ts';
-import { loadMistakes } from '../diagnosis/load-mistakes.ts';
-import { runVariants } from '../testing/harness/variants.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { diagnosisInputs } from './cache.ts';
+import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAnswers, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
 
 /** Programs per task in the sample. */
@@ -68,19 +66,13 @@ async function diagnosePrograms(
   if (programs.length === 0) return tallyAnswers([]);
   return cached(`${task.id}-mistakes`, JSON.stringify([programs, await diagnosisInputs(root, task.id)]), async () => {
     const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
-    const { result, cleanUp } = await runVariants(root, variants);
-    try {
-      if (result.graderError !== undefined) throw new Error(result.graderError);
-      const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
-      return tallyAnswers(
-        programs.map(({ design, mistakes }, i) => ({
-          subject: `${mistakes.join(' and ')} in ${design}`,
-          expected: mistakes,
-          reported: tasks[i]?.diagnoses?.[0]?.mistake,
-        })),
-      );
-    } finally {
-      cleanUp();
-    }
+    const tasks = await gradeAndDiagnose(root, variants);
+    return tallyAnswers(
+      programs.map(({ design, mistakes }, i) => ({
+        subject: `${mistakes.join(' and ')} in ${design}`,
+        expected: mistakes,
+        reported: tasks[i]?.diagnoses?.[0]?.mistake,
+      })),
+    );
   });
 }

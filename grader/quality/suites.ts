@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { TaskResult } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { runVariants } from '../testing/harness/variants.ts';
 import { gradingInputs } from './cache.ts';
+import { gradeVariants } from './grade-variants.ts';
 import { drawSample, type MeasurementContext } from './measurement.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
 import { humanErrorMutations } from './human-errors.ts';
@@ -104,10 +104,8 @@ async function gradeMutations(
     task,
     code,
   }));
-  const { result, cleanUp } = await runVariants(root, variants, { untilFailure: true });
-  cleanUp();
-  if (result.graderError !== undefined) throw new Error(result.graderError);
-  const [referenceFailed, ...killed] = result.tasks.map(isFailed);
+  const results = await gradeVariants(root, variants, { untilFailure: true });
+  const [referenceFailed, ...killed] = results.map(isFailed);
   if (referenceFailed) throw new Error(`The reference of ${task} fails its own suites: there is nothing to measure.`);
   return killed;
 }
