@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { maskComments } from '../support/mask-comments.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';
 import { applyMutant, mutantName } from './mutant.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { maskComments } from './snippet.ts';
 import { readAllMutants } from './variants.ts';
 
 const root = join(import.meta.dirname, '../..');

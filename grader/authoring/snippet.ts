@@ -1,3 +1,4 @@
+import { maskComments } from '../support/mask-comments.ts';
 import type { Span } from './optional-parentheses.ts';
 
 const TOKEN = /[\w$]+|\S/g;
@@ -5,8 +6,6 @@ const WORD = /^[\w$]/;
 const CLOSING = /^[)\]}>]$/;
 /** Punctuation that a formatter adds when it wraps a list: a trailing separator, or the leading `|` of a union. */
 const LIST_PUNCTUATION = /[,;](?=\s*[)\]}>])|(?<=[=:]\s+)\|(?=\s)/g;
-/** A string literal (captured) or a comment. */
-const STRING_OR_COMMENT = /('(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`)|\/\/.*|\/\*[^]*?\*\//g;
 
 type Replaced = { readonly code: string } | { readonly occurrences: number };
 
@@ -20,11 +19,6 @@ export async function replaceSnippet(code: string, snippet: string, replacement:
   // The snippet may quote a comment.
   const anywhere = await replaceIn(code, snippet, replacement, (text) => text);
   return 'code' in anywhere || outsideComments.occurrences === 0 ? anywhere : outsideComments;
-}
-
-/** Overwrites comments with a whitespace character that no snippet contains, so that positions stay the same. */
-export function maskComments(code: string): string {
-  return code.replace(STRING_OR_COMMENT, (match, literal?: string) => literal ?? '\v'.repeat(match.length));
 }
 
 async function replaceIn(

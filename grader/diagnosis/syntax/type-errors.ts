@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path';
 import { Project, ts } from 'ts-morph';
 import type { TypeDiagnostic } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
+import { maskComments } from '../../support/mask-comments.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
 const NO_PROPERTY = new Set([2339, 2551]);
@@ -67,8 +68,8 @@ export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
 function createTrimmedHost(path: string): ts.CompilerHost {
   const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
   const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
-  // A contract has no strings that look like comments, and its prose would match unrelated names.
-  const contract = files.readFile(join(dirname(path), 'contract.ts'))?.replace(/\/\/.*|\/\*[^]*?\*\//g, '');
+  // Words in the contract's comments would match unrelated type names.
+  const contract = maskComments(files.readFile(join(dirname(path), 'contract.ts')) ?? '');
   const mentioned = new Set([...wordsIn(files.readFile(path)), ...wordsIn(contract)]);
   const keepIfMentioned = (declaration: string, names: string): string =>
     wordsIn(names).some((name) => mentioned.has(name)) ? declaration : '';
