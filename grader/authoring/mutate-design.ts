@@ -21,7 +21,10 @@ export async function mutateDesign(root: string, file: string, mutant: Mutant | 
   return current;
 }
 
-/** Matching snippets are not enough: a replacement may use a variable that has been renamed, or redeclare a new one. */
+/**
+ * Whether the edits applied, and the result compiles and declares every name that it uses. A snippet can still match
+ * although its replacement uses a renamed variable, or declares a name that is now taken.
+ */
 async function fits(mutated: Mutated): Promise<boolean> {
   if ('problem' in mutated) return false;
   const { transform } = await import('esbuild');

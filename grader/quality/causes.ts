@@ -3,9 +3,9 @@ import { diagnosisInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import {
   drawSample,
-  tallyAnswers,
+  tallyAccuracy,
   type AccuracyCount,
-  type Answer,
+  type DiagnosedBug,
   type MeasurementContext,
   type Tally,
 } from './measurement.ts';
@@ -14,7 +14,7 @@ import { mutateDesigns, mutateReference, readDesigns } from './suites.ts';
 
 /** Mutations per task in the sample. */
 export const CAUSE_SAMPLE = 2;
-/** Mutations of a task that is measured by itself. */
+/** The limit when a task is measured in depth. */
 const MUTATIONS_MAX = 100;
 
 /** Mutates exported functions of a task's designs, and measures how often the grader blames the mutated function. */
@@ -39,8 +39,8 @@ export async function measureCauses({
       root,
       sample.map(({ code }, i) => ({ name: `${task.id} ${i}`, task: task.id, code })),
     );
-    return tallyAnswers(
-      sample.flatMap(({ design, in: name, line }, i): Answer[] => {
+    return tallyAccuracy(
+      sample.flatMap(({ design, in: name, line }, i): DiagnosedBug[] => {
         const graded = results[i];
         if (!graded || graded.points === graded.maxPoints) return [];
         const subject = `a mutation of \`${name}\` in ${design}, line ${line}`;

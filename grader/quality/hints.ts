@@ -5,11 +5,11 @@ import { readMutants } from '../authoring/variants.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { diagnosisInputs } from './cache.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
-import { drawSample, tallyAnswers, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
+import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
 
 /** Programs per task in the sample. */
 export const MISTAKE_SAMPLE = { single: 4, pairs: 1 } as const;
-/** Pairs of a task that is measured by itself. */
+/** The limit when a task is measured in depth. */
 const PAIRS_MAX = 20;
 
 interface FaultyProgram {
@@ -63,11 +63,11 @@ async function diagnosePrograms(
   { root, task, cached }: MeasurementContext,
   programs: readonly FaultyProgram[],
 ): Promise<Tally<AccuracyCount>> {
-  if (programs.length === 0) return tallyAnswers([]);
+  if (programs.length === 0) return tallyAccuracy([]);
   return cached(`${task.id}-mistakes`, JSON.stringify([programs, await diagnosisInputs(root, task.id)]), async () => {
     const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
     const tasks = await gradeAndDiagnose(root, variants);
-    return tallyAnswers(
+    return tallyAccuracy(
       programs.map(({ design, mistakes }, i) => ({
         subject: `${mistakes.join(' and ')} in ${design}`,
         expected: mistakes,

@@ -5,7 +5,7 @@ import type { MeasurementCache } from './cache.ts';
 export interface MeasurementContext {
   readonly root: string;
   readonly task: Task;
-  /** True to measure the sample that PROOF.md reports; false to measure the task completely. */
+  /** True to measure the sample that PROOF.md reports; false to measure the task in depth. */
   readonly isSample: boolean;
   readonly cached: MeasurementCache;
   readonly log: (text: string) => void;
@@ -27,19 +27,20 @@ export function drawSample<T>(items: readonly T[], size: number, purpose: string
 
 export type AccuracyCount = 'right' | 'wrong' | 'silent';
 
-/** An injected bug, and the grader's answer about it. */
-export interface Answer {
+/** An injected bug, and the mistake or function that the grader reported for it. */
+export interface DiagnosedBug {
+  /** Describes the bug in a finding. */
   readonly subject: string;
-  /** Each of these answers is right. */
+  /** Reporting any one of these is correct. */
   readonly expected: readonly string[];
   readonly reported: string | undefined;
 }
 
-export function tallyAnswers(answers: readonly Answer[]): Tally<AccuracyCount> {
-  const missed = answers.filter(({ expected, reported }) => reported === undefined || !expected.includes(reported));
+export function tallyAccuracy(bugs: readonly DiagnosedBug[]): Tally<AccuracyCount> {
+  const missed = bugs.filter(({ expected, reported }) => reported === undefined || !expected.includes(reported));
   const silent = missed.filter(({ reported }) => reported === undefined).length;
   return {
-    counts: { right: answers.length - missed.length, wrong: missed.length - silent, silent },
+    counts: { right: bugs.length - missed.length, wrong: missed.length - silent, silent },
     findings: missed.map(
       ({ subject, reported }) =>
         `${subject}: the grader names ${reported === undefined ? 'nothing' : `\`${reported}\``}`,

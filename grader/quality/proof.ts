@@ -19,7 +19,7 @@ import { readTallies, recordTallies, sumTallies } from './tallies.ts';
  * Measures the quality of the suites and the diagnosis.
  *
  *   npm run proof [-- suites hints ...]     measures seeded samples of all tasks, and rewrites PROOF.md
- *   npm run proof -- suites task-03         measures the named tasks completely, and only prints the result
+ *   npm run proof -- suites task-03         measures the named tasks in depth, and only prints the result
  *   npm run proof -- speed kernel           prints a benchmark
  *   npm run proof -- diagnoses task-03 [--seed 7] [--limit 100]
  *   npm run proof -- page
@@ -59,9 +59,10 @@ async function main(root: string, args: readonly string[]): Promise<void> {
     for (const task of selected) await printStaleExemptions(contextOf(task));
 
   if (steps.includes('speed')) {
-    for (const benchmark of isSample
+    const selectedBenchmarks = isSample
       ? benchmarks.slice(0, 1)
-      : benchmarks.filter(({ name }) => chosen.includes(name))) {
+      : benchmarks.filter(({ name }) => chosen.includes(name));
+    for (const benchmark of selectedBenchmarks) {
       const output = await measureSpeed(root, benchmark, cached);
       console.log(`${benchmark.description}:\n${output}`);
       if (isSample) recordTallies(root, { speed: { lines: output.trimEnd().split('\n'), ...provenance } });

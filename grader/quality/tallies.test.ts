@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
-import { drawSample, tallyAnswers } from './measurement.ts';
+import { drawSample, tallyAccuracy } from './measurement.ts';
 import { QUALITY_PAGE, renderQualityPage } from './page.ts';
 import { readTallies, recordTallies, sumTallies } from './tallies.ts';
 
@@ -16,11 +16,11 @@ test('a sample is the same every time, and differs by purpose', () => {
 });
 
 test('adds up right, wrong and missing answers across tasks', () => {
-  const first = tallyAnswers([
+  const first = tallyAccuracy([
     { subject: 'X and Y', expected: ['X', 'Y'], reported: 'Y' },
     { subject: 'X', expected: ['X'], reported: 'Z' },
   ]);
-  const second = tallyAnswers([
+  const second = tallyAccuracy([
     { subject: 'Y', expected: ['Y'], reported: 'Y' },
     { subject: 'Z', expected: ['Z'], reported: undefined },
   ]);

@@ -33,7 +33,8 @@ stdin.on('data', (chunk: string) => {
   for (let end = received.indexOf('\n'); end >= 0; end = received.indexOf('\n')) {
     const line = received.slice(0, end);
     received = received.slice(end + 1);
-    // A spare process starts before the work folder exists. Relative paths must not lead into the workbook.
+    // A spare process (spawn-child.ts) starts before the work folder exists, so it enters that folder now. Otherwise
+    // graded code that writes to a relative path would write into the workbook.
     if (!hasJob) process.chdir((JSON.parse(line) as Job).folder);
     hasJob = true;
     if (line === REPORT_HANG) locateHang((hangReport) => writeLine({ kind: 'stuck', hangReport }));

@@ -9,7 +9,7 @@ type Child = ChildProcessWithoutNullStreams;
 
 let spare: { readonly file: string; readonly child: Child } | undefined;
 
-/** Returns a suite process that has no job yet: the spare one if it fits, and otherwise a new one. */
+/** Returns a suite process without a job: the spare one if it has this file and heap limit, and otherwise a new one. */
 export function spawnChild(file: string, heapMbMax: number, folder?: string): Child {
   if (spare?.file === file && heapMbMax === defaultLimits.heapMbMax && isRunning(spare.child)) {
     const { child } = spare;

@@ -75,7 +75,7 @@ export const raftCheckers: Readonly<Record<keyof typeof invariants | keyof typeo
   ...clientCheckers,
 };
 
-/** A Multi-Paxos suite may name these checkers, but its states have no terms or log. */
+/** Makes a checker skip Multi-Paxos steps, which have no terms or log. A course's Multi-Paxos suite may name it. */
 function raftStepsOnly(checker: Checker): Checker {
   return {
     ...checker,
