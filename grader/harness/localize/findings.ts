@@ -70,6 +70,8 @@ export interface Cause {
   readonly eventNumber?: number;
   readonly did?: string;
   readonly should?: string;
+  /** An action that the call omitted and that the failing case needs, as a verb phrase: "restart the election timer". */
+  readonly missing?: string;
   /** `event` as data: its key from `eventKeyOf`, and the reply if the function was handling one. */
   readonly eventKey?: string;
   readonly reply?: Json;

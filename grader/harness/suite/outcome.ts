@@ -45,6 +45,8 @@ export interface Failure extends LineFindings {
   readonly during?: string;
   /** All failed rows of the table, starting with the one described here. */
   readonly rows?: readonly FailedRow[];
+  /** For a table row: `schedule` in the shorter form that the main report shows. */
+  readonly example?: readonly ExampleLine[];
   /** Seed of the failing run; absent for tables and scripted schedules. */
   readonly seed?: number;
   readonly servers?: number;
@@ -93,6 +95,13 @@ export interface DeclaredCase {
   /** Absent for generated rows that get a name only when they fail. */
   readonly name?: string;
   readonly tags?: readonly string[];
+}
+
+/** A line that describes a table row's state or one of its calls. */
+export interface ExampleLine {
+  /** The call's number, counted from 1, if the row has several calls. */
+  readonly call?: number;
+  readonly text: string;
 }
 
 /** A row of a table whose outcome was wrong. */

@@ -75,7 +75,7 @@ function truncate(text: string): string {
 function identifyCall(row: Row, call: Call): Pick<StepRecord, 'node' | 'event' | 'function' | 'reply'> {
   return {
     ...(row.state && { node: row.self ?? 'S1' }),
-    event: truncate(describeCall(row, call)),
+    event: truncate(describeCall(call)),
     function: call.call,
     ...(isRecord(call.with) && { reply: call.with['reply'] }),
   };

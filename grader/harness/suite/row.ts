@@ -5,6 +5,7 @@ import { describeMessage } from '../transcript/describe.ts';
 import type { EmittedEffect } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';
+import type { ExampleLine } from './outcome.ts';
 import type { CheckResult, Facts } from './problem.ts';
 
 /**
@@ -101,7 +102,7 @@ export interface Row<State extends object = object> {
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
-  /** Lines to show instead of the calls, if those are long or uninformative. */
+  /** Lines to show instead of the calls, if those are long or uninformative. Start step 3's line with `3. `. */
   readonly shown?: readonly string[];
 }
 
@@ -110,32 +111,29 @@ export function tagged<State extends object>(tags: string | readonly string[], r
   return { ...row, tags: (row.tags ?? []).concat(tags) };
 }
 
+/** Describes a row in full. */
 export function describeRow(row: Row): string[] {
   if (row.shown) return [...row.shown];
-  return describeStateAndCalls(row.steps ? withNumberedCalls(row) : row);
+  return rowLines(row).map(({ call, text }) => (call === undefined ? text : `${call}. ${text}`));
 }
 
-/** A wrong step is reported by the number of its first call. */
-function withNumberedCalls(row: Row): Row {
-  return { ...row, calls: row.calls.map((call, i) => ({ ...call, call: `#${i + 1} ${call.call}` })) };
-}
-
-function describeStateAndCalls(row: Row): string[] {
+/** Lists a row's state and calls. Messages and notes refer to a call by its number. */
+export function rowLines(row: Row, lastCall = row.calls.length): readonly ExampleLine[] {
   const state = describeFields(row.state ?? {});
-  const lines = state === '' ? [] : [`${row.self ?? 'S1'} with ${state}`];
-  const callLines = row.calls.flatMap((call, i) => {
+  const callLines = row.calls.slice(0, lastCall).flatMap((call, i) => {
     const interruptsPrevious = row.calls[i - 1]?.timers !== undefined;
+    const text = `${describeCall(call)}${interruptsPrevious ? ', before the previous call finishes' : ''}`;
     return [
-      ...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []),
-      `${describeCall(row, call)}${interruptsPrevious ? ', before the previous call finishes' : ''}`,
+      ...(call.sets ? [{ text: `meanwhile ${describeFields(call.sets)}` }] : []),
+      row.calls.length > 1 ? { call: i + 1, text } : { text },
     ];
   });
-  return [...lines, ...callLines];
+  return [...(state === '' ? [] : [{ text: `${row.self ?? 'S1'} with ${state}` }]), ...callLines];
 }
 
-export function describeCall(row: Row, { call, with: input, args, resultOf }: Call): string {
+export function describeCall({ call, with: input, args, resultOf }: Call): string {
   const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
-  const earlier = resultIndexes.map(([name, index]) => `${name} the result of ${row.calls[index]?.call ?? '?'}`.trim());
+  const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());
   const argTexts = args
     ? args.map((arg) => (arg instanceof Placeholder ? arg.text : canonicalText(arg)))
     : [...earlier, describeInput(input)].filter((text) => text !== '');
@@ -147,11 +145,20 @@ const FIELD_TEXT_MAX = 140;
 
 function describeFields(fields: object): string {
   return Object.entries(fields)
-    .map(
-      ([field, value]) =>
-        `${field} ${isSigned(value) ? describeMessage(value) : abbreviate(field === 'log' ? termsOf(value) : value, FIELD_TEXT_MAX)}`,
-    )
+    .map(([field, value]) => `${field} ${describeStateField(field, value)}`)
     .join(', ');
+}
+
+function describeStateField(field: string, value: unknown): string {
+  if (isSigned(value)) return describeMessage(value);
+  if (field !== 'log') return abbreviate(value, FIELD_TEXT_MAX);
+  const terms = foldRuns(canonicalText(termsOf(value)));
+  return terms.length <= FIELD_TEXT_MAX ? terms : abbreviate(termsOf(value), FIELD_TEXT_MAX);
+}
+
+/** Shortens ten or more equal terms in a row, which nobody can count by eye: `[1 (20 times),2]`. */
+function foldRuns(terms: string): string {
+  return terms.replaceAll(/\b(\d+)(?:,\1\b){9,}/g, (run, term: string) => `${term} (${run.split(',').length} times)`);
 }
 
 function isSigned(value: unknown): value is Message {

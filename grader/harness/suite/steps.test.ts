@@ -26,7 +26,25 @@ test('reports the first wrong step with its kind, details and position', async (
   );
   expect(failure?.got).toBe('call 3 (raiseTerm): too high');
   expect(failure?.rows?.[0]?.mismatch).toEqual({ kind: 'too-high', details: { step: 2, call: 'raiseTerm', term: 7 } });
-  expect(failure?.schedule).toContain('#3 raiseTerm(3)');
+  expect(failure?.schedule).toContain('3. raiseTerm(3)');
+});
+
+test('the example ends with the wrong step, and the schedule lists every call', async () => {
+  const steps = inSteps([{ calls: [raise(1), raise(2)], check: () => 'wrong' }, { calls: [raise(3)] }]);
+  const { failure } = await run(steps);
+  expect(failure?.example).toEqual([
+    { text: 'S1 with currentTerm 1' },
+    { call: 1, text: 'raiseTerm(1)' },
+    { call: 2, text: 'raiseTerm(2)' },
+  ]);
+  expect(failure?.schedule?.at(-1)).toBe('3. raiseTerm(3)');
+  const inWords = await run({ ...steps, shown: ['a follower', '1. two elections', '2. another one'] });
+  expect(inWords.failure?.example).toEqual([{ text: 'a follower' }, { text: '1. two elections' }]);
+});
+
+test('the example ends with the call that throws', async () => {
+  const { failure } = await run({ calls: [raise(1), { call: 'raiseTerm', args: [1] }, raise(2)] });
+  expect(failure?.example?.map(({ call }) => call)).toEqual([undefined, 1, 2]);
 });
 
 test('uses a step’s label, and gives a bare message the kind wrong-step', async () => {

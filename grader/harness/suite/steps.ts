@@ -13,12 +13,27 @@ export function listSteps<State extends object>(steps: Steps<State>): readonly R
   return typeof steps === 'function' ? steps() : steps;
 }
 
+/** The first step of a row whose check fails. `number` and `lastCall` count from 1. */
+export interface WrongStep {
+  readonly number: number;
+  readonly lastCall: number;
+  readonly problem: Problem;
+}
+
 /** Returns the problem of the first step whose check fails, with the step's position added. */
 export function findWrongStep<State extends object>(
   steps: Steps<State>,
   initialState: State,
   outcomes: readonly CallOutcome<State>[],
 ): Problem | undefined {
+  return locateWrongStep(steps, initialState, outcomes)?.problem;
+}
+
+export function locateWrongStep<State extends object>(
+  steps: Steps<State>,
+  initialState: State,
+  outcomes: readonly CallOutcome<State>[],
+): WrongStep | undefined {
   let start = 0;
   for (const [i, step] of listSteps(steps).entries()) {
     const [first] = step.calls;
@@ -32,9 +47,13 @@ export function findWrongStep<State extends object>(
     if (result !== undefined) {
       const problem: Problem = typeof result === 'string' ? { kind: 'wrong-step', message: result } : result;
       return {
-        kind: problem.kind,
-        message: `${step.label ?? `call ${start + 1} (${first?.call})`}: ${problem.message}`,
-        details: { step: i + 1, call: first?.call, ...problem.details },
+        number: i + 1,
+        lastCall: history.length,
+        problem: {
+          kind: problem.kind,
+          message: `${step.label ?? `call ${start + 1} (${first?.call})`}: ${problem.message}`,
+          details: { step: i + 1, call: first?.call, ...problem.details },
+        },
       };
     }
     start = history.length;

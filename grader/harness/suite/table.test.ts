@@ -294,7 +294,7 @@ describe('rows of handlers', () => {
     const { failure } = await runTable(withHandler(onEvent), [row], 'onEvent');
     expect(failure).toMatchObject({
       got: 'the state afterwards, currentTerm: 8',
-      schedule: ['S1 with currentTerm 2', 'onEvent(1)', 'meanwhile currentTerm 7, commitIndex 1', 'onEvent(2)'],
+      schedule: ['S1 with currentTerm 2', '1. onEvent(1)', 'meanwhile currentTerm 7, commitIndex 1', '2. onEvent(2)'],
     });
   });
 
@@ -333,7 +333,7 @@ describe('rows of handlers', () => {
     );
     expect(failure).toMatchObject({
       got: 'result of onEvent: undefined',
-      schedule: ['S1 with currentTerm 2', 'onEvent(a 1, b 2)', 'onEvent(the result of onEvent, b 5)'],
+      schedule: ['S1 with currentTerm 2', '1. onEvent(a 1, b 2)', '2. onEvent(the result of call 1, b 5)'],
     });
   });
 

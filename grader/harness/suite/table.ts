@@ -5,6 +5,7 @@ import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
 import { passedCallsOf } from './early-check.ts';
+import { exampleOf } from './example.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
@@ -17,7 +18,7 @@ import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { runCheckOrJudge } from './mismatch.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch } from './problem.ts';
-import { findWrongStep } from './steps.ts';
+import { locateWrongStep, type WrongStep } from './steps.ts';
 
 /** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
 export interface Table<State extends object = object> {
@@ -41,7 +42,13 @@ export function defineTable(session: Session) {
     const rows = input as unknown as readonly Row[];
     // Load two separate copies (instances) of the submission, one per pass.
     const host = await session.holding([0, 1]);
-    const first = await runRows(session, host, 0, rows, rule);
+    const outcomes = new Map<Row, readonly CallOutcome[]>();
+    const first = await runRows(session, host, 0, rows, rule, outcomes);
+    const withExample = (failed: TestFailure): Failure => {
+      const row = rows[first.indexOf(failed)] as Row;
+      const wrongStep = failed instanceof RowFailure ? failed.wrongStep : undefined;
+      return { ...failed.failure, example: exampleOf(row, outcomes.get(row) ?? [], wrongStep) };
+    };
     const { pace } = session.paceChooser;
     const reproducerOf = (row: Row): Reproducer =>
       repeatRow(row, async (otherHost, calls) =>
@@ -51,7 +58,7 @@ export function defineTable(session: Session) {
     if (isEndlessRow(last)) {
       const row = rows[first.length - 1] as Row;
       session.canRepeat(reproducerOf(row));
-      throw new TestFailure(last.verdict, { ...last.failure, rows: failedRows([row], [last]) });
+      throw new TestFailure(last.verdict, { ...withExample(last), rows: failedRows([row], [last]) });
     }
     const second = once ? first : alignReversed(await runRows(session, host, 1, rows.toReversed(), rule), first);
     // Check for hidden state first: results that depend on earlier rows are meaningless.
@@ -80,7 +87,7 @@ export function defineTable(session: Session) {
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
       throw new TestFailure(shown.verdict, {
-        ...shown.failure,
+        ...withExample(shown),
         ...(host.isMuted && (await outputOf(session, host, rows[first.indexOf(shown)] as Row, rule))),
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
@@ -110,13 +117,14 @@ function alignReversed(reversed: readonly unknown[], first: readonly unknown[]):
   return [...first.slice(0, first.length - reversed.length), ...reversed.toReversed()];
 }
 
-/** Returns each row's outcome or failure, up to the first endless loop. */
+/** Returns each row's outcome or failure, up to the first endless loop. `outcomes` receives the calls of failing rows. */
 async function runRows(
   session: Session,
   host: MonitoredCodeHost,
   instance: Instance,
   rows: readonly Row[],
   rule: Rule,
+  outcomes?: Map<Row, readonly CallOutcome[]>,
 ): Promise<unknown[]> {
   let done = 0;
   return mapInBatches(
@@ -126,11 +134,13 @@ async function runRows(
       // Rows can be slow, so send a heartbeat for each.
       session.alive(done++, rows.length);
       host.during = row.name;
+      const calls: CallOutcome[] = [];
       try {
-        const outcome = await runRow(session, host, instance, row, rule);
+        const outcome = await runRow(session, host, instance, row, rule, calls);
         checkRow(row, outcome, rule);
         return outcome.calls.map(({ result, state }) => ({ result, state }));
       } catch (thrown) {
+        outcomes?.set(row, calls);
         if (thrown instanceof TestFailure && !(thrown instanceof HostTerminated)) return thrown;
         throw thrown;
       }
@@ -147,14 +157,16 @@ function toComparable(outcome: unknown): unknown {
 /** A row's failed expectation or custom assertion. */
 class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
+  readonly wrongStep: WrongStep | undefined;
 
-  constructor({ mismatch, ...failure }: Failure & Difference) {
+  constructor({ mismatch, wrongStep, ...failure }: Failure & Difference) {
     super('fail', failure);
     this.mismatch = mismatch;
+    this.wrongStep = wrongStep;
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch'>;
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch'> & { readonly wrongStep?: WrongStep };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap(({ tags, inputs }, i) => {
@@ -322,8 +334,10 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 }
 
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
-  const problem = runCheckOrJudge(row, calls) ?? (row.steps && findWrongStep(row.steps, initialState, calls));
-  return problem === undefined ? undefined : splitProblem(problem);
+  const problem = runCheckOrJudge(row, calls);
+  if (problem !== undefined) return splitProblem(problem);
+  const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
+  return wrongStep && { ...splitProblem(wrongStep.problem), wrongStep };
 }
 
 /**

@@ -1,0 +1,40 @@
+import { isEqual, isRecord } from '../kernel/plain.ts';
+import type { Call } from './fixture.ts';
+import type { ExampleLine } from './outcome.ts';
+import { rowLines, type CallOutcome, type Row } from './row.ts';
+import type { WrongStep } from './steps.ts';
+
+/**
+ * Describes a failing row for the short report. It leaves out the calls after the failure, and fields that add nothing.
+ * `outcomes` are those of the calls that finished.
+ */
+export function exampleOf(row: Row, outcomes: readonly CallOutcome[], wrongStep?: WrongStep): readonly ExampleLine[] {
+  if (row.shown) return linesThrough(row.shown, wrongStep).map((text) => ({ text }));
+  const lastCall = wrongStep?.lastCall ?? outcomes.length + 1;
+  const calls = row.calls.map((call, i) =>
+    withoutImpliedType(withoutUnchangedFields(call, outcomes[i - 1]?.state ?? row.state)),
+  );
+  return rowLines({ ...row, calls }, lastCall);
+}
+
+/** In `shown`, the line that starts with `3. ` describes step 3. */
+function linesThrough(shown: readonly string[], step: WrongStep | undefined): readonly string[] {
+  const end = step ? shown.findIndex((line) => line.startsWith(`${step.number + 1}. `)) : -1;
+  return end < 0 ? shown : shown.slice(0, end);
+}
+
+function withoutUnchangedFields({ sets = {}, ...call }: Call, before: object = {}): Call {
+  const changed = Object.entries(sets).filter(
+    ([field, value]) => !isEqual(value, (before as Record<string, unknown>)[field]),
+  );
+  return { ...call, ...(changed.length > 0 && { sets: Object.fromEntries(changed) }) };
+}
+
+/** The name `onRequestVote` already gives the type of its message. */
+function withoutImpliedType(call: Call): Call {
+  if (!isRecord(call.with) || 'signature' in call.with) return call;
+  const { type, ...fields } = call.with;
+  return typeof type === 'string' && call.call.toLowerCase() === `on${type.toLowerCase()}`
+    ? { ...call, with: fields }
+    : call;
+}
