@@ -69,6 +69,7 @@ function fakeTerminal() {
     {};
   const terminal: Terminal = {
     width: 100,
+    size: null,
     paint: plain,
     canAsk: true,
     print: (lines) => {

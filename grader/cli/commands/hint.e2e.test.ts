@@ -173,11 +173,12 @@ test("shows the failure's details when no known mistake matches", async () => {
 
       1. S3 lacks \\u{1b}[2Jentry 2. Which decision of your code made that possible?
 
-      2. Rule: Leader Completeness (LC), Raft §5.4. S3 lacks \\u{1b}[2Jentry 2.
-      Expected: entries 1 and 2. Got: entry 1. The lesson is
-      tasks/task-02-bad/README.md.
+      2. Rule: Leader Completeness (LC), Raft §5.4. Expected: entries 1 and 2. Read
+      the lesson: tasks/task-02-bad/README.md
 
-      3. To step through the call: npx grade debug task-02
+      3. The grader has no specific fix for this failure. Print the state before and
+      after each call with console.log, or step through the call: npx grade debug
+      task-02
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
@@ -224,9 +225,9 @@ test('gives three hints about the faulty function when no known mistake matches'
     'It has voted already. Which decision of part made that possible?',
   );
   expect(question).not.toContain('term becomes 2');
-  expect(rule.replaceAll(/\s+/g, ' ')).toContain('One vote a term (VOTE), Raft §5.2. It has voted already.');
+  expect(rule.replaceAll(/\s+/g, ' ')).toContain('One vote a term (VOTE), Raft §5.2. Read the lesson');
   expect(difference.replaceAll(/\s+/g, ' ')).toContain(
-    'Start at part (line 4). Your code: term becomes 2. The reference, which is only one correct solution: term stays 1.',
+    'where to look The grader has no specific fix for this failure. Your code: term becomes 2. The reference, which is only one correct solution: term stays 1.',
   );
   // The first hint for a known mistake also names the faulty function.
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');

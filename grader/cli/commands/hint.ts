@@ -5,6 +5,7 @@ import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
+import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { hintsForCounterexample, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
@@ -28,30 +29,38 @@ export const addHint: AddCommand = (yargs, session, finish) =>
           ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
-      await showHint(session, await resolveFailedTask(session, args, 'npx grade hint task-03'), args.all);
+      const format = await nextHint(
+        session,
+        await resolveFailedTask(session, args, 'npx grade hint task-03'),
+        args.all,
+      );
+      session.terminal.print(format(reportOptions(session.root, session.terminal)));
       finish(exitCodes.passed);
     },
   );
 
-/** Prints the next hint for the task's last grading, or every hint if `all` is set. */
-export async function showHint(session: Session, task: Task, all: boolean, inWatchMode = false): Promise<void> {
+type HintFormatter = (options: ReportOptions) => readonly string[];
+
+/** Advances to the next hint for the task's last grading, or selects every hint if `all` is set. */
+export async function nextHint(
+  session: Session,
+  task: Task,
+  all: boolean,
+  inWatchMode = false,
+): Promise<HintFormatter> {
   const last = await readLastRunOf(session.root, task);
-  if (last) await showHintForRun(session, task, last, all, inWatchMode);
-  else
-    session.terminal.print([
-      `${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`,
-    ]);
+  if (last) return nextHintForRun(session, task, last, all, inWatchMode);
+  return () => [`${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`];
 }
 
-async function showHintForRun(
+async function nextHintForRun(
   { root, terminal }: Session,
   task: Task,
   last: LastRun,
   all: boolean,
   inWatchMode: boolean,
-): Promise<void> {
+): Promise<HintFormatter> {
   const { result } = last;
-  const options = reportOptions(root, terminal);
   const advice = adviceFor(result);
   if (hasFuzzTest(result)) {
     if (await wasSavedAfter(task, last.savedAtMs))
@@ -63,26 +72,17 @@ async function showHintForRun(
       `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );
   }
-  // Hint levels exist only for a diagnosed mistake, or a failure traced to one function (`cause`).
-  if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') {
-    terminal.print(adviceLines(result, advice, options));
-    return;
-  }
+  if (advice.kind !== 'mistake' && advice.kind !== 'counterexample')
+    return (options) => adviceLines(result, advice, options);
   const hints =
     advice.kind === 'counterexample'
       ? hintsForCounterexample(advice, result)
       : await loadMistakeHints(root, advice, result);
-  if (typeof hints === 'string') {
-    terminal.print([hints]);
-    return;
-  }
-  if (all) {
-    terminal.print(allHintLines(result, hints, options));
-    return;
-  }
+  if (typeof hints === 'string') return () => [hints];
+  if (all) return (options) => allHintLines(result, hints, options);
   const { step, saveWarning } = await advanceHintLevel(root, task.id, hints.id);
-  terminal.print(hintLevelLines(result, hints, step, options, inWatchMode));
   if (saveWarning !== null) terminal.note(saveWarning);
+  return (options) => hintLevelLines(result, hints, step, options, inWatchMode);
 }
 
 /**

@@ -66,7 +66,7 @@ test('clears the screen and regrades on each save', async () => {
   const { waitForText, clearCount, screen } = await startWatch(wrong);
   await waitForText(/^part\.ts: graded in [\d.]+ s\n\ntask-01 A fixture +1 of 2 tests, 1 of 2 points\n/);
   await waitForText('boom');
-  await waitForText(/n next task {2}h hint .* q quit\n$/);
+  await waitForText(/n next {2}h hint .* q quit\n$/);
   save(right);
   await waitForText(/^part\.ts saved, 1 line changed: graded in[^]*1 test fixed\./);
   expect(screen()).toContain('2 of 2 tests');
@@ -87,6 +87,33 @@ test('clears the screen and regrades on each save', async () => {
         'task-01-one': { best: 2, last: 1, here: true, sourceHash: expect.stringMatching(/^[0-9a-f]{64}$/) as string },
       },
     });
+});
+
+test('fits the report and hints to the window, and shows the rest with m', async () => {
+  const { waitForText, press, resize, screen } = await startWatch(wrong);
+  await waitForText(/boom[^]*Test: part/);
+  const expectFit = (rows: number): void => {
+    expect(screen().split('\n').length).toBeLessThanOrEqual(rows);
+    expect(screen()).toContain('1 of 2 points');
+  };
+  resize({ columns: 80, rows: 5 });
+  await waitForText('Key m shows');
+  expectFit(5);
+  expect(screen()).toMatch(/✗ .*boom/);
+  expect(screen()).not.toContain('Test: part');
+  press('m');
+  await waitForText('Test: part');
+  expectFit(5);
+  resize({ columns: 80, rows: 12 });
+  press('h');
+  await waitForText(/boom[^]*hint 1 of 3[^]*The next hint: key h/);
+  expectFit(12);
+  press('l');
+  await waitForText(/^The Consensus/);
+  resize({ columns: 90, rows: 40 });
+  press('m');
+  await waitForText(/Test: part[^]*hint 1 of 3/);
+  expect(screen()).not.toContain('Key m');
 });
 
 test('recovers from an infinite loop by timeout or on the next save', async () => {
@@ -164,7 +191,7 @@ test('responds to the keyboard shortcuts', async () => {
   press('h');
   await waitForText('hint 1 of 3');
   press('d');
-  await waitForText(/ {1,2}npx grade (hint|debug) task-01\n$/);
+  await waitForText(/ {1,2}npx grade (hint|debug) task-01\n\nn next/);
   press('p');
   await waitForText('No run failed when task-01 was last graded');
   press('l');
@@ -221,9 +248,9 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
   book.write('solutions/task-01-one/part.ts', right);
   book.write('solutions/task-01-one/accepted/arrows.ts', '// Another way.\n');
   press('s');
-  await waitForText(/Which one\? 1 reference {2}2 arrows\n$/);
+  await waitForText(/Which one\? 1 reference {2}2 arrows\n/);
   press('2');
-  await waitForText(/^task-01 A fixture: arrows\n.*arrows\.ts\n\n {2}\/\/ Another way\.\n\nn next task/);
+  await waitForText(/^task-01 A fixture: arrows\n.*arrows\.ts\n\n {2}\/\/ Another way\.\n\nn next /);
   rmSync(join(book.root, 'solutions/task-01-one'), { recursive: true });
   press('\u0003');
   expect(await ended).toBe(exitCodes.interrupted);
@@ -243,7 +270,7 @@ test('x restores the starter after confirmation and backs up the file', async ()
   press('n');
   await waitForText('one.ts was not changed.');
   press('x');
-  await waitForText(/was not changed[^]*\[y\/N\]/);
+  await waitForText('[y/N]');
   press('y');
   await waitForText(/^one\.ts reset: graded in/);
   // An untouched starter is not shown as failing.

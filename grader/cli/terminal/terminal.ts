@@ -1,6 +1,7 @@
 import { isatty } from 'node:tty';
 import picocolors from 'picocolors';
 import { escapeWorkflowCommands } from '../../report/formats/github.ts';
+import type { WindowSize } from '../../report/terminal/pages.ts';
 import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
@@ -17,6 +18,8 @@ export interface KeyListener {
 export interface Terminal {
   /** The current width in columns. Changes when the window is resized. */
   readonly width: number;
+  /** The window's current size, or null if it is unknown. */
+  readonly size: WindowSize | null;
   /** Functions that colour text, or leave it unchanged if colours are off. */
   readonly paint: Paint;
   /** Whether the terminal is interactive, so that the user can be prompted. */
@@ -30,14 +33,15 @@ export interface Terminal {
   readonly status: (line: string | null, above?: readonly string[]) => void;
   /** Clears the screen. Does nothing without a TTY. */
   readonly clear: () => void;
-  /** Subscribes to key presses. Returns null without a TTY. */
-  readonly listen: (onKey: (key: string) => void) => KeyListener | null;
+  /** Subscribes to key presses and to changes of the window's size. Returns null without a TTY. */
+  readonly listen: (onKey: (key: string) => void, onResize: () => void) => KeyListener | null;
 }
 
 interface OutputStream {
   readonly write: (text: string) => unknown;
   readonly isTTY?: boolean;
   readonly columns?: number;
+  readonly rows?: number;
 }
 
 /** The parts of `process` that decide where output goes and how it looks. */
@@ -70,6 +74,10 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
     get width() {
       return Math.max(WIDTH_MIN, columnsOf(stdout));
     },
+    get size() {
+      const { columns, rows } = stdout;
+      return columns && rows ? { columns, rows } : null;
+    },
     paint: createPaint(wantsColor(argv, env, stdout.isTTY === true)),
     canAsk: isatty(0) && stderr.isTTY === true,
     print: (lines) => write(stdout, lines.map((line) => `${sanitize(line)}\n`).join('')),
@@ -80,11 +88,11 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
       // This sequence preserves the scrollback.
       if (stdout.isTTY && env['TERM'] !== 'dumb') write(stdout, '\u001b[2J\u001b[H');
     },
-    listen: (onKey) => (isatty(0) && stdout.isTTY === true ? listenTo(process.stdin, onKey) : null),
+    listen: (onKey, onResize) => (isatty(0) && stdout.isTTY === true ? listenTo(process, onKey, onResize) : null),
   };
 }
 
-function listenTo(stdin: NodeJS.ReadStream, onKey: (key: string) => void): KeyListener {
+function listenTo({ stdin, stdout }: NodeJS.Process, onKey: (key: string) => void, onResize: () => void): KeyListener {
   const onData = (text: string): void => {
     // Ignore escape sequences, such as arrow keys.
     if (!text.startsWith('\u001b')) for (const key of text) onKey(key);
@@ -92,10 +100,12 @@ function listenTo(stdin: NodeJS.ReadStream, onKey: (key: string) => void): KeyLi
   const leaveRawMode = (): void => void stdin.setRawMode(false);
   stdin.setRawMode(true);
   stdin.setEncoding('utf8').on('data', onData).resume();
+  stdout.on('resize', onResize);
   process.once('exit', leaveRawMode);
   return {
     close: () => {
       process.off('exit', leaveRawMode);
+      stdout.off('resize', onResize);
       stdin.off('data', onData).pause();
       leaveRawMode();
     },

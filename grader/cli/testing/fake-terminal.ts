@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import type { WindowSize } from '../../report/terminal/pages.ts';
 import { plain } from '../../report/terminal/paint.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
@@ -6,6 +7,7 @@ import type { Terminal } from '../terminal/terminal.ts';
 export interface FakeTerminal {
   readonly terminal: Terminal;
   readonly press: (key: string) => void;
+  readonly resize: (size: WindowSize) => void;
   /** Returns the output since the screen was last cleared. */
   readonly screen: () => string;
   /** Waits until the screen matches. */
@@ -19,8 +21,15 @@ export function createFakeTerminal(): FakeTerminal {
   let text = '';
   let clears = 0;
   let press: ((key: string) => void) | null = null;
+  let size: WindowSize | null = null;
+  let notifyResize = (): void => undefined;
   const terminal: Terminal = {
-    width: 100,
+    get width() {
+      return size?.columns ?? 100;
+    },
+    get size() {
+      return size;
+    },
     paint: plain,
     canAsk: true,
     print: (lines) => {
@@ -37,7 +46,8 @@ export function createFakeTerminal(): FakeTerminal {
       clears += 1;
       text = '';
     },
-    listen: (onKey) => {
+    listen: (onKey, onResize) => {
+      notifyResize = onResize;
       press = onKey;
       return {
         close: () => {
@@ -49,6 +59,10 @@ export function createFakeTerminal(): FakeTerminal {
   return {
     terminal,
     press: (key) => press?.(key),
+    resize: (newSize) => {
+      size = newSize;
+      notifyResize();
+    },
     screen: () => text,
     clearCount: () => clears,
     waitForText: (expected) => expect.poll(() => text, { interval: 10 }).toMatch(expected),

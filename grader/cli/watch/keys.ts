@@ -11,7 +11,7 @@ import { wrap } from '../../report/terminal/wrap.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import type { Confirmation } from '../terminal/ask.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
-import { showHint } from '../commands/hint.ts';
+import { nextHint } from '../commands/hint.ts';
 import { runDrill } from '../commands/interview.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { showMap } from '../commands/map.ts';
@@ -22,6 +22,7 @@ import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
+import { message } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { withoutElectives } from '../../workbook/task-id.ts';
 
@@ -35,9 +36,18 @@ type KeyAction = (context: WatchContext, watchSession: WatchSession) => Promise<
 /** The keyboard shortcuts of watch mode. Other keys are ignored. */
 export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
   n: goToNextTask,
-  h: async ({ session }, { task }) => {
-    session.terminal.print(['']);
-    await showHint(session, task, false, true);
+  m: async (_, { screen }) => {
+    await screen.turnPage();
+    return null;
+  },
+  h: async ({ session }, { task, screen }) => {
+    const notes: string[] = [];
+    const format = await nextHint(captureOutput(session, notes), task, false, true);
+    const options = reportOptions(session.root, session.terminal);
+    await screen.respond({
+      name: 'the hint',
+      lines: () => [...format(options), ...notes.flatMap((note) => wrap(note, options.width))],
+    });
     return null;
   },
   l: async ({ session }, { show }) => {
@@ -51,15 +61,16 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await grade('again');
     return null;
   },
-  d: ({ session }, { lastResult }) => {
+  d: async ({ session }, { lastResult, screen }) => {
     const [result] = lastResult()?.tasks ?? [];
-    session.terminal.print(['', ...(result ? debugLines(result, session.root) : ['Nothing has been graded yet.'])]);
+    await screen.respond(message(result ? debugLines(result, session.root) : ['Nothing has been graded yet.']));
     return null;
   },
-  p: async ({ session }, { task }) => {
+  p: async ({ session }, { task, screen }) => {
     const refusal = whyUnplayable(task);
-    session.terminal.print(['', ...(refusal === undefined ? [] : [refusal])]);
-    if (refusal === undefined) await playFailure(session, task);
+    const lines = refusal === undefined ? [] : [refusal];
+    if (refusal === undefined) await playFailure(captureOutput(session, lines), task);
+    await screen.respond(message(lines));
     return null;
   },
   i: practiseInterviewQuestions,
@@ -71,7 +82,7 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
 
 async function goToNextTask(
   { session }: WatchContext,
-  { task, grade, hasChanged }: WatchSession,
+  { task, grade, hasChanged, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
   const found = nextTask(taskStatuses(tasks, progress), task);
@@ -79,7 +90,7 @@ async function goToNextTask(
   const lines = ['All other tasks are solved.'];
   // This key may have aborted a run, which must then be repeated.
   if (await hasChanged()) await grade('again', lines);
-  else session.terminal.print(['', ...lines]);
+  else await screen.respond(message(lines));
   return null;
 }
 
@@ -111,12 +122,12 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
 
 async function reset(
   { session, inbox }: WatchContext,
-  { task, grade, hasChanged }: WatchSession,
+  { task, grade, hasChanged, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const lines: string[] = [];
   let answered: Confirmation = 'no';
   const askByKey = async (question: string): Promise<Confirmation> => {
-    session.terminal.note(`\n${question.trimEnd()}`);
+    await screen.respond(message(question.trimEnd().split('\n')));
     const key = await takeKey(inbox);
     answered = key === null ? 'interrupted' : key.toLowerCase() === 'y' ? 'yes' : 'no';
     return answered;
@@ -125,16 +136,16 @@ async function reset(
   // Regrade if the file was reset or this key aborted a run. That clears the screen, so the messages go below the new
   // report.
   if (await hasChanged()) await grade(isYes(answered) ? 'reset' : 'again', lines);
-  else session.terminal.print(['', ...lines]);
+  else await screen.respond(message(lines));
   return null;
 }
 
 async function practiseInterviewQuestions(
   { session, inbox }: WatchContext,
-  { task, keyHelp }: WatchSession,
+  { task, keyHelp, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const { terminal } = session;
-  terminal.clear();
+  screen.clear();
   await runDrill(session, await readQuestions([task]), async (question, isComplete) => {
     terminal.note(question.trimEnd());
     for (let text = ''; ; terminal.status(`  ${text}`)) {
@@ -153,7 +164,7 @@ async function practiseInterviewQuestions(
 /** Lets the user pick a solution by number and shows it. If the task is unsolved, prints why it is hidden. */
 async function chooseAndShowSolution(
   { session, inbox }: WatchContext,
-  { task, show }: WatchSession,
+  { task, show, screen }: WatchSession,
 ): Promise<WatchOutcome> {
   const { root, terminal } = session;
   const names = [...(designsIn(root, task.id)?.keys() ?? [])];
@@ -161,15 +172,16 @@ async function chooseAndShowSolution(
   const renderSolution = (design: string | undefined): Promise<ExitCode> =>
     showSolution(captureOutput(session, lines), task, { design, reveal: false }, solutionSourceLines);
   if ((await renderSolution(undefined)) !== exitCodes.passed) {
-    terminal.print(['', ...lines]);
+    await screen.respond(message(lines));
     return null;
   }
-  terminal.print([
-    '',
-    ...wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) =>
-      line.replaceAll('\u00a0', ' '),
+  await screen.respond(
+    message(
+      wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) =>
+        line.replaceAll('\u00a0', ' '),
+      ),
     ),
-  ]);
+  );
   const chosen = names[Number(await takeKey(inbox)) - 1];
   if (chosen === undefined) return null;
   lines.length = 0;
@@ -190,13 +202,12 @@ function isYes(answer: Confirmation): boolean {
   return answer === 'yes';
 }
 
-/** Excludes file events. */
-function isKeyOrSignal(event: WatchEvent): event is Exclude<WatchEvent, { kind: 'saved' | 'dependency-changed' }> {
+function isKeyOrSignal(event: WatchEvent): event is Extract<WatchEvent, { kind: 'key' | 'signal' }> {
   return event.kind === 'key' || event.kind === 'signal';
 }
 
-/** Returns a session whose `print` appends to `lines` instead of writing to stdout. */
+/** Returns a session whose `print` and `note` append to `lines` instead of writing to the terminal. */
 function captureOutput(session: WatchContext['session'], lines: string[]): WatchContext['session'] {
   const print = (more: readonly string[]): void => void lines.push(...more);
-  return { ...session, terminal: { ...session.terminal, print } };
+  return { ...session, terminal: { ...session.terminal, print, note: (line) => print([line]) } };
 }

@@ -8,6 +8,7 @@ import type { FileWatchRequest } from './watch-file.ts';
 /** An event for the main loop of watch mode. */
 export type WatchEvent =
   | { readonly kind: 'key'; readonly key: string }
+  | { readonly kind: 'resized' }
   | { readonly kind: 'saved' }
   /** A dependency is the manifest, the contract, a suite or an earlier task's file. */
   | { readonly kind: 'dependency-changed' }
@@ -39,7 +40,7 @@ export const CTRL_C = '\u0003';
 const URGENT_KEYS = ['n', 'r', 'x', 'q', CTRL_C];
 
 export function isUrgent(event: WatchEvent): boolean {
-  return event.kind !== 'key' || URGENT_KEYS.includes(event.key);
+  return event.kind === 'key' ? URGENT_KEYS.includes(event.key) : event.kind !== 'resized';
 }
 
 export function isAnyEvent(_event: WatchEvent): _event is WatchEvent {

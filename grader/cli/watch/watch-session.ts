@@ -7,15 +7,18 @@ import { differingLines } from '../../support/differing-lines.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
-import { runLines } from '../../report/terminal/run-lines.ts';
-import { screenLines } from '../../report/terminal/screen-lines.ts';
+import { blankLine, type Block } from '../../report/terminal/blocks.ts';
+import { runFooterLines } from '../../report/terminal/run-lines.ts';
+import { reportParagraphs, screenBlocks } from '../../report/terminal/screen-lines.ts';
 import {
   watchFooterLines,
   isConclusive,
   keyLines,
   triggerLine,
   type GradingTrigger,
+  type WatchFooter,
 } from '../../report/terminal/watch-lines.ts';
+import { runView } from '../../report/views/view.ts';
 import { openRunner } from '../../runner/runner.ts';
 import { reportFooter } from '../actions/report-footer.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
@@ -24,6 +27,7 @@ import { reportOptions } from '../terminal/terminal.ts';
 import { createChangeReporter } from './change-reporter.ts';
 import { isUrgent, type WatchContext } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
+import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
 
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
 const LONG_RUN_MS = 3000;
@@ -40,6 +44,7 @@ export interface WatchSession {
   readonly lastResult: () => RunResult | null;
   /** Whether the file changed since the last grading, or an aborted run has overwritten the report. */
   readonly hasChanged: () => Promise<boolean>;
+  readonly screen: WatchScreen;
   /** Clears the screen and prints the lines, followed by the key help. */
   readonly show: (lines: readonly string[]) => void;
   /** Returns the help lines for the keys that apply to the last result. */
@@ -86,8 +91,9 @@ export async function openWatchSession(
   let isOutdated = false;
 
   const keyHelp: WatchSession['keyHelp'] = () => keyLines(last?.tasks[0], reportOptions(root, terminal));
+  const screen = createWatchScreen({ session, hasKeys }, keyHelp);
   const show: WatchSession['show'] = (lines) => {
-    terminal.clear();
+    screen.clear();
     terminal.print(hasKeys ? [...lines, '', ...keyHelp()] : lines);
   };
   const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
@@ -104,6 +110,7 @@ export async function openWatchSession(
     task,
     lastResult: () => last,
     hasChanged: async () => isOutdated || (await read()) !== gradedText,
+    screen,
     show,
     keyHelp,
     grade: async (kind, notes = []) => {
@@ -135,25 +142,16 @@ export async function openWatchSession(
       if (result.interrupted) return terminal.status(null);
       last = await addDiagnoses(session, result, diagnosisWorker);
       terminal.status(null);
-      const [taskResult] = last.tasks;
-      const layout = reportOptions(root, terminal);
-      const footer = await reportFooter(session, last, hasKeys);
-      const summary = taskResult
-        ? watchFooterLines({ result: taskResult, before: previousVerdicts, whyPolled: watcher.whyPolled() }, layout)
-        : [];
+      const graded = last;
+      const footer = { before: new Map(previousVerdicts), whyPolled: watcher.whyPolled() };
       const header = triggerLine(task, trigger, performance.now() - startedAt);
-      recordVerdicts(taskResult);
+      recordVerdicts(graded.tasks[0]);
       gradedText = text;
       isOutdated = false;
-      const report = runLines(last, layout, (view) => screenLines(view, layout, hasKeys));
-      show([
-        header,
-        '',
-        ...report,
-        ...footer,
-        ...(summary.length > 0 ? ['', ...summary] : []),
-        ...(notes.length > 0 ? ['', ...notes] : []),
-      ]);
+      await screen.showReport(
+        () => reportBlocks({ session, hasKeys }, header, graded, footer),
+        notes.length > 0 ? message(notes) : undefined,
+      );
       await saveResult(session, last, hashes);
       void runner.warmUp().catch(() => undefined);
     },
@@ -162,6 +160,26 @@ export async function openWatchSession(
       await Promise.all([runner.close(), diagnosisWorker?.close()]);
     },
   };
+}
+
+/** Formats a grading for the terminal's current width. */
+async function reportBlocks(
+  { session, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
+  header: string,
+  run: RunResult,
+  footer: Omit<WatchFooter, 'result'>,
+): Promise<readonly Block[]> {
+  const layout = reportOptions(session.root, session.terminal);
+  const view = runView(run, session.root);
+  const changes = run.tasks.flatMap((result) => watchFooterLines({ ...footer, result }, layout));
+  return [
+    { kind: 'trigger', lines: [header] },
+    blankLine(),
+    ...view.tasks.flatMap((task) => screenBlocks(task, layout, hasKeys)),
+    { kind: 'headline', section: 'the failure', lines: runFooterLines(view, layout) },
+    ...reportParagraphs(await reportFooter(session, run, hasKeys)),
+    ...(changes.length > 0 ? [blankLine(), { kind: 'changes', section: 'the changes', lines: changes } as const] : []),
+  ];
 }
 
 /**

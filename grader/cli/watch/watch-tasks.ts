@@ -8,6 +8,7 @@ import type { Environment, Session } from '../session.ts';
 import { openWatchSession, type WatchSession } from './watch-session.ts';
 import { createInbox } from './inbox.ts';
 import { keyActions, type WatchOutcome } from './keys.ts';
+import { message } from './watch-screen.ts';
 import { isAnyEvent, type WatchEvent, type WatchContext, type WatchOptions } from './watch-context.ts';
 
 /** Runs watch mode, starting with `first` and switching tasks on request, until the user quits. */
@@ -23,7 +24,10 @@ export async function watchTasks(environment: Environment, first: Task, watchOpt
     inbox.put({ kind: 'signal' });
   };
   for (const signal of shutdownSignals) process.on(signal, onSignal);
-  const keys = session.terminal.listen((key) => inbox.put({ kind: 'key', key }));
+  const keys = session.terminal.listen(
+    (key) => inbox.put({ kind: 'key', key }),
+    () => inbox.put({ kind: 'resized' }),
+  );
   const context: WatchContext = { session, watchOptions, inbox, hasKeys: keys !== null };
   try {
     let task = first;
@@ -70,12 +74,16 @@ async function handleEvent(
     await watchSession.grade('saved');
     return null;
   }
+  if (event.kind === 'resized') {
+    await watchSession.screen.onResize();
+    return null;
+  }
   if (event.kind === 'dependency-changed') return reloadTask(context, watchSession);
   try {
     return (await keyActions[event.key]?.(context, watchSession)) ?? null;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    context.session.terminal.note(error.message);
+    await watchSession.screen.respond(message([error.message]));
     return null;
   }
 }

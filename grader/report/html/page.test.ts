@@ -272,3 +272,11 @@ test('draws the client history in every format and escapes it in HTML', async ()
   expect(page).toContain('C1  ┝━━read &lt;k&gt; → 1━━┥');
   expect(page).toContain('It must be 2 &amp; no less.');
 });
+
+test('names the missing action of a cluster run', async () => {
+  const cause = { function: 'onVote', missing: 'restart the <election> timer' };
+  const tasks = everyOutcome.tasks.slice(0, 1).map((task) => ({ ...task, cause }));
+  expect(await renderWorkbook({ ...everyOutcome, tasks }, smallWorkbook, workbook)).toContain(
+    '<span>Missing:</span> onVote does not restart the &lt;election&gt; timer',
+  );
+});

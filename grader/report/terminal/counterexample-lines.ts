@@ -1,45 +1,100 @@
 import type { CounterexampleView, StepView } from '../views/counterexample-view.ts';
-import type { FrameView } from '../views/frame-view.ts';
+import type { FrameRow, FrameView } from '../views/frame-view.ts';
+import { blankLine, linesOf, type Block } from './blocks.ts';
 import type { ReportOptions } from './paint.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 
 type Layout = Pick<ReportOptions, 'width' | 'paint'>;
 
 /** Formats a counterexample like a compiler's diagnostic. Long lines are wrapped, never cut. */
-export function counterexampleLines(
-  { headline, setting, steps, facts, frame }: CounterexampleView,
-  { width, paint }: Layout,
-): readonly string[] {
-  const labelWidth = Math.max(0, ...facts.map(({ label }) => label.length)) + 2;
+export function counterexampleLines(view: CounterexampleView, layout: Layout): readonly string[] {
+  return linesOf(counterexampleBlocks(view, layout));
+}
+
+export function counterexampleBlocks(view: CounterexampleView, layout: Layout): readonly Block[] {
+  const { width, paint } = layout;
+  const { headline, isExample, steps, frame, bestMark } = view;
+  const setting: Block = {
+    kind: 'setting',
+    section: isExample ? 'the example' : 'the run',
+    lines: wrapAfter('  ', view.setting, width),
+  };
   return [
-    ...wrapAfter('', headline, width - 2).map((line, i) => `${i === 0 ? paint.bad('✗') : ' '} ${paint.strong(line)}`),
-    '',
-    ...wrapAfter('  ', setting, width),
-    ...stepLines(steps, { width, paint }),
-    ...facts.flatMap(({ label, text }) => wrapAfter(`  ${label.padEnd(labelWidth)}`, text, width)),
-    ...(frame ? ['', ...frameLines(frame, { width, paint })] : []),
+    {
+      kind: 'headline',
+      section: 'the failure',
+      lines: wrapAfter('', headline, width - 2).map(
+        (line, i) => `${i === 0 ? paint.bad('✗') : ' '} ${paint.strong(line)}`,
+      ),
+    },
+    blankLine(),
+    setting,
+    ...stepBlocks(steps, setting, layout),
+    ...factBlocks(view, width),
+    ...(frame ? [blankLine(), ...frameBlocks(frame, bestMark, layout)] : []),
   ];
 }
 
-function stepLines(steps: readonly StepView[], { width, paint }: Layout): readonly string[] {
+function stepBlocks(steps: readonly StepView[], setting: Block, { width, paint }: Layout): readonly Block[] {
   const numberWidth = Math.max(0, ...steps.map(({ number }) => number.length));
-  return steps.flatMap(({ number, text, changes, isFaulty }) => {
-    const prefix = `  ${isFaulty ? '▶' : ' '} ${numberWidth === 0 ? '' : `${number.padStart(numberWidth)} `}`;
+  const prefixOf = (marker: string, number: string): string =>
+    `  ${marker} ${numberWidth === 0 ? '' : `${number.padStart(numberWidth)} `}`;
+  return steps.map(({ number, text, changes, isFaulty, isCited }, i) => {
+    const prefix = prefixOf(isFaulty ? '▶' : ' ', number);
     const lines = wrapAfter(prefix, [text, ...changes].join(' · '), width, ' '.repeat(widthOf(prefix) + 2));
-    return isFaulty ? lines.map(paint.strong) : lines;
+    const isOuter = i === 0 || i === steps.length - 1;
+    return {
+      ...setting,
+      kind: isFaulty || isCited ? 'faulty-event' : isOuter ? 'outer-event' : 'middle-event',
+      lines: isFaulty ? lines.map(paint.strong) : lines,
+      needs: setting,
+      gap: paint.dim(`${prefixOf(' ', '')}…`),
+    };
   });
 }
 
-export function frameLines({ location, rows }: FrameView, { width, paint }: Layout): readonly string[] {
-  const styles = { context: paint.dim, marked: paint.strong, note: paint.warn };
+function factBlocks({ facts, missing }: CounterexampleView, width: number): readonly Block[] {
+  const all = [...facts, ...(missing === '' ? [] : [{ label: 'missing', text: missing }])];
+  const labelWidth = Math.max(0, ...all.map(({ label }) => label.length)) + 2;
+  return all.map(({ label, text }) => ({
+    kind: label === 'missing' ? label : label === 'expected' || label === 'got' ? 'difference' : 'fact',
+    section: `“${label}”`,
+    lines: wrapAfter(`  ${label.padEnd(labelWidth)}`, text, width),
+  }));
+}
+
+export function frameLines(frame: FrameView, layout: Layout): readonly string[] {
+  return linesOf(frameBlocks(frame, 0, layout));
+}
+
+function frameBlocks({ location, rows }: FrameView, bestMark: number, layout: Layout): readonly Block[] {
+  const section = 'the code';
+  const place: Block = {
+    kind: 'location',
+    section,
+    lines: wrapAfter('  ', location, layout.width).map(layout.paint.strong),
+  };
+  const best = rows.filter(({ kind }) => kind === 'marked')[bestMark];
+  const code = rows.flatMap((row, i): Block[] => {
+    if (row.kind === 'note') return [];
+    const next = rows[i + 1];
+    const lines = [row, ...(next?.kind === 'note' ? [next] : [])].flatMap((one) => rowLines(one, layout));
+    return [{ kind: row === best ? 'mark' : row.kind === 'marked' ? 'other-mark' : 'context', section, lines }];
+  });
+  const mark = code.find(({ kind }) => kind === 'mark');
+  if (!mark) return [place, ...code];
+  const anchor: Block = { ...mark, needs: place };
   return [
-    ...(rows.length > 0 ? ['  Suspect lines, with the values seen:'] : []),
-    ...wrapAfter('  ', location, width).map(paint.strong),
-    ...rows.flatMap(({ gutter, text, kind }) => {
-      const code = text.trimStart();
-      const indent = ' '.repeat(Math.min(text.length - code.length, Math.floor(width / 4)));
-      const continuation = `  ${'|'.padStart(gutter.length)} ${indent}  `;
-      return wrapAfter(`  ${gutter} ${indent}`, code, width, continuation).map(styles[kind]);
-    }),
+    { kind: 'caption', lines: ['  Suspect lines, with the values seen:'], needs: anchor },
+    place,
+    ...code.map((block) => (block === mark ? anchor : { ...block, needs: anchor })),
   ];
+}
+
+function rowLines({ gutter, text, kind }: FrameRow, { width, paint }: Layout): readonly string[] {
+  const styles = { context: paint.dim, marked: paint.strong, note: paint.warn };
+  const code = text.trimStart();
+  const indent = ' '.repeat(Math.min(text.length - code.length, Math.floor(width / 4)));
+  const continuation = `  ${'|'.padStart(gutter.length)} ${indent}  `;
+  return wrapAfter(`  ${gutter} ${indent}`, code, width, continuation).map(styles[kind]);
 }

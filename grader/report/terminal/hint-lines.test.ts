@@ -15,6 +15,7 @@ const sequence = {
   id: 'X',
   above: [],
   hints: ['Why?', 'The rule.', 'Do it.'],
+  lastTitle: 'the fix',
   afterLastHint: ['In short.'],
   below: [],
 } as const;

@@ -12,15 +12,13 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 
 type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 
-const stepNames = ['a question', 'the rule', 'the fix'] as const;
-
 /**
- * Formats hint number `step`, counted from 1. Past the last level, repeats that hint with a summary of the fix. In
+ * Formats hint number `step`, counted from 1. Past the last level, repeats that hint with what else is known. In
  * watch mode, suggests a key or a save instead of a command.
  */
 export function hintLevelLines(
   result: TaskResult,
-  { hints, afterLastHint }: HintSequence,
+  { hints, lastTitle, afterLastHint }: HintSequence,
   step: number,
   options: ReportOptions,
   isWatchMode: boolean,
@@ -30,10 +28,15 @@ export function hintLevelLines(
   const again = isFuzz ? `try again: npx grade fuzz ${name}` : `grade again: npx grade ${name}`;
   const fix = isWatchMode ? 'Fix it, then save.' : `Fix it, then ${again}`;
   if (step > HINT_LEVELS) {
-    const head = formatHeading(result, 'the last hint again, and the fix in short', options);
+    const head = formatHeading(
+      result,
+      `the last hint again${lastTitle === 'the fix' ? ', and the fix in short' : ''}`,
+      options,
+    );
     return [head, ...paragraphs([hints[2], ...afterLastHint, fix], options)];
   }
-  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${stepNames[step - 1] ?? ''}`, options);
+  const title = ['a question', 'the rule'][step - 1] ?? lastTitle;
+  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${title}`, options);
   const next =
     step < HINT_LEVELS
       ? `The next hint: ${isWatchMode ? 'key h' : `npx grade hint ${name}${isFuzz ? ' --fuzz' : ''}`}`

@@ -2,7 +2,7 @@ import type { Results } from '../../results/model.ts';
 import { plural } from '../../support/plural.ts';
 import { taskViewLines } from './task-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { runView, type TaskView } from '../views/view.ts';
+import { runView, type RunView, type TaskView } from '../views/view.ts';
 import { wrap } from './wrap.ts';
 
 /** Formats the terminal report, using `formatTask` for each task. */
@@ -11,10 +11,19 @@ export function runLines(
   options: ReportOptions,
   formatTask: (task: TaskView, options: ReportOptions) => readonly string[] = taskViewLines,
 ): readonly string[] {
-  const { paint, width } = options;
-  const { title, hasManyTasks, tasks, interrupted, graderError } = runView(result, options.root);
+  const view = runView(result, options.root);
   return [
-    ...tasks.flatMap((task, index) => [...(index > 0 ? [''] : []), ...formatTask(task, options)]),
+    ...view.tasks.flatMap((task, index) => [...(index > 0 ? [''] : []), ...formatTask(task, options)]),
+    ...runFooterLines(view, options),
+  ];
+}
+
+/** Formats the total of several tasks, and the reason if the results are incomplete. */
+export function runFooterLines(
+  { title, hasManyTasks, tasks, interrupted, graderError }: RunView,
+  { paint, width }: ReportOptions,
+): readonly string[] {
+  return [
     ...(hasManyTasks ? ['', paint.strong(`${title} in ${plural(tasks.length, 'task')}.`)] : []),
     ...(interrupted ? ['', paint.warn(interrupted)] : []),
     ...(graderError ? ['', ...wrap(graderError, width).map(paint.bad)] : []),

@@ -1,9 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
+import { pagesOf } from './pages.ts';
 import { plain } from './paint.ts';
-import { screenLines } from './screen-lines.ts';
+import { screenBlocks, screenLines } from './screen-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
 import { widthOf } from './wrap.ts';
@@ -115,10 +116,60 @@ test('shows the marked lines with their values, and escapes the source', () => {
       { line: 10, text: '\treturn n / 2;' },
     ],
   };
-  const text = linesOf(taskOf(failing('row', { ...row, frame }))).join('\n');
+  const example = [1, 2, 3].map((call) => ({ call, text: 'majority()' }));
+  const text = linesOf(taskOf(failing('row', { ...row, frame, example }))).join('\n');
+  expect(text).toContain('\n    2. majority()\n');
   expect(text).toContain('  tasks/task-03-commitment/commitment.ts:10, in majority\n     9 | const n = 4;');
   expect(text).toContain('\n  > 10 | return n / 2;\n       | └ call 2: n = 4, returns 2\n');
   expect(text).not.toContain('\u001B');
+  // An example in words has no call 2 to look up.
+  expect(linesOf(taskOf(failing('row', { ...row, frame }))).join('\n')).toContain('└ n = 4');
+});
+
+describe('in a short window', () => {
+  const example = Array.from({ length: 20 }, (_, i) => ({ call: i + 1, text: `count(${i})` }));
+  const frame = {
+    marks: [30, 10].map((line) => ({ line, function: 'count', at: 7, notes: [`seen on ${line}`] })),
+    source: [10, 30].map((line) => ({ line, text: `statement${line};` })),
+  };
+  const task: TaskResult = {
+    ...taskOf(failing('row', { ...row, example, frame })),
+    cause: { function: 'count', missing: 'write `log` to disk' },
+    typeSlips: [{ line: 3, message: 'No such field.' }],
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+  };
+  const pagesAt = (columns: number, rows: number) =>
+    pagesOf(screenBlocks(taskView(task, options.root), { ...options, width: columns }, true), { columns, rows }, plain);
+
+  test('hides the middle of the example before the findings, and says so', () => {
+    const text = pagesAt(80, 20)[0]?.join('\n');
+    for (const kept of [
+      'No such field',
+      '✗ A rule',
+      'expected  result 1',
+      'got       result 2',
+      'missing   count does not write log to disk',
+      'seen on 30',
+      'Most likely: it forgets',
+      ' 7. count(6)',
+      '20. count(19)',
+    ])
+      expect(text).toContain(kept);
+    expect(text).not.toMatch(/count\(9\)|seen on 10/);
+    expect(text).toMatch(/…\n[^]*Key m shows more of the example, more of the code\.$/);
+  });
+
+  test.each([60, 80, 120])('every page fits %i columns, and no line is lost', (columns) => {
+    const [whole = [], ...rest] = pagesAt(columns, 100);
+    expect(rest).toEqual([]);
+    for (let rows = 5; rows < whole.length; rows++) {
+      const pages = pagesAt(columns, rows);
+      expect(Math.max(...pages.map(({ length }) => length))).toBeLessThanOrEqual(rows);
+      expect(pages.map(([first]) => first)).toEqual(pages.map(() => whole[0]));
+      expect(pages[0]?.join('\n')).toContain('✗ A rule');
+      expect(whole.filter((line) => !pages.flat().includes(line) && !/^$|Suspect lines/.test(line))).toEqual([]);
+    }
+  });
 });
 
 test('labels a mistake that only another test shows as a separate finding', () => {

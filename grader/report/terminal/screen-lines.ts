@@ -1,7 +1,8 @@
 import { plural } from '../../support/plural.ts';
 import type { NextView } from '../views/next-view.ts';
 import type { TaskView, TestView } from '../views/view.ts';
-import { counterexampleLines } from './counterexample-lines.ts';
+import { linesOf, paragraphBlocks, type Block } from './blocks.ts';
+import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { stepSummaryLines } from './step-lines.ts';
 import { nextLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
@@ -9,33 +10,57 @@ import { wrapAfter } from './wrap.ts';
 
 /**
  * Formats a task's short report: its counterexample, the likely mistake and the commands that show more. If nothing
- * failed, shows only the totals and the next function to write. In watch mode, keys replace the commands.
+ * failed, shows only the totals and the next function to write.
  */
-export function screenLines(task: TaskView, options: ReportOptions, hasKeys = false): readonly string[] {
-  const { counterexample, results } = task;
-  if (hasNoFailure(task)) return taskViewLines({ ...task, results: [] }, options);
+export function screenLines(task: TaskView, options: ReportOptions): readonly string[] {
+  return linesOf(screenBlocks(task, options));
+}
+
+/** The short report in blocks. In watch mode, keys replace the commands. */
+export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = false): readonly Block[] {
+  const { counterexample, results, steps } = task;
+  const score: Block = { kind: 'score', lines: [titleLine(task, options)] };
   const shown = counterexample && results[counterexample.testIndex];
-  if (!shown) return taskViewLines(task, options);
+  if (hasNoFailure(task) || !shown) {
+    const [, ...lines] = taskViewLines(hasNoFailure(task) ? { ...task, results: [] } : task, options);
+    return [score, ...reportParagraphs(lines)];
+  }
   return [
-    titleLine(task, options),
-    ...(task.steps ? stepSummaryLines(task.steps, options) : []),
-    ...explanationLines(task, options),
-    ...(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
+    score,
+    { kind: 'step', section: 'the step', lines: steps ? stepSummaryLines(steps, options) : [] },
+    ...explanationBlocks(task, options),
+    ...reportParagraphs(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
   ];
 }
 
+export function reportParagraphs(lines: readonly string[]): readonly Block[] {
+  return paragraphBlocks(lines, 'paragraph', 'the report');
+}
+
 /** Formats the first type error, the counterexample and the likely mistake. */
-export function explanationLines(
+export function explanationLines(task: TaskView, options: ReportOptions): readonly string[] {
+  return linesOf(explanationBlocks(task, options));
+}
+
+function explanationBlocks(
   { counterexample, diagnoses, typeSlips }: TaskView,
   options: ReportOptions,
-): readonly string[] {
+): readonly Block[] {
   const { width, paint } = options;
   return [
-    ...typeSlips.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
-    ...(counterexample ? counterexampleLines(counterexample, options) : []),
-    ...diagnoses
-      .slice(0, 1)
-      .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
+    {
+      kind: 'type-error',
+      section: 'a type error',
+      lines: typeSlips.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
+    },
+    ...(counterexample ? counterexampleBlocks(counterexample, options) : []),
+    {
+      kind: 'diagnosis',
+      section: 'a likely mistake',
+      lines: diagnoses
+        .slice(0, 1)
+        .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
+    },
   ];
 }
 

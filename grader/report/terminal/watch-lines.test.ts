@@ -97,12 +97,13 @@ test('lists only relevant keys and never wraps within an entry', () => {
     tests: [{ ...election.tests[0], verdict: 'fail', failure: { summary: '', finding: 'NOT-WRITTEN' } } as TestResult],
   };
   expect(keyLines(commitment, { ...options, width: 50 })).toEqual([
-    'n next task  h hint  l list  c check all',
-    'r run again  d debug  p play  x reset  q quit',
+    'n next  h hint  l list  c check all  r rerun',
+    'd debug  p play  x reset  q quit',
   ]);
-  expect(keyLines(unwritten, options)).toEqual(['n next task  l list  c check all  r run again  x reset  q quit']);
+  expect(keyLines(commitment, { ...options, width: 80 })).toHaveLength(1);
+  expect(keyLines(unwritten, options)).toEqual(['n next  l list  c check all  r rerun  x reset  q quit']);
   expect(keyLines(election, { ...options, width: 80 })).toEqual([
-    'n next task  i interview  s designs  l list  c check all  r run again  q quit',
+    'n next  i interview  s designs  l list  c check all  r rerun  q quit',
   ]);
   expect(debugLines(unwritten, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
 });

@@ -109,7 +109,6 @@ export function watchFooterLines(
     ...(broken > 0 ? [`${plural(broken, 'test')} broken`] : []),
   ];
   const sentences = [
-    // Changes go in the footer because a long report scrolls earlier output off the screen.
     ...(changes.length > 0 ? [sentenceOf(changes.join(', '))] : []),
     ...(stopped.length > 0
       ? [
@@ -132,13 +131,13 @@ type TaskState = 'failing' | 'open' | 'solved';
 
 /** Key bindings, with the task states in which each is shown. */
 const keys: readonly (readonly [key: string, does: string, when?: readonly TaskState[]])[] = [
-  ['n', 'next task'],
+  ['n', 'next'],
   ['h', 'hint', ['failing']],
   ['i', 'interview', ['solved']],
   ['s', 'designs', ['solved']],
   ['l', 'list'],
   ['c', 'check all'],
-  ['r', 'run again'],
+  ['r', 'rerun'],
   ['d', 'debug', ['failing']],
   ['p', 'play', ['failing']],
   ['x', 'reset', ['failing', 'open']],

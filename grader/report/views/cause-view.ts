@@ -19,7 +19,8 @@ export interface CauseView {
  * Builds the view model of a faulty call: `did` and `should` are its actual and correct behaviour, and `order` lists
  * its actions. Also runs in the browser, so it must not use Node.js APIs.
  */
-export function causeView({ function: name, line, node, event, did, should, order }: Cause, file = ''): CauseView {
+export function causeView(cause: Cause, file = ''): CauseView {
+  const { function: name, line, node, event, did, should, order } = cause;
   const at = node === undefined ? '' : `, at ${node}`;
   const place = `${withLine(name, line)}${at}`;
   const fileAndLine = line === undefined ? '' : `${name}${at}, ${file.replace(/^.*[/\\]/, '')}:${line}`;
@@ -28,6 +29,7 @@ export function causeView({ function: name, line, node, event, did, should, orde
     ['When', event],
     ['Your code', did],
     ['Reference', should],
+    ['Missing', describeMissingAction(cause)],
     ['In order', inOrder],
   ] as const;
   return {
@@ -37,6 +39,11 @@ export function causeView({ function: name, line, node, event, did, should, orde
       text === undefined ? [] : [{ label, text: escapeText(text), isCode: true }],
     ),
   };
+}
+
+/** Returns a clause such as `onRequestVote does not restart the election timer`. */
+export function describeMissingAction({ function: name, missing }: Cause): string | undefined {
+  return missing === undefined ? undefined : `${name} does not ${missing.replaceAll('`', '')}`;
 }
 
 /** Removes the triggering event, for output that already shows it. */

@@ -1,9 +1,10 @@
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
 import { describeCulprits, formatSourceLocation } from './failure-view.ts';
 import { frameView, type FrameView } from './frame-view.ts';
@@ -22,16 +23,22 @@ export interface CounterexampleView {
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
   readonly facts: readonly { readonly label: string; readonly text: string }[];
+  /** The action that the faulty function omits, as a clause, or empty. */
+  readonly missing: string;
   /** The faulty code. It has no rows if only the function or an error's position is known. */
   readonly frame: FrameView | null;
+  /** The index of the most likely line among the frame's marked rows. */
+  readonly bestMark: number;
 }
 
 export interface StepView {
-  /** The event's number, such as `#9`, or empty. */
+  /** The number of the event or call, such as `#9` or `7.`, or empty. */
   readonly number: string;
   readonly text: string;
   readonly changes: readonly string[];
   readonly isFaulty: boolean;
+  /** Whether the values on the most likely line come from this call. */
+  readonly isCited: boolean;
 }
 
 /** More output is left to the detailed report. */
@@ -43,6 +50,7 @@ export function counterexampleView(result: TaskResult, root: string): Counterexa
   const test = counterexampleOf(result);
   if (!test) return null;
   const { failure } = test;
+  const marks = failure.frame?.marks ?? [];
   const shownBy = test.suite === FUZZ_TEST.suite ? 'replay' : '--details';
   return {
     testIndex: result.tests.indexOf(test),
@@ -51,12 +59,22 @@ export function counterexampleView(result: TaskResult, root: string): Counterexa
     setting: escapeText(settingOf(test)),
     steps: stepsOf(failure, shownBy),
     facts: factsOf(test, shownBy),
-    frame: failure.frame ? frameView(failure.frame, failure, result.file) : locationOnly(result, failure, root),
+    missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
+    frame: failure.frame
+      ? frameView(withKnownCalls(failure.frame, failure), failure, result.file)
+      : locationOnly(result, failure, root),
+    bestMark: marks.filter(({ line }) => line < (marks[0]?.line ?? 0)).length,
   };
 }
 
+/** Removes the marks' call numbers if the example describes its calls in words, because the reader can't look them up. */
+function withKnownCalls(frame: CodeFrame, { events, example = [] }: Failure): CodeFrame {
+  if (events !== undefined || example.some(({ call }) => call !== undefined)) return frame;
+  return { ...frame, marks: frame.marks.map(({ at: _, ...mark }) => mark) };
+}
+
 /** For a table row with a wrong outcome, `summary` is the reason for the expectation, and not what happened. */
-function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
+export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
   return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
 }
 
@@ -85,28 +103,33 @@ function settingOf(test: FailedTestResult): string {
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }
 
-function stepsOf({ keyEvents, faultyEvent, schedule = [] }: Failure, shownBy: string): readonly StepView[] {
+function stepsOf(
+  { keyEvents, faultyEvent, example, frame, schedule = [] }: Failure,
+  shownBy: string,
+): readonly StepView[] {
   if (!keyEvents)
-    return withoutMiddle(schedule, shownBy).map((text) => ({
-      number: '',
+    return withoutMiddle(example ?? schedule.map((text) => ({ text })), shownBy).map(({ call, text }) => ({
+      number: call === undefined ? '' : `${call}.`,
       text: escapeText(text),
       changes: [],
       isFaulty: false,
+      isCited: call !== undefined && call === frame?.marks[0]?.at,
     }));
   return keyEvents.map(({ number, text, more }) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(text),
     changes: more.map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
+    isCited: false,
   }));
 }
 
-function withoutMiddle(lines: readonly string[], shownBy: string): readonly string[] {
+function withoutMiddle(lines: readonly ExampleLine[], shownBy: string): readonly ExampleLine[] {
   const { max, start, end } = INPUT_LINES;
   if (lines.length <= max) return lines;
   return [
     ...lines.slice(0, start),
-    `(${lines.length - start - end} more lines, shown by ${shownBy})`,
+    { text: `(${lines.length - start - end} more lines, shown by ${shownBy})` },
     ...lines.slice(-end),
   ];
 }

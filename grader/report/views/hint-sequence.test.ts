@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
+import type { TaskResult } from '../../results/model.ts';
 import { hintsForCounterexample } from './hint-sequence.ts';
 
 const failing = (name: string, title: string): FailedTestResult => ({
@@ -25,4 +27,76 @@ test('a separate finding names its test by the title', () => {
     { task: 'task-05-a', title: '', file: 'a.ts', tests: [shown, other], points: 0, maxPoints: 2 },
   );
   expect(afterLastHint).toEqual(['Separate finding, in “persists its vote”: the vote is lost.']);
+});
+
+function hintsFor(
+  failure: Partial<Failure>,
+  result: Partial<TaskResult> = {},
+  verdict: FailedTestResult['verdict'] = 'fail',
+) {
+  const test = { ...failing('first', 'votes once'), verdict, failure: { summary: 'It failed.', ...failure } };
+  return hintsForCounterexample(
+    { kind: 'counterexample', test, others: [] },
+    {
+      task: 'task-05-a',
+      title: '',
+      file: 'a.ts',
+      tests: [test],
+      points: 0,
+      maxPoints: 1,
+      cause: { function: 'onVote' },
+      ...result,
+    },
+  );
+}
+
+const rule = { id: 'VOTE', name: 'One vote', source: 'Raft §5.2' };
+const rowNamed = (name: string) => ({ during: name, rows: [{ name }] });
+const markAt = (line: number) => ({ marks: [{ line, function: 'tally', notes: [] }], source: [] });
+
+test('another bug in the same function restarts the hints', () => {
+  const ids = [
+    hintsFor(rowNamed('a tie')),
+    hintsFor(rowNamed('a late vote')),
+    hintsFor(rowNamed('a tie'), {}, 'learner-error'),
+    hintsFor({ rule }),
+    hintsFor({ rule: { ...rule, id: 'DUR' } }),
+    hintsFor({ rule }, { cause: { function: 'onVote', missing: 'reply' } }),
+  ].map(({ id }) => id);
+  expect(new Set(ids).size).toBe(ids.length);
+});
+
+test('a failure keeps its hints when its line, seed or wording changes', () => {
+  const idAt = (n: number) =>
+    hintsFor({ rule, seed: n, summary: `S${n}`, frame: markAt(n) }, { cause: { function: 'onVote', line: n } }).id;
+  expect(idAt(1)).toBe(idAt(2));
+});
+
+test.each([
+  [
+    {},
+    { cause: { function: 'onVote', missing: 'write `log` to disk' } },
+    'what to change',
+    /^Make onVote write log to disk\.$/,
+  ],
+  [{}, { typeSlips: [{ line: 4, message: 'No such field.' }] }, 'what to change', /type error on line 4.*field\.$/],
+  [{ frame: { ...markAt(7), passesIf: '`n` on line 7 is one higher' } }, {}, 'a change to try', /if `n` on line 7/],
+  [{ frame: markAt(7) }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
+  [{}, {}, 'where to look', /failure\. Print the state before and after onVote .* npx grade debug task-05$/],
+])('the last hint promises only what it has: %j %j', (failure, result, title, text) => {
+  const { hints, lastTitle } = hintsFor(failure, result);
+  expect(lastTitle).toBe(title);
+  expect(hints[2]).toMatch(text);
+});
+
+test('no hint repeats a thrown error or says the failure twice', () => {
+  const summary = 'TypeError: votes is undefined.';
+  const thrown = hintsFor(
+    { summary, error: { name: 'TypeError' }, location: { file: 'a.ts', line: 9, column: 1 } },
+    { cause: { function: 'onVote', did: summary, should: 'returns nothing' } },
+    'learner-error',
+  );
+  expect(thrown.hints.join(' ')).not.toMatch(/votes is undefined|returns nothing/);
+  const { hints } = hintsFor({ rule, summary: 'It proves nothing: nobody wins.', got: 'nobody wins' });
+  expect(hints.join(' ').match(/nobody wins/g)).toHaveLength(1);
 });

@@ -5,7 +5,9 @@ import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { Cause, TaskResult } from '../../results/model.ts';
+import { stepOfFailure } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { isWrongRow } from './counterexample-view.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
@@ -15,7 +17,9 @@ import { titleNamed, titleOf } from '../../results/test-title.ts';
 export interface HintSequence {
   /** Identifies the sequence. Hints restart at the first level when the id changes. */
   readonly id: string;
-  readonly hints: readonly [question: string, rule: string, fix: string];
+  readonly hints: readonly [question: string, rule: string, last: string];
+  /** What the last hint offers. */
+  readonly lastTitle: 'the fix' | 'what to change' | 'a change to try' | 'where to look';
   /** Extra paragraphs shown when the last hint is requested again. */
   readonly afterLastHint: readonly string[];
   /** Paragraphs shown before the hints (and `below`, after them) when all levels are printed together. */
@@ -47,6 +51,7 @@ export function hintsForMistake(
   return {
     id,
     hints: [cause ? `${describeLocation(cause)} ${question}` : question, rule, fix],
+    lastTitle: 'the fix',
     afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
     above: [
       `Most likely: ${title} (${id})`,
@@ -63,21 +68,29 @@ export function hintsForMistake(
 }
 
 /** Builds the hints for a counterexample that matches no catalogued mistake. */
-export function hintsForCounterexample(
-  { test, others }: CounterexampleAdvice,
-  { task, tests, cause }: TaskResult,
-): HintSequence {
+export function hintsForCounterexample({ test, others }: CounterexampleAdvice, result: TaskResult): HintSequence {
+  const { tests, cause } = result;
+  const last = lastHintFor(test, result);
   const separate = others.map(
     ({ title, foundIn }) =>
       `Separate finding${foundIn === undefined ? '' : `, in “${titleNamed(foundIn, tests)}”`}: ${title}.`,
   );
   return {
-    id: `cause ${cause?.function ?? test.name}`,
-    hints: [questionFor(test, cause), ruleFor(test, task), pointerFor(test, cause, task)],
+    id: identifyFailure(test, cause),
+    hints: [questionFor(test, cause), ruleFor(test, result), last.text],
+    lastTitle: last.title,
     afterLastHint: separate,
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
     below: separate,
   };
+}
+
+/** Tells one bug from the next. Lines, seeds and event numbers are left out, because an unrelated edit changes them. */
+function identifyFailure({ name, verdict, failure }: FailedTestResult, cause: Cause | undefined): string {
+  const { rows, during, rule, finding, error } = failure;
+  const { kind, field } = rows?.[0]?.mismatch ?? {};
+  const symptom = rows ? [name, during, kind, field] : [rule?.id, cause ? undefined : name];
+  return JSON.stringify([...symptom, verdict, finding, error?.name, cause?.function, cause?.missing]);
 }
 
 function describeLocation({ function: name, line, lines }: Cause): string {
@@ -87,58 +100,83 @@ function describeLocation({ function: name, line, lines }: Cause): string {
 }
 
 function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | undefined): string {
-  const { rows, during, step, violation, summary, keyEvents, faultyEvent, stalledState } = failure;
+  const { rows, during, step, violation, summary, keyEvents, faultyEvent, location } = failure;
   const code = cause?.function ?? 'your code';
   const event = keyEvents?.find(({ number }) => number !== undefined && number === faultyEvent);
   if (isEndlessLoop(failure))
     return `A loop in ${code} does not end. Which value must change for it to end, and does every iteration change it?`;
   if (isRunaway(failure))
     return `${toSentence(failure.got ?? summary)} What in ${code} starts the next attempt, and what would ever stop it?`;
-  if (verdict !== 'fail') return `${toSentence(summary)} Which input or state does ${code} not expect here?`;
+  if (verdict !== 'fail' && location && failure.error)
+    return `The error arises on line ${location.line}. Which values does that line use, and is each of them what you expect?`;
+  if (verdict !== 'fail') return `${toSentence(summary)} Which part of ${code} can cause that?`;
   if (rows)
     return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
   if (violation !== undefined && step === undefined)
-    return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?${stalledState ? ` Your state at the end: ${stalledState.join('; ')}.` : ''}`;
+    return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?`;
   if (event) return `Look at event #${event.number}: ${event.text}. What does the lesson require of ${code} here?`;
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
 }
 
-function ruleFor(test: FailedTestResult, task: string): string {
+function ruleFor(test: FailedTestResult, { task, steps = [] }: TaskResult): string {
   const { source, verdict, failure } = test;
-  const { rule, rows, summary, violation } = failure;
-  const lessonPointer = `The lesson is ${taskFolder(task)}/README.md.`;
+  const { rule, rows, summary } = failure;
+  const step = stepOfFailure(test, steps);
+  const lessonPointer = `Read ${step ? `step ${step} of ` : ''}the lesson: ${taskFolder(task)}/README.md`;
   if (isEndlessLoop(failure))
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;
   if (isRunaway(failure))
     return `If every message or timer causes another one at once, the exchange never ends. Send when something has changed, and wait before a retry. ${lessonPointer}`;
   if (!rule || verdict !== 'fail') return `The test is “${titleOf(test)}” (${source}). ${lessonPointer}`;
-  const { got, expected } = describeDifference(rows?.[0] ?? failure);
+  const { expected } = describeDifference(rows?.[0] ?? failure);
+  // A wrong row's summary is the reason for its expectation. Any other summary only repeats the failure.
+  const requirement = isWrongRow(test) ? summary : expected && `Expected: ${expected}`;
   return [
     `Rule: ${rule.name} (${rule.id}), ${rule.source}.`,
-    toSentence(violation ?? summary),
-    ...(expected === undefined ? [] : [toSentence(`Expected: ${expected}`)]),
-    ...(got === undefined ? [] : [toSentence(`Got: ${got}`)]),
+    ...(requirement ? [toSentence(requirement)] : []),
     lessonPointer,
   ].join(' ');
 }
 
-function pointerFor(
-  { suite, failure: { frame, location } }: FailedTestResult,
-  cause: Cause | undefined,
-  task: string,
-): string {
-  const [mark] = frame?.marks ?? [];
-  const observed = mark?.notes.length ? ` Observed there: ${mark.notes.join(', ')}.` : '';
-  const fallback = location ? `line ${location.line}` : cause && withLine(cause.function, cause.line);
-  const place = mark ? `line ${mark.line}, in ${mark.function}` : fallback;
-  const start = place === undefined ? '' : `Start at ${place}.${observed} `;
+/** Says what to change if the grader has observed that, and otherwise admits that it hasn't. */
+function lastHintFor(
+  { suite, failure }: FailedTestResult,
+  { task, cause, typeSlips: [typeError] = [] }: TaskResult,
+): { readonly title: HintSequence['lastTitle']; readonly text: string } {
+  const { frame } = failure;
+  if (cause?.missing !== undefined)
+    return { title: 'what to change', text: toSentence(`Make ${cause.function} ${cause.missing.replaceAll('`', '')}`) };
+  if (typeError)
+    return {
+      title: 'what to change',
+      text: `Fix the type error on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
+    };
   if (frame?.passesIf !== undefined)
-    return `${start}This failure disappears if ${frame.passesIf}. That is a clue, and not necessarily the fix.`;
-  const comparison =
-    cause?.did === undefined || cause.should === undefined
-      ? ''
-      : `Your code: ${cause.did}. The reference, which is only one correct solution: ${cause.should}. `;
-  return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}${suite === FUZZ_TEST.suite ? ' --fuzz' : ''}`;
+    return {
+      title: 'a change to try',
+      text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,
+    };
+  const debug = `npx grade debug ${shortId(task)}${suite === FUZZ_TEST.suite ? ' --fuzz' : ''}`;
+  const sentences = [
+    'The grader has no specific fix for this failure.',
+    ...describeStartLine(failure),
+    ...compareWithReference(failure, cause),
+    `Print the state before and after ${cause?.function ?? 'each call'} with console.log, or step through the call: ${debug}`,
+  ];
+  return { title: 'where to look', text: sentences.join(' ') };
+}
+
+function describeStartLine({ frame, location }: Failure): readonly string[] {
+  const [mark] = frame?.marks ?? [];
+  if (mark) return [`Start at line ${mark.line}${mark.function === '' ? '' : `, in ${mark.function}`}.`];
+  return location ? [`Start at line ${location.line}.`] : [];
+}
+
+function compareWithReference({ summary, error }: Failure, cause: Cause | undefined): readonly string[] {
+  const { did, should } = cause ?? {};
+  // What a call that throws did is the error itself.
+  if (did === undefined || should === undefined || error || summary.includes(did)) return [];
+  return [toSentence(`Your code: ${did}`), toSentence(`The reference, which is only one correct solution: ${should}`)];
 }
 
 function isRunaway({ finding }: Failure): boolean {
