@@ -39,7 +39,7 @@ test('marks a wrong comparison in a helper, and gives three different hints abou
   expect(question).toContain(failure?.during);
   expect(question).not.toContain('disk');
   expect(rule).toContain(failure?.summary);
-  expect(pointer).toMatch(/^Start at line \d.* disappears if/);
+  expect(pointer).toMatch(/^This failure disappears if .* on line \d/);
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {

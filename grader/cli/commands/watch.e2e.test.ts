@@ -96,14 +96,14 @@ test('fits the report and hints to the window, and shows the rest with m', async
     expect(screen().split('\n').length).toBeLessThanOrEqual(rows);
     expect(screen()).toContain('1 of 2 points');
   };
-  resize({ columns: 80, rows: 5 });
+  resize({ columns: 80, rows: 4 });
   await waitForText('Key m shows');
-  expectFit(5);
+  expectFit(4);
   expect(screen()).toMatch(/✗ .*boom/);
   expect(screen()).not.toContain('Test: part');
   press('m');
   await waitForText('Test: part');
-  expectFit(5);
+  expectFit(4);
   resize({ columns: 80, rows: 12 });
   press('h');
   await waitForText(/boom[^]*hint 1 of 3[^]*The next hint: key h/);
@@ -248,7 +248,7 @@ test('i starts the interview drill and s shows the solutions of a solved task', 
   book.write('solutions/task-01-one/part.ts', right);
   book.write('solutions/task-01-one/accepted/arrows.ts', '// Another way.\n');
   press('s');
-  await waitForText(/Which one\? 1 reference {2}2 arrows\n/);
+  await waitForText(/Which one\? 1 reference {2}2 arrows\n$/);
   press('2');
   await waitForText(/^task-01 A fixture: arrows\n.*arrows\.ts\n\n {2}\/\/ Another way\.\n\nn next /);
   rmSync(join(book.root, 'solutions/task-01-one'), { recursive: true });
@@ -270,7 +270,7 @@ test('x restores the starter after confirmation and backs up the file', async ()
   press('n');
   await waitForText('one.ts was not changed.');
   press('x');
-  await waitForText('[y/N]');
+  await waitForText(/\[y\/N\]\n$/);
   press('y');
   await waitForText(/^one\.ts reset: graded in/);
   // An untouched starter is not shown as failing.

@@ -22,7 +22,7 @@ import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
-import { message } from './watch-screen.ts';
+import { message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { withoutElectives } from '../../workbook/task-id.ts';
 
@@ -126,8 +126,8 @@ async function reset(
 ): Promise<WatchOutcome> {
   const lines: string[] = [];
   let answered: Confirmation = 'no';
-  const askByKey = async (question: string): Promise<Confirmation> => {
-    await screen.respond(message(question.trimEnd().split('\n')));
+  const askByKey = async (text: string): Promise<Confirmation> => {
+    await screen.respond(question(text.trimEnd().split('\n')));
     const key = await takeKey(inbox);
     answered = key === null ? 'interrupted' : key.toLowerCase() === 'y' ? 'yes' : 'no';
     return answered;
@@ -146,8 +146,8 @@ async function practiseInterviewQuestions(
 ): Promise<WatchOutcome> {
   const { terminal } = session;
   screen.clear();
-  await runDrill(session, await readQuestions([task]), async (question, isComplete) => {
-    terminal.note(question.trimEnd());
+  await runDrill(session, await readQuestions([task]), async (prompt, isComplete) => {
+    terminal.note(prompt.trimEnd());
     for (let text = ''; ; terminal.status(`  ${text}`)) {
       const key = await takeKey(inbox);
       if (key === null) return { kind: 'interrupted' };
@@ -176,7 +176,7 @@ async function chooseAndShowSolution(
     return null;
   }
   await screen.respond(
-    message(
+    question(
       wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) =>
         line.replaceAll('\u00a0', ' '),
       ),

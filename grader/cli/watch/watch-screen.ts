@@ -7,6 +7,8 @@ export interface KeyResponse {
   /** Names it if the window is too short for it. */
   readonly name: string;
   readonly lines: () => readonly string[];
+  /** The next key is its answer, so the screen offers no other keys. */
+  readonly isQuestion?: true;
 }
 
 /** Draws watch mode's report so that it fits the window. */
@@ -27,6 +29,10 @@ export function message(lines: readonly string[]): KeyResponse {
   return { name: 'the message', lines: () => lines };
 }
 
+export function question(lines: readonly string[]): KeyResponse {
+  return { ...message(lines), isQuestion: true };
+}
+
 export function createWatchScreen(
   { session: { terminal }, hasKeys }: Pick<WatchContext, 'session' | 'hasKeys'>,
   keyHelp: () => readonly string[],
@@ -37,16 +43,18 @@ export function createWatchScreen(
   let page: number | null = null;
 
   const draw = async (wanted: number): Promise<void> => {
+    const offersKeys = hasKeys && !response?.isQuestion;
     const blocks: readonly Block[] = [
       ...(await report()),
       ...(response
         ? [{ kind: 'response', lines: [''] } as const, ...paragraphBlocks(response.lines(), 'response', response.name)]
         : []),
-      ...(hasKeys ? [blankLine(), { kind: 'keys', section: 'the keys', lines: keyHelp() } as const] : []),
+      ...(offersKeys ? [blankLine(), { kind: 'keys', section: 'the keys', lines: keyHelp() } as const] : []),
     ];
     const { size, paint } = terminal;
     // The cursor takes the last row.
-    const pages = hasKeys && size ? pagesOf(blocks, { ...size, rows: size.rows - 1 }, paint) : [linesOf(blocks)];
+    const pages =
+      hasKeys && size ? pagesOf(blocks, { ...size, rows: size.rows - 1 }, paint, offersKeys) : [linesOf(blocks)];
     page = wanted % pages.length;
     terminal.clear();
     terminal.print(pages[page] ?? []);

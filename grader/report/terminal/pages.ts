@@ -16,10 +16,15 @@ const BODY_ROWS_MIN = 8;
  * Lays a report out in pages that fit the window. The first page has the most important blocks and names the sections
  * that it hides. The other pages show those sections in full.
  */
-export function pagesOf(blocks: readonly Block[], size: WindowSize, paint: Paint): readonly (readonly string[])[] {
+export function pagesOf(
+  blocks: readonly Block[],
+  size: WindowSize,
+  paint: Paint,
+  canTurn = true,
+): readonly (readonly string[])[] {
   const firstPage = (hidden: ReadonlySet<Block>): readonly string[] => [
     ...visibleLines(blocks, hidden),
-    ...noticeLines(blocks, hidden, size.columns).map(paint.warn),
+    ...(canTurn ? noticeLines(blocks, hidden, size.columns).map(paint.warn) : []),
   ];
   const hidden = chooseHidden(blocks, (tried) => rowsOf(firstPage(tried), size) <= size.rows);
   const sections = hiddenSections(blocks, hidden);
