@@ -43,6 +43,14 @@ test('warns about a mistake in a function that calls a stub', async () => {
   }
 });
 
+test('names a missing field instead of calling its function right so far', async () => {
+  const source = withStubs(reference, ['onAppendEntriesReply']).replace(/leaderCommit: [^,]*,/, '');
+  const out = await gradeSource(source);
+  expect(out).toMatch(/! log-replication\.ts:\d+: your AppendEntries has no leaderCommit\./);
+  expect(out).toContain('Fix first: makeAppendEntries. Right so far: becomeLeader, onClientCommand.');
+  expect((await grade('hint', '1')).out).toContain('has no leaderCommit');
+});
+
 test('credits a function that only exhaustive tests call', async () => {
   const file = 'task-13-paxos-safety/paxos-safety.ts';
   copyTask(book, 'task-13-paxos-safety');

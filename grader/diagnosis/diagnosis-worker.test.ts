@@ -53,6 +53,14 @@ test('sends each failing file to the thread once per run, ignoring passed and un
   }
 });
 
+test('sends a file with stubs only if some of its code has run', async () => {
+  const worker = createStubWorker();
+  const onTestLine = worker.listener();
+  for (const task of [one, two]) onTestLine(task, failedLine('NOT-WRITTEN'));
+  onTestLine(two, { kind: 'early', test: 'a', check: { written: ['f'], checked: [] } });
+  expect(await worker.diagnose(result)).toEqual({ problem: two.submission });
+});
+
 test('returns null if the thread crashes, and starts a new thread for the next run', async () => {
   const worker = createStubWorker('one');
   worker.listener()(one, failedLine());

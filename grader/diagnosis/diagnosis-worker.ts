@@ -16,7 +16,7 @@ export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly p
 /**
  * Runs the diagnosis in a worker thread. The thread starts at the first failure, so that loading the TypeScript
  * compiler (about a second) overlaps with the remaining tests. On one core that would only add to the peak memory, so
- * there it starts after them.
+ * there it starts after them. A stub counts as a failure only if other code in the file has run.
  */
 export interface DiagnosisWorker {
   /** Creates a listener for the test events of one run. */
@@ -45,10 +45,17 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
   return {
     listener: () => {
       const failing = new Set<string>();
+      const withStubs = new Set<string>();
+      const withCode = new Set<string>();
       return ({ submission }, line) => {
         // `ended` carries a test's provisional verdict, and `end` its final one.
-        const failure = line.kind === 'ended' || line.kind === 'end' ? line.failure : undefined;
-        if (!failure || failure.finding === 'NOT-WRITTEN' || failing.has(submission)) return;
+        const outcome = line.kind === 'ended' || line.kind === 'end' ? line : undefined;
+        const failure = outcome?.failure;
+        const isStub = failure?.finding === 'NOT-WRITTEN';
+        if (isStub) withStubs.add(submission);
+        if (line.kind === 'early' || outcome?.verdict === 'pass' || failure?.passedCalls) withCode.add(submission);
+        const isPartlyWritten = withStubs.has(submission) && withCode.has(submission);
+        if (failing.has(submission) || !(isPartlyWritten || (failure && !isStub))) return;
         failing.add(submission);
         if (thread || availableParallelism() > 1) send({ root, failing: submission });
         else deferred.push({ root, failing: submission });

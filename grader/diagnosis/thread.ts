@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { diagnose } from './diagnose.ts';
-import type { RunResult, TypeDiagnostic } from '../results/model.ts';
+import type { RunResult, TaskResult, TypeDiagnostic } from '../results/model.ts';
 import type { DiagnosisResponse, DiagnosisRequest } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
+import { rankTypeErrors } from './rank-type-errors.ts';
 import { findTypeErrors } from './syntax/type-errors.ts';
 
 /** Type errors of the current run, by file path. */
@@ -27,7 +28,7 @@ async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisRe
   try {
     const { tasks, ...run } = await diagnose(result, { root, mistakes: (await mistakes) ?? [] });
     return {
-      diagnosed: { ...run, tasks: tasks.map((task) => ({ ...task, ...typeErrorFields(resolve(root, task.file)) })) },
+      diagnosed: { ...run, tasks: tasks.map((task) => withTypeErrors(root, task)) },
     };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
@@ -37,10 +38,10 @@ async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisRe
   }
 }
 
-/** Returns a file's type errors under `typeSlips`, their key in a task's result. */
-function typeErrorFields(path: string): { readonly typeSlips?: readonly TypeDiagnostic[] } {
-  const found = typeErrors.get(path) ?? [];
-  return found.length > 0 ? { typeSlips: found } : {};
+function withTypeErrors(root: string, task: TaskResult): TaskResult {
+  const found = typeErrors.get(resolve(root, task.file)) ?? [];
+  const hasFailure = task.tests.some(({ failure }) => failure);
+  return hasFailure && found.length > 0 ? { ...task, typeSlips: rankTypeErrors(found, task) } : task;
 }
 
 /** Returns no errors if the compiler throws, for example on deeply nested types. */

@@ -122,11 +122,14 @@ function readAction(json: unknown, mapLocation: LocationMapper): CallAction {
 
 function readCaveat(value: unknown): Pick<StepOutput, 'caveat'> {
   if (value === undefined) return {};
-  const { text: sentence, function: name } = requireRecord(value, 'caveat');
+  const { text: sentence, function: name, asyncFunction } = requireRecord(value, 'caveat');
   return {
     caveat: {
       text: text(sentence, 'text of a caveat', SUMMARY_CHARACTERS),
       ...(name !== undefined && { function: text(name, 'name of a function', FAULT_NAME_LENGTH_MAX) }),
+      ...(asyncFunction !== undefined && {
+        asyncFunction: text(asyncFunction, 'name of a function', FAULT_NAME_LENGTH_MAX),
+      }),
     },
   };
 }

@@ -172,7 +172,7 @@ export interface TaskResult {
   readonly ignored?: readonly string[];
   readonly steps?: readonly TaskStep[];
   readonly tests: readonly TestResult[];
-  /** Type errors in a file that fails tests. Absent if there are none or the file was not checked. */
+  /** Type errors in a failing or partly written file, most relevant first. Absent if there are none or the file was not checked. */
   readonly typeSlips?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
@@ -186,11 +186,17 @@ export interface TaskResult {
   readonly maxPoints: number;
 }
 
-/** A TypeScript diagnostic for the graded file. */
+/** An error that the type checker found in the graded file. */
 export interface TypeDiagnostic {
-  /** 1-based. */
+  /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
   readonly message: string;
+  /** Absent if the message is TypeScript's own. */
+  readonly kind?: 'missing-field' | 'missing-await' | 'async-function';
+  /** The exported functions that contain the line, themselves or in a private helper. */
+  readonly functions?: readonly string[];
+  /** Set if the error fits the counterexample, so that `line` is a faulty line. */
+  readonly isCause?: true;
 }
 
 export interface Cause extends FoundCause {

@@ -75,7 +75,11 @@ test('resolves types that only the contract imports', () => {
     "import type { Exports } from './contract.ts';\nexport const nextCommitIndex: Exports['nextCommitIndex'] = (view) => view.comitIndex;\n",
   );
   expect(findTypeErrors(file)).toEqual([
-    { line: 2, message: "Property 'comitIndex' does not exist on type 'CommitView'. Did you mean 'commitIndex'?" },
+    {
+      line: 2,
+      message: "Property 'comitIndex' does not exist on type 'CommitView'. Did you mean 'commitIndex'?",
+      functions: ['nextCommitIndex'],
+    },
   ]);
 });
 

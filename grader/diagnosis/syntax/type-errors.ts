@@ -3,6 +3,10 @@ import { Project, ts } from 'ts-morph';
 import type { TypeDiagnostic } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { maskComments } from '../../support/mask-comments.ts';
+import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
+import { functionsReaching, readContract } from './contract.ts';
+import { findMissingFields } from './missing-fields.ts';
+import { nodesIn } from './value-sources.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
 const NO_PROPERTY = new Set([2339, 2551]);
@@ -20,6 +24,8 @@ const ALWAYS_REPORTED = new Set([
  */
 const NO_OVERLAP = 2367;
 const FORGOT_AWAIT = 2773;
+/** The errors that name a field which an object lacks. */
+const LACKS_FIELD = new Set([2561, 2741]);
 
 /** A missing property on these types doesn't indicate a typo: the code may fill an untyped object itself. */
 const UNTYPED_OBJECT = /type '(?:never|object|unknown|\{\})'/;
@@ -48,28 +54,47 @@ const RARE_DECLARATIONS =
 /** Matches the re-exports of `#harness`, which cover all protocols. */
 const RE_EXPORTS = /^export (?:type )?\{([^}]*)\} from .*$/gm;
 
-/** Type-checks a graded file and returns only the errors that are likely to be runtime bugs. */
+/** Type-checks a graded file, also against its task's contract. Returns only the errors that are likely to be bugs. */
 export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
-  const program = ts.createProgram([path], OPTIONS, createTrimmedHost(path));
+  const contractPath = join(dirname(path), 'contract.ts');
+  const program = ts.createProgram([path, contractPath], OPTIONS, createTrimmedHost(path, contractPath));
   const source = program.getSourceFile(path);
   if (!source) return [];
-  return program.getSemanticDiagnostics(source).flatMap((diagnostic) => {
-    const message = reportableMessage(diagnostic, source, program);
-    return message === undefined
-      ? []
-      : [{ line: source.getLineAndCharacterOfPosition(diagnostic.start ?? 0).line + 1, message }];
-  });
+  const diagnostics = program.getSemanticDiagnostics(source);
+  const file = { source, checker: program.getTypeChecker(), nodes: nodesIn(source) };
+  const contract = readContract(program.getSourceFile(contractPath), file);
+  const errorAt = (position: number, message: string, kind?: TypeDiagnostic['kind']): TypeDiagnostic => {
+    const functions = functionsReaching(position, contract, file);
+    const line = source.getLineAndCharacterOfPosition(position).line + 1;
+    return { line, message, ...(kind && { kind }), ...(functions.length > 0 && { functions }) };
+  };
+  const missing = findMissingFields(file, contract, diagnostics);
+  const isRepeated = (code: number, message: string): boolean =>
+    LACKS_FIELD.has(code) && missing.some(({ fields }) => fields.some((field) => message.includes(`'${field}'`)));
+  return [
+    ...missing.map(({ node, message }) => errorAt(node.getStart(), message, 'missing-field')),
+    ...findMissingAwaits(file, contract).map(({ node, message }) => errorAt(node.getStart(), message, 'missing-await')),
+    ...findWronglyAsync(contract).map(({ node, name }) =>
+      errorAt(node.getStart(), `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
+    ),
+    ...diagnostics.flatMap((diagnostic) => {
+      const message = reportableMessage(diagnostic, source, program);
+      return message === undefined || isRepeated(diagnostic.code, message)
+        ? []
+        : errorAt(diagnostic.start ?? 0, message);
+    }),
+  ];
 }
 
 /**
  * Creates a compiler host that drops rare library types and `#harness` re-exports unless the file or its task's
  * `contract.ts` mentions them. This leaves more CPU for the tests that are still running.
  */
-function createTrimmedHost(path: string): ts.CompilerHost {
+function createTrimmedHost(path: string, contractPath: string): ts.CompilerHost {
   const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
   const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
   // Words in the contract's comments would match unrelated type names.
-  const contract = maskComments(files.readFile(join(dirname(path), 'contract.ts')) ?? '');
+  const contract = maskComments(files.readFile(contractPath) ?? '');
   const mentioned = new Set([...wordsIn(files.readFile(path)), ...wordsIn(contract)]);
   const keepIfMentioned = (declaration: string, names: string): string =>
     wordsIn(names).some((name) => mentioned.has(name)) ? declaration : '';

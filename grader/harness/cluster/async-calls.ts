@@ -63,8 +63,12 @@ export function describeAsyncCall({ name, isAwaited, outcome }: AsyncCall, isWri
     return {
       text: `${name} must not be async: its caller got a promise instead of the result, and did not await it.`,
       function: name,
+      asyncFunction: name,
     };
   if (outcome === undefined && !isWriting)
-    return { text: `${name} must not be async: it awaits a promise, but in this task it must finish synchronously.` };
+    return {
+      text: `${name} must not be async: it awaits a promise, but in this task it must finish synchronously.`,
+      asyncFunction: name,
+    };
   return undefined;
 }

@@ -23,7 +23,7 @@ export function requireSynchronous(name: string, result: unknown): unknown {
   // The error below ends the test, so a later rejection must not be blamed on another call.
   result.catch(() => undefined);
   const text = `${name} returned a promise, but must not be async.`;
-  reportCaveat({ text, function: name });
+  reportCaveat({ text, function: name, asyncFunction: name });
   throw new TypeError(text);
 }
 

@@ -128,6 +128,8 @@ export interface Caveat {
   readonly text: string;
   /** The function at fault, if it returned a promise where its caller expected a value. */
   readonly function?: string;
+  /** The function that `text` says must not be async. */
+  readonly asyncFunction?: string;
 }
 
 export interface StepOutput {

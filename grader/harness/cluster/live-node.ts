@@ -400,6 +400,8 @@ function isRpcTimeout(thrown: unknown): boolean {
 /** An unhandled rejection is a fault, because it would terminate a real Node.js process. */
 function unhandledRejectionFault(error: unknown, files: readonly string[]): Fault {
   const fault = faultOf(error, files);
+  // Awaiting the code that threw would not make the value plain.
+  if (fault.finding === 'G-NOT-PLAIN') return fault;
   if (!isRpcTimeout(error))
     return {
       ...fault,

@@ -121,10 +121,10 @@ export class NodeContext implements Context {
 function sendRequest(node: NodeOperations, to: NodeId, message: Message, timeoutMs?: Milliseconds): RequestId {
   if (!node.reachable.includes(to))
     throw new RangeError(`${node.id} has no peer named ${printable(to)}; its peers are ${node.peers.join(', ')}`);
-  if (!isMessage(message))
+  const copy = frozenCopy(message, undefined, 'the message');
+  if (!isMessage(copy))
     throw new TypeError(`A message must be an object with a \`type\` field, but got ${printable(message)}`);
   const id = node.nextId();
-  const copy = frozenCopy(message, undefined, 'the message');
   node.addEffect(
     timeoutMs === undefined
       ? { kind: 'send', to, message: copy, id }

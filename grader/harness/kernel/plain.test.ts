@@ -151,7 +151,6 @@ describe('rejects non-plain data and reports its path', () => {
     ['an instance of a class', { log: new Log() }, 'the state.log', 'an instance of Log'],
     ['an object of a nameless class', { own: new (class {})() }, 'the state.own', 'an instance of a class'],
     ['a Date', { a: [0, new Date(0)] }, 'the state.a.1', 'an instance of Date'],
-    ['a promise', Promise.resolve(1), 'the state', 'an instance of Promise'],
     ['a typed array', { bytes: new Uint8Array(1) }, 'the state.bytes', 'an instance of Uint8Array'],
     ['a function as a value in a Map', { m: new Map([['k', () => 1]]) }, 'the state.m', 'a function'],
     ['a function in a Set', { s: new Set([() => 1]) }, 'the state.s', 'a function'],
@@ -164,6 +163,12 @@ describe('rejects non-plain data and reports its path', () => {
   test('a value that contains itself', () => {
     expect(copyError({ own: cyclic }).message).toContain('contains itself');
     expect(copyError({ own: cyclic }).path).toMatch(/^the state\.own(\.again)+$/);
+  });
+
+  test('a promise, with the advice to await it', () => {
+    expect(copyError({ own: { answer: Promise.resolve() } }).message).toBe(
+      'In the state, own.answer holds a promise instead of data. Did you forget await?',
+    );
   });
 
   test('nesting beyond the depth limit, but not within it', () => {

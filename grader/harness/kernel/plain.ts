@@ -3,10 +3,11 @@ export class NotPlain extends Error {
   readonly path: string;
 
   constructor(path: string, description: string) {
-    super(
-      `${path.length > PATH_LENGTH_MAX ? `${path.slice(0, PATH_LENGTH_MAX)}…` : path} holds ${description}; only plain data is allowed ` +
-        '(primitives, arrays, plain objects, Map, Set), because it must survive being copied, sent and written to disk.',
-    );
+    const advice =
+      description === PROMISE
+        ? 'Did you forget await?'
+        : 'Use only plain data (primitives, arrays, plain objects, Map, Set), which can be copied, sent and written to disk.';
+    super(`${describePath(path)} holds ${description}. ${advice}`);
     this.name = 'NotPlain';
     this.path = path;
   }
@@ -14,6 +15,14 @@ export class NotPlain extends Error {
 
 /** Longer paths are truncated in error messages. */
 const PATH_LENGTH_MAX = 100;
+
+const PROMISE = 'a promise instead of data';
+
+/** Turns `the state.own.notes` into `In the state, own.notes`, and `the reply` into `The reply`. */
+function describePath(path: string): string {
+  const shown = path.length > PATH_LENGTH_MAX ? `${path.slice(0, PATH_LENGTH_MAX)}…` : path;
+  return shown.includes('.') ? `In ${shown.replace('.', ', ')}` : shown.charAt(0).toUpperCase() + shown.slice(1);
+}
 
 /** A base class whose constructor returns its argument, so a subclass can add private fields to any object. */
 const ReturnsArgument = function (object: object): object {
@@ -70,6 +79,7 @@ function describeNotPlain(value: unknown, depth: number): string {
   if (typeof value !== 'object' || value === null) return '';
   if (depth > DEPTH_MAX) return `a value nested more than ${DEPTH_MAX} deep, or one that contains itself`;
   if (Array.isArray(value) || value instanceof Map || value instanceof Set) return '';
+  if (value instanceof Promise) return PROMISE;
   return isPlainObject(value) ? '' : `an instance of ${nameOfClass(value)}`;
 }
 

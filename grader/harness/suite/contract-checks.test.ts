@@ -48,6 +48,7 @@ test.each([
   expect(failure).toMatchObject({
     summary: `${name} returned a promise, but must not be async.`,
     cause: { function: name },
+    asyncFunction: name,
   });
 });
 

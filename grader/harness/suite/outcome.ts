@@ -35,6 +35,8 @@ export interface Failure extends LineFindings {
   readonly unwritten?: string;
   /** With `NOT-WRITTEN` in a table: the functions called by the rows that passed. */
   readonly passedCalls?: readonly string[];
+  /** A function that the contract declares synchronous, and whose promise was misused or left waiting in this test. */
+  readonly asyncFunction?: string;
   /** Tags of the scenario that failed. */
   readonly tags?: readonly string[];
   /** The file failed to load, so every test fails in the same way. */

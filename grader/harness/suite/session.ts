@@ -508,6 +508,7 @@ function withCaveat({ verdict, failure }: FailedOutcome, caveat: Caveat | undefi
       ...failure,
       summary: summary.includes(text) ? text : `${text} ${summary}`,
       ...(violation !== undefined && { violation: `${text} ${violation}` }),
+      ...(caveat.asyncFunction !== undefined && { asyncFunction: caveat.asyncFunction }),
       ...(caveat.function !== undefined && { cause: { function: caveat.function, isAlone: true } }),
     },
   };

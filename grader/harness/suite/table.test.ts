@@ -421,7 +421,7 @@ describe('rows of handlers', () => {
       state.own['f'] = () => 1;
     };
     const { failure } = await runTable(withHandler(onEvent), [handlerRow({})], 'onEvent');
-    expect([failure?.finding, failure?.summary.startsWith('the state.own.f holds a function')]).toEqual([
+    expect([failure?.finding, failure?.summary.startsWith('In the state, own.f holds a function')]).toEqual([
       'G-NOT-PLAIN',
       true,
     ]);

@@ -6,6 +6,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { earlyCheckView } from '../views/early-check-view.ts';
 import type { HintSequence } from '../views/hint-sequence.ts';
+import { formatTypeErrors } from '../views/type-errors-view.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
@@ -71,9 +72,9 @@ function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[
         `Fix that first, then: npx grade ${name}`,
       ];
     case 'not-written': {
-      const { warning } = earlyCheckView(result.tests);
-      return warning.length > 0
-        ? warning
+      const mistakes = [...formatTypeErrors(result), ...earlyCheckView(result).warning];
+      return mistakes.length > 0
+        ? mistakes
         : [
             `${name} is not written yet, or only in part, so there is no mistake to hint at. What to write: ${statement}`,
           ];

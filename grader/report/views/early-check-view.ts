@@ -1,5 +1,5 @@
 import type { EarlyCheck } from '../../harness/suite/outcome.ts';
-import type { TestResult } from '../../results/model.ts';
+import type { TaskResult, TestResult, TypeDiagnostic } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { titleOf } from '../../results/test-title.ts';
 
@@ -11,25 +11,30 @@ export interface EarlyCheckView {
   readonly warning: readonly string[];
 }
 
-export function earlyCheckView(tests: readonly TestResult[]): EarlyCheckView {
+export function earlyCheckView({ tests, typeSlips = [] }: TaskResult): EarlyCheckView {
   for (const test of tests) {
     const warning = test.earlyCheck?.warning;
     if (warning)
       return { status: 'Check this first.', warning: describeWarning(titleOf(test), warning).map(escapeText) };
   }
-  return { status: escapeText(statusOf(tests)), warning: [] };
+  return { status: escapeText(statusOf(tests, typeSlips)), warning: [] };
 }
 
-function statusOf(tests: readonly TestResult[]): string {
+function statusOf(tests: readonly TestResult[], typeErrors: readonly TypeDiagnostic[]): string {
   const checks = tests.flatMap(({ earlyCheck }) => earlyCheck ?? []);
   const written = checks[0]?.written;
+  const faulty = [...new Set(typeErrors.flatMap(({ functions = [] }) => functions))];
+  const toFix = faulty.length > 0 ? [`Fix first: ${faulty.join(', ')}.`] : [];
+  if (!written && toFix.length > 0) return toFix.join('');
   if (!written)
     return tests.some(({ verdict, failure }) => verdict === 'pass' || failure?.passedCalls)
       ? 'Right so far.'
       : 'Not written yet.';
-  const right = written.filter((name) => checks.some(({ checked }) => checked.includes(name)));
-  const waiting = written.filter((name) => !right.includes(name));
+  const wellTyped = written.filter((name) => !faulty.includes(name));
+  const right = wellTyped.filter((name) => checks.some(({ checked }) => checked.includes(name)));
+  const waiting = wellTyped.filter((name) => !right.includes(name));
   return [
+    ...toFix,
     ...(right.length > 0 ? [`Right so far: ${right.join(', ')}.`] : []),
     ...(waiting.length > 0 ? [`Not testable yet: ${waiting.join(', ')}.`] : []),
   ].join(' ');

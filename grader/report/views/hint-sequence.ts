@@ -137,7 +137,7 @@ function pointerFor(
   const comparison =
     cause?.did === undefined || cause.should === undefined
       ? ''
-      : `Your code: ${cause.did}. The reference, which is only one correct solution: ${cause.should}. `;
+      : `Your code: ${cause.did.replace(/[.?]$/, '')}. The reference, which is only one correct solution: ${cause.should}. `;
   return `${start}${comparison}To step through the call: npx grade debug ${shortId(task)}${suite === FUZZ_TEST.suite ? ' --fuzz' : ''}`;
 }
 

@@ -47,7 +47,7 @@ function unwrittenView(result: TaskResult): NextView {
   stubs.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
   const [name = stubs[0]?.name] = currentStep(stepProgress(result))?.stubs ?? [];
   const line = stubs.find((stub) => stub.name === name)?.line;
-  const { status, warning } = earlyCheckView(tests);
+  const { status, warning } = earlyCheckView(result);
   return {
     ...(warning.length > 0 && { warning }),
     sentence: `${status} Next, write ${escapeText(name ?? 'the rest')}:`,

@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -15,6 +14,7 @@ import { stepOfFailure } from '../../results/step-progress.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
+import { formatTypeErrors } from './type-errors-view.ts';
 import { withLine } from './with-line.ts';
 
 /**
@@ -52,7 +52,7 @@ export interface TaskView {
    * unavailable in the sandbox, and ignored files.
    */
   readonly standIns: readonly string[];
-  /** TypeScript errors with their locations; empty unless a test fails. */
+  /** Type errors with their locations, most relevant first; empty unless a test fails or reaches a stub. */
   readonly typeSlips: readonly string[];
   readonly steps: StepsView | null;
   readonly results: readonly TestView[];
@@ -101,9 +101,6 @@ export interface DiagnosisView {
   /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
 }
-
-/** Further type errors usually have the same cause. */
-const TYPE_ERRORS_MAX = 3;
 
 const notes: Readonly<Record<Verdict, string>> = {
   pass: '',
@@ -182,14 +179,6 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
 function describeIgnoredFiles({ ignored = [], file }: TaskResult): readonly string[] {
   if (ignored.length === 0) return [];
   return [escapeText(`Ignored: ${ignored.join(', ')}. Only ${file} is graded.`)];
-}
-
-/** Formats type errors, keeping only the first of each message, because one misspelled name can occur on many lines. */
-function formatTypeErrors({ typeSlips = [], file }: TaskResult): readonly string[] {
-  const distinct = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
-  return distinct
-    .slice(0, TYPE_ERRORS_MAX)
-    .map(({ line, message }) => escapeText(`TypeScript says at ${basename(file)}:${line}: ${message}`));
 }
 
 /**
