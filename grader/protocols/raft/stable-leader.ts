@@ -55,7 +55,7 @@ export function drawStableLeader(random: Random, rule: Rule, workMs = 0): Scenar
       ...slowMachines(0),
       until(
         healthy.map((node) => ({ node, field: 'lastApplied', atLeast: lastIndex })),
-        `entry ${lastIndex} is committed, but a server that ${leader} can reach never applies it`,
+        `every server that ${leader} can reach must apply the entries up to ${lastIndex}`,
         raftRules.applying,
       ),
     ],
@@ -70,7 +70,7 @@ function commitBurst(node: NodeId, size: number, lastIndex: Index, rule: Rule): 
     {
       do: 'expect',
       all: [{ node, field: 'currentTerm', is: 2 }],
-      otherwise: 'another election was held although the leader had not failed',
+      otherwise: `${node} must stay in term 2 while it can reach a majority`,
       rule: raftRules.heartbeats,
     },
     ...Array.from({ length: size }, (_, i): ScriptStep => ({
@@ -80,7 +80,7 @@ function commitBurst(node: NodeId, size: number, lastIndex: Index, rule: Rule): 
     })),
     stepsWithin(deadlineMs).until(
       [{ node, field: 'commitIndex', atLeast: lastIndex }],
-      `${node} can reach a majority, but entry ${lastIndex} is not committed after ${deadlineMs} ms`,
+      `${node} must commit entry ${lastIndex} within ${deadlineMs} ms while it can reach a majority`,
       rule,
     ),
   ];

@@ -223,7 +223,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         term: 1,
         calls: [],
         checks: [progressIsReset],
-        because: 'The first entry to send will be entry 1.',
+        because: 'With an empty log, nextIndex starts at 1 and matchIndex at 0.',
       }),
       row({
         name: 'this server was the leader in an earlier term',
@@ -258,8 +258,7 @@ test('resets nextIndex and matchIndex after every election', () =>
         name: 'S2 confirms entry 2',
         calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
         checks: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIndexIs(2)(outcomes) : undefined)],
-        because:
-          'S2’s confirmations from term 2 don’t hold in term 4. Reset any per-follower data of your own along with matchIndex.',
+        because: 'S2’s confirmations from term 2 don’t hold in term 4, so matchIndex[S2] must not go beyond entry 2.',
       }),
     ],
   }));
@@ -336,7 +335,7 @@ test("appends a client's command with the leader's current term", () =>
           term: 1,
           calls: [clientPut('x', { term: 0, clientId: 'C1', seq: 1 })],
           checks: [appended([], 1, 'x')],
-          because: 'The client chooses only the command.',
+          because: 'The new entry holds the client’s command and the leader’s current term.',
         }),
         inputs: { foreignTerms: [0] },
       },
@@ -448,7 +447,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         calls: [...confirmEntry1, clientPut('x'), heartbeat],
         checks: [wellFormed, sendsEntry(2)],
         because:
-          'In the message that carries entry 2, prevLogIndex and prevLogTerm describe entry 1, not the leader’s last entry.',
+          'The leader must send entry 2 to S2, in a message whose prevLogIndex and prevLogTerm describe entry 1.',
       }),
       {
         ...row({
@@ -464,8 +463,7 @@ test("builds AppendEntries from the follower's nextIndex", () =>
             { ...heartbeat, hasLargeInput: true },
           ],
           checks: [sendsEntry(2)],
-          because:
-            'You may limit the message size, but must send at least one entry. Otherwise a large entry blocks all later ones.',
+          because: 'The leader must send entry 2, however large it is. Otherwise that entry blocks all later ones.',
         }),
         shown: [
           'S1 leads term 2, and S2 has confirmed entry 1',
@@ -504,7 +502,8 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         extraState: { commitIndex: 2 },
         calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
         checks: [wellFormed, sendsEntry(4)],
-        because: 'leaderCommit is the leader’s commitIndex, even if the log has entries after that index.',
+        because:
+          'The leader must send entry 4 to S2. leaderCommit is its commitIndex, even if the log has entries after that index.',
       }),
       tagged(
         'first-entry-refused',
@@ -593,7 +592,7 @@ test('lowers nextIndex after a rejection', () =>
         calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
         checks: [probesBetween(0, 1)],
         because:
-          'This rejection is not stale. S2 confirmed index 2 in term 2, but the leader now has a different entry at that index.',
+          'A rejection in the current term must lower prevLogIndex. S2’s confirmations from term 2 don’t hold in term 4.',
       }),
       row({
         name: 'S2 rejected prevLogIndex 5 in term 2; S1 now leads term 4 with the same log, and S2 rejects it again',
@@ -609,7 +608,7 @@ test('lowers nextIndex after a rejection', () =>
         ],
         checks: [probesBetween(0, 4)],
         because:
-          'This rejection belongs to a new term, so it is not a duplicate. Reset any per-follower data of your own after every election.',
+          'A rejection in the current term must lower prevLogIndex, even if S2 rejected the same index in an earlier term.',
       }),
     ],
   }));
@@ -766,7 +765,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
             heartbeat,
           ],
           checks: [matchIndexIs(1), nextIsAboveMatch, sendsEntry(2)],
-          because: 'nextIndex must never go back to an entry that the follower has already confirmed.',
+          because: 'S2 has confirmed entry 1, so nextIndex must stay above 1, and the leader must send entry 2.',
         }),
       ),
       tagged(

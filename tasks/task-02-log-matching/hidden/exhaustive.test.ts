@@ -44,7 +44,7 @@ test('keeps acknowledged entries, regardless of message order', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', is: 3 }],
-        otherwise: 'S2 never confirms entries 2 and 3 of term 3',
+        otherwise: 'S1 never reaches commitIndex 3, for which S2 must confirm entries 2 and 3',
         rule: raftRules.conflicts,
       },
     ],
@@ -92,7 +92,7 @@ test('replaces conflicting entries, regardless of message order', () =>
       {
         node: 'S2',
         when: [{ field: 'commitIndex', is: 4 }],
-        otherwise: 'S2’s log never matches the log of S1',
+        otherwise: 'S2 never reaches commitIndex 4, for which it must store S1’s four entries',
         rule: raftRules.conflicts,
       },
     ],

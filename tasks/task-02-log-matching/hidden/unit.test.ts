@@ -114,7 +114,8 @@ test('rejects stale leaders and follows the current leader', () =>
           message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
           success: false,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-          because: 'The logs don’t match yet, but the sender is still the leader of term 4.',
+          because:
+            'The logs don’t match, so the server must reject the message. It must still follow the leader of term 4, and keep votedFor.',
         }),
       ),
       row({
@@ -140,7 +141,8 @@ test('rejects stale leaders and follows the current leader', () =>
         message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
         success: false,
         leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
-        because: 'Entry 2 has a different term, so the message is rejected. The sender is still the leader of term 4.',
+        because:
+          'Entry 2 has a different term, so the server must reject the message. It must still adopt term 4 and become a follower.',
       }),
       row({
         name: 'the leader of term 3 hears from the leader of term 4',
@@ -410,8 +412,7 @@ test('deletes a conflicting entry and all entries after it', () =>
         message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 4) },
-        because:
-          'The leader’s entry 3 (term 4) must replace the follower’s entry 3 (term 3). Don’t append it after the old entry.',
+        because: 'The leader’s entry 3 (term 4) must replace the follower’s entry 3 (term 3).',
       }),
       row({
         name: 'the leader’s entry has a lower term than the entry that it replaces',
@@ -509,7 +510,7 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           initialState: { currentTerm: 2, log: logOf(1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
           commitIndex: 1,
-          because: 'Only entry 1 is committed so far.',
+          because: 'The follower must accept the entries. leaderCommit is 1, so commitIndex must become 1.',
         }),
       ),
       tagged(
@@ -538,16 +539,17 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           success: true,
           leaves: { commitIndex: 1 },
           because:
-            'Entries 2 and 3 matched S1’s log in term 2. Since then, another leader may have replaced S1’s copies.',
+            'The heartbeat verifies only entry 1, so commitIndex must become 1. Another leader may have replaced S1’s entries 2 and 3 since term 2.',
         }),
       ),
       commitRow({
-        name: 'the message is rejected',
+        name: 'a message with leaderCommit 3 does not match the log',
         initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 1 },
         message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 3, leaderCommit: 3 }),
         success: false,
         commitIndex: 1,
-        because: 'A rejected message verifies nothing.',
+        because:
+          'The follower must reject this message. A rejected message verifies nothing, so commitIndex must stay 1.',
       }),
     ],
   }));
@@ -596,7 +598,7 @@ test('persists its state before it replies', () =>
           initialState: { currentTerm: 2, log: logOf(1) },
           message: appendFromLog(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
           success: false,
-          because: 'The follower rejects the entries but adopts the higher term, so it must persist currentTerm.',
+          because: 'The follower must reject the message, but adopt the higher term and persist it before replying.',
         }),
       ),
     ],

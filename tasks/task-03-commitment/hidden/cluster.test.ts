@@ -21,7 +21,7 @@ function untilElected(node: string, term: number): ScriptStep {
       { node, field: 'currentTerm', is: term },
     ],
     withinMs: 300,
-    otherwise: `${node} did not win term ${term}`,
+    otherwise: `${node} must win the election for term ${term}`,
     rule: raftRules.progress,
   };
 }
@@ -38,7 +38,7 @@ const upToFigure8c: readonly ScriptStep[] = [
     do: 'until',
     all: [{ node: 'S2', field: 'log.length', is: 2 }],
     withinMs: 500,
-    otherwise: 'S2 never got entry 2',
+    otherwise: 'S1 must replicate entry 2 to S2',
     rule: raftRules.progress,
   },
   { do: 'wait', ms: 20 },
@@ -68,7 +68,7 @@ const upToFigure8c: readonly ScriptStep[] = [
       { node: 'S1', field: 'matchIndex.S2', atLeast: 2 },
     ],
     withinMs: 1000,
-    otherwise: 'S3 never got entry 2',
+    otherwise: 'S2 and S3 must store and confirm entry 2',
     rule: raftRules.progress,
   },
   { do: 'wait', ms: 120 },
@@ -111,7 +111,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
   simulate({
     scenario: {
       ...figure8,
-      name: 'entry 3 commits before the leader crashes (Raft Fig. 8e)',
+      name: 'the leader replicates entry 3 of its own term, and then crashes (Raft Fig. 8e)',
       script: [
         ...upToFigure8c,
         { do: 'note', text: 'Fig. 8(e): S1 replicates entry 3 of its own term 4 to S2 and S3' },
@@ -120,7 +120,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
           do: 'until',
           all: [{ node: 'S1', field: 'commitIndex', is: 3 }],
           withinMs: 500,
-          otherwise: 'S2 and S3 hold entry 3 of term 4, but the leader S1 does not commit it',
+          otherwise: 'S1 must commit entry 3 of its own term once it can reach a majority',
           rule: raftRules.commitment,
         },
         ...s5CampaignsInTerm5,
@@ -150,7 +150,7 @@ test('does not commit an entry that a leader crash could lose', () =>
           do: 'until',
           all: [{ node: 'S1', field: 'matchIndex.S2', is: 2 }],
           withinMs: 500,
-          otherwise: 'S2 never confirmed entry 2',
+          otherwise: 'S2 must confirm entry 2 to S1',
           rule: raftRules.progress,
         },
         { do: 'wait', ms: 20 },

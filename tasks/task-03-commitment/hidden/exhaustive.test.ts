@@ -23,7 +23,7 @@ test('never loses a committed entry, even if messages are lost', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', is: 2 }],
-        otherwise: 'S1 replicates entry 2 of its own term, but never commits it',
+        otherwise: 'S1 never reaches commitIndex 2',
         rule: raftRules.commitment,
       },
     ],
@@ -55,7 +55,7 @@ test('commits an entry exactly when a majority has stored it', async () => {
         {
           node: 'S1',
           when: [{ field: 'commitIndex', is: 11 }],
-          otherwise: 'a majority that includes S1 holds entries 10 and 11, but S1 never commits them',
+          otherwise: 'S1 never reaches commitIndex 11',
           rule: raftRules.commitment,
         },
       ],

@@ -126,16 +126,16 @@ test('compares indices as numbers, not as strings', () =>
   table({
     rule,
     rows: [
-      majorityRow([10, 9, 2], 9, 'Sort the indices as numbers: 2, 9, 10. Sorting them as text gives 10, 2, 9.'),
-      majorityRow([100, 20, 3], 20, 'Sort the indices as numbers: 3, 20, 100.'),
-      majorityRow([9, 10, 11, 100, 8], 10, 'Three servers hold entry 10.'),
+      majorityRow([10, 9, 2], 9, 'Two of the three servers hold entry 9, but only one holds entry 10.'),
+      majorityRow([100, 20, 3], 20, 'Two of the three servers hold entry 20, but only one holds entry 21.'),
+      majorityRow([9, 10, 11, 100, 8], 10, 'Three of the five servers hold entry 10, but only two hold entry 11.'),
       tagged(
         'current-term-only',
         commitRow(
           'ten entries of term 1; the servers hold entries up to 10, 10, 9, 2 and 1',
           { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, quorum: quorumView(10, 10, 9, 2, 1) },
           9,
-          'Three servers hold entry 9, and it is of the current term.',
+          'Three of the five servers hold entry 9, but only two hold entry 10. So entry 9 is the highest entry on a majority.',
         ),
       ),
     ],
@@ -172,7 +172,7 @@ test('counts the leader once, and only the entries on its disk', () =>
         ],
         returns: 5,
         because:
-          'S1 and the leader hold entry 5. Use `self` to find the leader, because the leader is not always the first voter.',
+          'S1 and the leader S2 hold entry 5, and they are two of three servers. `self` names the leader, which need not be the first voter.',
       },
       tagged(
         'leader-disk-lags',
@@ -296,7 +296,7 @@ test('never lowers commitIndex', () =>
           'the highest index known to be on a majority is below commitIndex',
           { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, quorum: quorumView(3, 1, 1, 0, 0) },
           3,
-          'commitIndex never decreases.',
+          'Only entry 1 is known to be on a majority, but commitIndex is already 3 and never decreases.',
         ),
       ),
     ],

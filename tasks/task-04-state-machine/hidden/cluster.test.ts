@@ -26,7 +26,7 @@ const unknownCommand = { op: 'increment', key: '9', value: 1 } as unknown as Com
 const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastApplied', is: index })),
-    `entry ${index} is committed, but at least one of ${nodes.join(', ')} has not applied it`,
+    `${nodes.join(', ')} must apply exactly the entries up to ${index}`,
     raftRules.applying,
   );
 
@@ -45,7 +45,7 @@ const replacedAtFollower: Scenario = {
     note('S1 and S2 are cut off, and S1 gets a command'),
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
     ask('S1', set('x', 'lost')),
-    until([{ node: 'S2', field: 'log.length', is: 2 }], 'S2 never got entry 2'),
+    until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
     wait(60),
     note('the others elect S3, which commits another entry 2'),
     ...elect('S3', 3),
@@ -167,10 +167,10 @@ const isolatedWhileApplying: Scenario = {
     ...elect('S1', 2),
     { do: 'slow-machine', node: 'S1', byMs: 150 },
     ask('S1', set('k', 1)),
-    until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 never commits entry 2, which all servers hold'),
+    until([{ node: 'S1', field: 'commitIndex', is: 2 }], 'S1 must commit entry 2 while its state machine is busy'),
     ask('S1', cas('k', 1, 2)),
     ask('S1', cas('k', 2, 3)),
-    until([{ node: 'S1', field: 'commitIndex', is: 4 }], 'S1 never commits entry 4, which all servers hold'),
+    until([{ node: 'S1', field: 'commitIndex', is: 4 }], 'S1 must commit entry 4 while its state machine is busy'),
     connect(['S1'], ['S2', 'S3']),
     haveApplied(['S1'], 4),
   ],
@@ -185,7 +185,7 @@ const isolatedWhileWriting: Scenario = {
     { do: 'slow-disk', node: 'S2', byMs: 100 },
     ...[2, 3].flatMap((index) => [
       ask('S1', set('k', index)),
-      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never learns that entry ${index} is committed`),
+      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 must learn that entry ${index} is committed`),
     ]),
     connect(['S1', 'S3']),
     { do: 'slow-disk', node: 'S2', byMs: 0 },

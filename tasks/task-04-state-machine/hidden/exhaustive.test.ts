@@ -42,7 +42,7 @@ test('applies three entries in log order under every event order', () =>
       {
         node: 'S2',
         when: [{ field: 'lastApplied', is: 3 }],
-        otherwise: 'three entries are committed, but S2 never applies the third',
+        otherwise: 'S2 never reaches lastApplied 3',
         rule: raftRules.applying,
       },
     ],

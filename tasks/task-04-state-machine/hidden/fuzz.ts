@@ -67,8 +67,8 @@ function digestStep(contentsAt: ReadonlyMap<number, string>): RowStep {
       );
       if (!mismatch) return undefined;
       return mismatch[1] === contents
-        ? `the contents are the same as at call ${mismatch[0] + 1}, but the digest is different`
-        : `the contents have changed since call ${mismatch[0] + 1}, but the digest is the same`;
+        ? `the digest differs from that of call ${mismatch[0] + 1}, although the commands since then must leave the same contents`
+        : `the digest equals that of call ${mismatch[0] + 1}, although the commands since then must change the contents`;
     },
   };
 }
@@ -195,7 +195,7 @@ export function backlogSimulation(length: number): Simulated {
         { do: 'inject', from: 'S1', to: 'S2', message },
         until(
           [{ node: 'S2', field: 'lastApplied', is: length }],
-          'S2 did not apply all committed entries',
+          'S2 must apply all committed entries without a further message',
           raftRules.applying,
         ),
       ],

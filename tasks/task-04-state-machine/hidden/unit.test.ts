@@ -103,7 +103,7 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
           [cas('k', 'old', 'new'), okNull],
           [get('k'), found('new')],
         ],
-        because: 'The stored value equals the expected value, so the cas replaces it.',
+        because: 'A cas that expects the value of the latest put must succeed and replace that value.',
       }),
       commandsRow({
         name: 'a no-op',
@@ -156,7 +156,7 @@ test('compares cas values by content, ignoring the order of object fields', () =
       casRow(null, {}, false, 'null is not an object.'),
       casRow({}, null, false, 'An object is not null.'),
       casRow(['a,b'], ['a', 'b'], false, 'Arrays of different lengths are not equal.'),
-      casRow({ a: 1, b: [2] }, { a: 1, b: [2] }, true, 'Compare objects by their fields, not by identity.'),
+      casRow({ a: 1, b: [2] }, { a: 1, b: [2] }, true, 'Two objects with equal fields are equal.'),
       casRow(
         { a: 1, b: { c: 2, d: 3, e: 4 } },
         { b: { d: 3, e: 4, c: 2 }, a: 1 },
@@ -176,12 +176,7 @@ test('compares cas values by content, ignoring the order of object fields', () =
         false,
         'Objects with different fields are not equal, whatever characters the field names contain.',
       ),
-      casRow(
-        { a: { b: 1 } },
-        { a: { b: 2 } },
-        false,
-        'The values differ in a nested element, so compare them recursively.',
-      ),
+      casRow({ a: { b: 1 } }, { a: { b: 2 } }, false, 'The values differ in a nested field, so they are not equal.'),
       casRow({ a: 1, b: 2 }, { a: 1, b: 3 }, false, 'One of the two fields differs, so the objects are not equal.'),
       casRow([1, 2], [1, 3], false, 'One of the two items differs, so the arrays are not equal.'),
       casRow([1, 2], [12], false, 'Arrays of different lengths are not equal.'),
@@ -433,7 +428,7 @@ test('applies only committed entries, in log order', () =>
           name: 'three entries are committed one at a time',
           steps: threePuts,
           commits: [1, 2, 3],
-          because: 'Each call continues after lastApplied.',
+          because: 'Each call must apply the entries after lastApplied, up to commitIndex.',
         }),
       ),
       tagged(
@@ -485,7 +480,9 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
         return { kind: 'digest-not-a-string', message: `digest returned ${canonicalText(first)}; expected a string` };
       if (at < 0) return undefined;
       const problem =
-        digestSteps[at] === '=' ? 'different digests for the same contents' : 'the same digest for different contents';
+        digestSteps[at] === '='
+          ? 'different digests where the contents must be the same'
+          : 'the same digest where the contents must differ';
       return {
         kind: digestSteps[at] === '=' ? 'digests-differ' : 'digests-collide',
         message: `${problem}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
@@ -560,7 +557,7 @@ async function collisionRows(
       digestRow(
         `two ${label}, compared with a single one: ${canonicalText(fields)}`,
         [...twoPuts, '=', ...removals, ...putsOf(fields), '≠'],
-        'Keys and strings may contain the separators that your digest uses. Encode each key and string with JSON.stringify.',
+        'Different contents need different digests, even if a key or string contains the digest’s own separators.',
       ),
   );
 }
@@ -603,7 +600,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
         digestRow(
           'a put followed by a delete',
           ['=', set('k', 1), '≠', remove('k'), '='],
-          'The state machine is empty again, so its digest must equal the digest of a new state machine.',
+          'The put must change the digest. The delete must empty the state machine again, and so restore the first digest.',
         ),
       ),
       tagged(

@@ -28,7 +28,7 @@ const threeServers = fiveServers.slice(0, 3);
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
 
 const untilLeader = (node: NodeId): ScriptStep =>
-  until([{ node, field: 'role', is: 'leader' }], `${node} did not win an election`);
+  until([{ node, field: 'role', is: 'leader' }], `${node} must win an election once it can reach a majority`);
 
 /** Starts all servers in `term`, each with `entries` entries of that term. Only the script fires election timers. */
 function clusterInTerm(servers: readonly NodeId[], term: Term, entries = 1): Omit<Scenario, 'name' | 'script'> {
@@ -47,7 +47,7 @@ const electS1AndCommit = (servers: readonly NodeId[], index: number): readonly S
   { do: 'ask', node: 'S1', message: put('x') },
   until(
     servers.map((node) => ({ node, field: 'commitIndex', is: index })),
-    'S1 is the leader, but its command is not committed on every server',
+    'S1 must stay the leader and commit its command on every server',
   ),
 ];
 
@@ -164,7 +164,10 @@ const requestToLeader: Scenario = {
  */
 const s1CampaignsIn = (term: Term): readonly ScriptStep[] => [
   timeout('S1'),
-  until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not start an election in term ${term}`),
+  until(
+    [{ node: 'S1', field: 'currentTerm', is: term }],
+    `S1 must start an election in term ${term} when its timer fires`,
+  ),
 ];
 
 /**
@@ -196,7 +199,7 @@ const repliesFromOtherTerms: Scenario = {
     {
       do: 'expect',
       all: [{ node: 'S1', field: 'leaderId', is: null }],
-      otherwise: 'S1 became the leader of term 3 by counting a vote from term 2',
+      otherwise: 'S1 must know of no leader in term 3: a vote from term 2 does not count in that term',
       rule: raftRules.votesCounted,
     },
     // With leader stickiness, a server may reject all vote requests just after startup.
@@ -206,7 +209,7 @@ const repliesFromOtherTerms: Scenario = {
     requestVoteFromS2('S3', 7),
     until(
       [{ node: 'S1', field: 'currentTerm', is: 7 }],
-      'S2 replied with term 7, but S1 did not adopt that term',
+      'S2 must adopt term 7 from a RequestVote, and S1 must adopt it from S2’s reply',
       raftRules.terms,
     ),
   ],
@@ -328,12 +331,12 @@ const higherTermWhileWriting: Scenario = {
     connect(['S1', 'S2'], ['S1', 'S3']),
     timeout('S1'),
     timeout('S3'),
-    until([{ node: 'S1', field: 'votedFor', is: 'S3' }], 'S1 did not vote for S3 in term 3'),
+    until([{ node: 'S1', field: 'votedFor', is: 'S3' }], 'S1 must vote for S3 in term 3'),
     wait(200),
     {
       do: 'expect',
       all: [{ node: 'S2', field: 'currentTerm', atMost: 2 }],
-      otherwise: 'S1 voted for S3 in term 3, but then requested S2’s vote in term 3. S1 was a candidate only in term 2',
+      otherwise: 'S2 must stay in term 2: it can hear only S1, and S1 may request votes only for term 2',
       rule: raftRules.oneVote,
     },
   ],
@@ -361,7 +364,7 @@ const requestsInTwoTerms: Scenario = {
     requestVoteFromS2('S3', 3),
     until(
       [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-      'S2 did not vote for S3, the only candidate in term 3, although S3’s log is up-to-date',
+      'S2 must vote for S3, the only candidate in term 3, whose log is up-to-date',
       raftRules.oneVote,
     ),
   ],
@@ -427,7 +430,7 @@ test('does not reset the election timer when it rejects a vote request', async (
         {
           do: 'expect',
           all: [{ node: 'S2', field: 'log.length', atLeast: 3 }],
-          otherwise: 'S2 never won an election, although its log is more up-to-date and S3 can’t win',
+          otherwise: 'S2 must win an election and append a command, even while S3 keeps requesting its vote',
           rule: raftRules.electionTimer,
         },
       ],
@@ -450,14 +453,13 @@ const votesAndWaits = (name: string, termOfS2: Term, requestFromS3: ScriptStep):
     { do: 'crash', node: 'S1' },
     wait(100),
     requestFromS3,
-    until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 did not vote for S3'),
+    until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 must vote for S3, whose log is up-to-date'),
     connect(['S2'], ['S3']),
     wait(145),
     {
       do: 'expect',
       all: [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-      otherwise:
-        'S2 started an election less than 150 ms after it voted for S3; granting a vote must reset the election timer',
+      otherwise: 'S2 must keep its vote for S3 for at least 150 ms, because granting a vote resets the election timer',
       rule: raftRules.electionTimer,
     },
   ],
@@ -478,8 +480,8 @@ const requestInTerm2: RequestVote = {
 test('resets the election timer when it grants a vote', async () => {
   await simulateAll({
     scenarios: [
-      votesAndWaits('S1 is down; S2 votes for S3, and then gets no more messages', 1, timeout('S3')),
-      votesAndWaits('S1 is down; S2 votes for S3 without changing its term', 2, {
+      votesAndWaits('S1 is down; S3 requests S2’s vote, and then S2 gets no more messages', 1, timeout('S3')),
+      votesAndWaits('S1 is down; S3 requests S2’s vote in S2’s current term', 2, {
         do: 'inject',
         from: 'S3',
         to: 'S2',

@@ -187,7 +187,7 @@ export class ElectionScript {
     if (request.term < state.currentTerm) return this.#add(calls, 'the reply belongs to an earlier election');
     const votes = count(true) + 1;
     if (2 * votes > servers) state.role = 'leader';
-    this.#add(calls, `it has ${votes} of ${servers} votes in this term, including its own`);
+    this.#add(calls, `${votes} of ${servers} votes count for it in this term, including its own`);
   }
 
   #adopt(term: Term): boolean {

@@ -48,7 +48,7 @@ test('never elects a server that is missing a committed entry', async () => {
           { field: 'role', is: 'leader' },
           { field: 'currentTerm', is: 2 },
         ],
-        otherwise: 'S2 can never win term 2, although its log is as up-to-date as S3’s',
+        otherwise: 'S2 never becomes the leader of term 2',
         rule: raftRules.upToDate,
       },
     ],
@@ -70,7 +70,7 @@ test('never elects a server that is missing a committed entry', async () => {
       {
         node: 'S1',
         when: [{ field: 'commitIndex', is: 2 }],
-        otherwise: 'S1 is the leader, but can never commit entry 2',
+        otherwise: 'S1 never reaches commitIndex 2',
         rule: raftRules.progress,
       },
     ],

@@ -33,9 +33,10 @@ function allCampaignWithin(withinMs: number, otherwise: string): ScriptStep {
 }
 
 function rejection(reason: string, state: Partial<RaftState>, message: RequestVote): Scenario {
-  const otherwise = 'for 300 ms a server granted no vote and heard from no leader, but it did not start an election';
+  const otherwise =
+    'a server that grants no vote and hears from no leader must start an election within 300 ms, and vote for itself';
   return requestVotes(
-    `eight servers reject a RequestVote, because ${reason}`,
+    `eight servers must reject a RequestVote, because ${reason}`,
     state,
     message,
     allCampaignWithin(TIMEOUT_MS - REQUEST_AT_MS, otherwise),
@@ -43,7 +44,7 @@ function rejection(reason: string, state: Partial<RaftState>, message: RequestVo
 }
 
 const grant = (ending: ScriptStep): Scenario =>
-  requestVotes('eight servers vote for S1, and then get no more messages', {}, voteRequest('S1', 5, log), ending);
+  requestVotes('eight servers get S1’s RequestVote, and then no more messages', {}, voteRequest('S1', 5, log), ending);
 
 /**
  * Returns the scenarios that test the election timer. Most can't run with PreVote, because the state of an isolated
@@ -52,7 +53,12 @@ const grant = (ending: ScriptStep): Scenario =>
 export function timerScenarios(hasPreVote: boolean): readonly Scenario[] {
   if (hasPreVote) return [grant(wait(TIMEOUT_MS))];
   return [
-    grant(allCampaignWithin(TIMEOUT_MS, 'a server voted more than 300 ms ago, but has not started an election')),
+    grant(
+      allCampaignWithin(
+        TIMEOUT_MS,
+        'a server that hears nothing for 300 ms after a RequestVote must start an election, and vote for itself',
+      ),
+    ),
     rejection('the request has a stale term', {}, voteRequest('S1', 3, log)),
     rejection('the candidate’s log is behind', {}, voteRequest('S1', 4, logOf(1))),
     rejection('the candidate’s log is behind, although its term is higher', {}, voteRequest('S1', 5, logOf(1))),

@@ -200,7 +200,7 @@ const sameTermRows: readonly Row[] = [
       message: voteRequest('S5', 4, logOf(1, 3)),
       voteGranted: false,
       because:
-        'The request has term 4, but the candidate’s last entry has term 3. Compare logs by lastLogTerm, not by the request’s term.',
+        'The candidate’s last entry has term 3, and the voter’s has term 4, so the voter must reject the request.',
     }),
   ),
   tagged(
@@ -211,7 +211,7 @@ const sameTermRows: readonly Row[] = [
       message: voteRequest('S5', 4, logOf(1, 3, 3, 3)),
       voteGranted: false,
       because:
-        'The candidate’s log is longer, but its last entry has term 3, and the voter’s has term 4. Compare lastLogTerm first.',
+        'The candidate’s log is longer, but its last entry has term 3, and the voter’s has term 4. So the voter must reject the request.',
     }),
   ),
   row({
@@ -372,7 +372,7 @@ test('votes for at most one candidate per term', () =>
           message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
-          because: 'A server can vote again in each new term.',
+          because: 'A server can vote again in each new term, so this server must adopt term 5 and vote for S1.',
         }),
       ),
       tagged(
@@ -436,7 +436,7 @@ test('votes for at most one candidate per term', () =>
         calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
         returns: { term: 5, voteGranted: false },
         leaves: { currentTerm: 5, votedFor: 'S1' },
-        because: 'S1 asked first and got this term’s only vote.',
+        because: 'S1 asks first, so it must get this term’s only vote. The server must then reject S3.',
       },
       {
         name: 'in term 5, S1 requests a vote with an outdated log, and then S3 with an up-to-date log',
@@ -446,7 +446,8 @@ test('votes for at most one candidate per term', () =>
         calls: [deliverRequest(voteRequest('S1', 5, logOf(1))), deliverRequest(voteRequest('S3', 5, commonLog))],
         returns: { term: 5, voteGranted: true },
         leaves: { currentTerm: 5, votedFor: 'S3' },
-        because: 'This server rejected S1, so it can still vote for S3 in term 5.',
+        because:
+          'This server must reject S1 for its outdated log. Its vote for term 5 is then still free, and must go to S3.',
       },
       ...alreadyVotedRows,
     ],
@@ -567,7 +568,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         { currentTerm: 3, votedFor: 'S3', log: commonLog },
         5,
         logOf(1),
-        'Adopting term 5 clears the vote from term 3.',
+        'The server must adopt term 5, clear its vote from term 3, and reject the candidate for its outdated log.',
       ),
       adoptsTermRow(
         'a candidate in term 3 gets a RequestVote for term 4 with an outdated log',
@@ -584,7 +585,7 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         voteGranted: true,
         leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
         check: repliesWithTerm(5),
-        because: 'The server adopts term 5 before voting, so its reply carries term 5.',
+        because: 'The server must adopt term 5, vote for S1, and reply with term 5.',
       }),
       row({
         name: 'a candidate in term 3 gets a RequestVote for term 4 with an equal log',
@@ -698,7 +699,8 @@ test('persists its vote before it replies', () =>
           message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
           check: persistsBeforeReply,
-          because: 'currentTerm is unchanged, but votedFor has changed, so the server must persist its state.',
+          because:
+            'The server must grant its vote and persist votedFor before replying, even though currentTerm stays the same.',
         }),
       ),
       tagged(
@@ -709,8 +711,7 @@ test('persists its vote before it replies', () =>
           message: voteRequest('S1', 4, logOf(1)),
           voteGranted: false,
           check: persistsBeforeReply,
-          because:
-            'The server rejects the candidate, but currentTerm has changed and must be persisted before the reply.',
+          because: 'The server must reject the candidate, but adopt term 4 and persist it before replying.',
         }),
       ),
     ],

@@ -59,22 +59,25 @@ const oneFollowerAtATime: Scenario = {
     wait(200),
     expect(
       [{ node: 'S1', field: 'commitIndex', is: 0 }],
-      'S1 committed entry 2, although no other server holds it',
+      'S1 must commit nothing while it can reach no other server',
       raftRules.commitment,
     ),
     note('S1 reaches S2'),
     connect(['S1', 'S2']),
-    until([{ node: 'S1', field: 'matchIndex.S2', is: 2 }], 'S1 can reach S2 again, but never replicated entry 2 to it'),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 2 }],
+      'S1 must replicate entry 2 to S2 once it can reach S2, and raise matchIndex[S2] to 2',
+    ),
     wait(100),
     expect(
       [{ node: 'S1', field: 'commitIndex', is: 0 }],
-      'S1 committed entry 2, although only two of five servers hold it',
+      'S1 must commit nothing while it can reach only S2: two of five servers are not a majority',
       raftRules.commitment,
     ),
     note('S1 reaches S5 too'),
     connect(['S1', 'S2', 'S5']),
-    until(committed('S1', 2), 'three of five servers hold entry 2, but S1 never commits it'),
-    until(committed('S2', 2), 'S1 has committed entry 2, but S2 never learns that it is committed'),
+    until(committed('S1', 2), 'S1 must commit entry 2 once it can reach a majority'),
+    until(committed('S2', 2), 'S1 must tell S2 that entry 2 is committed'),
   ],
 };
 
@@ -85,7 +88,7 @@ const oneServer: Scenario = {
   script: [
     ...elect('S1', 2),
     ask('S1', 'x'),
-    until(committed('S1', 2), 'S1 is the whole cluster and has entry 2 on its disk, but never commits it'),
+    until(committed('S1', 2), 'S1 is the whole cluster, so it must write entry 2 to its disk and then commit it'),
   ],
 };
 
@@ -101,11 +104,11 @@ const fourServers: Scenario = {
     wait(200),
     expect(
       [{ node: 'S1', field: 'commitIndex', is: 0 }],
-      'S1 committed entry 2, although only two of four servers hold it',
+      'S1 must commit nothing while it can reach only S4: two of four servers are not a majority',
       raftRules.commitment,
     ),
     connect(['S1', 'S2', 'S3', 'S4']),
-    until(committed('S1', 2), 'all servers are up, but entry 2 is never committed'),
+    until(committed('S1', 2), 'S1 must commit entry 2 once it can reach every server'),
   ],
 };
 
@@ -124,19 +127,19 @@ const majorityOnLastReply: Scenario = {
     ask('S1', 'x'),
     until(
       ['S2', 'S3'].map((peer) => ({ node: 'S1', field: `matchIndex.${peer}`, is: 2 })),
-      'S1 can reach S2 and S3, but its matchIndex for them never reached 2',
+      'S1 must replicate entry 2 to S2 and S3, and raise their matchIndex to 2',
     ),
     wait(5),
     isolate(...allFive),
     wait(100),
     expect(
       committed('S1', 2),
-      'S2 and S3 confirmed entry 2, so three of five servers hold it, but S1 has not committed it',
+      'S1 must commit entry 2 without further replies, once it is on the disks of S1, S2 and S3',
       raftRules.commitLatency,
     ),
     expect(
       [{ node: 'S1', field: 'lastApplied', is: 2 }],
-      'S1 has committed entry 2, but has not applied it',
+      'S1 must apply entry 2 once it is committed',
       raftRules.answers,
     ),
   ],
@@ -153,13 +156,13 @@ const majorityOnPartialReply: Scenario = {
     wait(60),
     { do: 'slow-disk', node: 'S2', byMs: 8 },
     ask('S1', 'x'),
-    until([{ node: 'S2', field: 'log.length', is: 2 }], 'entry 2 never reached S2'),
+    until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 must replicate entry 2 to S2'),
     { do: 'cut', links: [['S1', 'S2']] },
     ask('S1', 'y'),
     wait(100),
     expect(
       committed('S1', 2),
-      'S2 confirmed entry 2, so two of three servers hold it, but S1 has not committed it',
+      'S1 must commit entry 2 without further replies, once it is on the disks of S1 and S2',
       raftRules.commitLatency,
     ),
   ],
@@ -174,7 +177,11 @@ const followerBehind: Scenario = {
     { do: 'crash', node: 'S3' },
     ...elect('S1', 2),
     ask('S1', 'x'),
-    until(committed('S1', 2), 'S2 replies, but S1 never replicates the missing entries to it', raftRules.replication),
+    until(
+      committed('S1', 2),
+      'S1 must replicate the missing entries to S2, and then commit entry 2',
+      raftRules.replication,
+    ),
   ],
 };
 
@@ -209,7 +216,7 @@ const commitsInTime = (index: number, otherwise: string): ScriptStep => ({
  * deadline.
  */
 function impairedCluster(name: string, impair: readonly ScriptStep[]): Scenario {
-  const deadlineMissed = `S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`;
+  const deadline = `S1 must commit the entry within ${COMMIT_DEADLINE_MS} ms while it can reach a majority`;
   return {
     ...fiveServers,
     name,
@@ -217,17 +224,17 @@ function impairedCluster(name: string, impair: readonly ScriptStep[]): Scenario 
       ...elect('S1', 2),
       wait(30),
       ask('S1', 'w'),
-      until(committed('S1', 2), 'all five servers are up, but entry 2 is never committed'),
+      until(committed('S1', 2), 'S1 must commit entry 2 while it can reach every server'),
       wait(40),
       ...impair,
       ask('S1', 'x'),
-      commitsInTime(3, `entry 3: ${deadlineMissed}`),
+      commitsInTime(3, `entry 3: ${deadline}`),
       wait(90),
       ask('S1', 'y'),
-      commitsInTime(4, `entry 4: ${deadlineMissed}`),
+      commitsInTime(4, `entry 4: ${deadline}`),
       wait(800),
       ask('S1', 'z'),
-      commitsInTime(5, `entry 5: ${deadlineMissed}`),
+      commitsInTime(5, `entry 5: ${deadline}`),
     ],
   };
 }
@@ -250,7 +257,7 @@ const steadyStream: Scenario = {
     ...Array.from({ length: COMMIT_DEADLINE_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
     expect(
       committed('S1', 2),
-      `entry 2: S1 can reach two followers, but the entry is not committed after ${COMMIT_DEADLINE_MS} ms`,
+      `S1 must commit entry 2 within ${COMMIT_DEADLINE_MS} ms while it can reach a majority`,
       raftRules.commitLatency,
     ),
   ],
@@ -298,12 +305,12 @@ function isolatedFor2s(pair: readonly string[]): Scenario {
       wait(1000),
       expect(
         others.map((node) => ({ node, field: 'currentTerm', is: 2 })),
-        'another election was held although the leader had not failed',
+        'S1’s heartbeats must keep the servers that it can reach in term 2',
         raftRules.heartbeats,
       ),
       expect(
         [{ node: 'S1', field: 'role', is: 'leader' }],
-        'S1 can reach a majority, but is no longer the leader',
+        'S1 must stay the leader while it can reach a majority',
         raftRules.heartbeats,
       ),
     ],
@@ -319,12 +326,12 @@ const longPartition: Scenario = {
     connect(['S1', 'S2']),
     wait(12_000),
     ask('S1', 'x'),
-    until(committed('S1', 2), 'S1 can reach a majority, but never commits entry 2'),
+    until(committed('S1', 2), 'S1 must commit entry 2 while it can reach a majority'),
     connect(['S1', 'S2', 'S3']),
     // Waits this long because a correct leader may have backed off exponentially throughout the partition.
     stepsWithin(30_000).until(
       committed('S3', 2),
-      'S3 is reachable again, but S1 never brings it up to date',
+      'S1 must bring S3 up to date once it can reach S3 again',
       raftRules.heartbeats,
     ),
   ],
@@ -346,7 +353,7 @@ const longBacktrack: Scenario = {
     wait(700),
     expect(
       [{ node: 'S3', field: 'currentTerm', is: 2 }],
-      'an election started because S3 got no heartbeats while S1 was repairing S2’s log',
+      'S1’s heartbeats must keep S3 in term 2 while S1 repairs S2’s log',
       raftRules.heartbeats,
     ),
   ],
@@ -382,10 +389,13 @@ function deposedInMinority(
       connect(minority, others),
       ...elect('S5', 3),
       ask('S5', 'z'),
-      until(committed('S5', 2), 'S5’s new entry is on three of five servers, but S5 never commits it'),
+      until(committed('S5', 2), 'S5 must commit its new entry while it can reach a majority'),
       connect(allFive),
-      until([{ node: 'S1', field: 'currentTerm', atLeast: 3 }], 'S1 never adopted the new leader’s term'),
-      until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got the new leader’s entry'),
+      until(
+        [{ node: 'S1', field: 'currentTerm', atLeast: 3 }],
+        'S1 must adopt the new leader’s term once the partition heals',
+      ),
+      until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S5 must replicate its entry of term 3 to S1'),
       ...afterwards,
     ],
     settleWithinMs: 3000,
@@ -446,21 +456,21 @@ const staleReplyFromTerm2: Scenario = {
     { do: 'hold', from: 'S2', to: 'S1' },
     ask('S1', 'x'),
     ask('S1', 'y'),
-    until([{ node: 'S2', field: 'log.length', is: 3 }], 'entries 2 and 3 never reached S2'),
+    until([{ node: 'S2', field: 'log.length', is: 3 }], 'S1 must replicate entries 2 and 3 to S2'),
     wait(15),
     note('S5 leads term 3, and brings its own entry 2 to all'),
     connect(['S3', 'S4', 'S5']),
     ...elect('S5', 3),
     ask('S5', 'z'),
-    until(committed('S5', 2), 'S5’s new entry is on three of five servers, but S5 never commits it'),
+    until(committed('S5', 2), 'S5 must commit its new entry while it can reach a majority'),
     connect(allFive),
     until(
       ['S1', 'S2'].map((node) => ({ node, field: 'log.1.term', is: 3 })),
-      'S1 or S2 never got entry 2 of term 3',
+      'S5 must replicate entry 2 of term 3 to S1 and S2',
     ),
     note('S1 leads term 4; S2 has voted for it, but does not get its entry'),
     ...elect('S1', 4),
-    until([{ node: 'S2', field: 'currentTerm', is: 4 }], 'S2 never adopted term 4'),
+    until([{ node: 'S2', field: 'currentTerm', is: 4 }], 'S2 must adopt term 4 once it can hear S1'),
     { do: 'cut', links: [['S1', 'S2']] },
     ask('S1', 'w'),
     wait(5),
@@ -468,7 +478,7 @@ const staleReplyFromTerm2: Scenario = {
     { do: 'release', order: 'oldest-first' },
     wait(200),
     connect(allFive),
-    until(committed('S1', 3), 'all servers are up, but S1 never commits its entry of term 4'),
+    until(committed('S1', 3), 'S1 must commit its entry of term 4 once it can reach every server'),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,
@@ -479,13 +489,17 @@ const sameIndexConfirmedAgain = deposedInMinority(
   'S2 confirmed entry 3 in term 2; in term 4, its reply completes the majority for a different entry 3',
   ['S1', 'S2'],
   [
-    until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S2 never got the new leader’s entry'),
+    until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S5 must replicate its entry of term 3 to S2'),
     ...elect('S1', 4),
     wait(70),
     isolate('S4', 'S5'),
     { do: 'slow-disk', node: 'S2', byMs: 20 },
     ask('S1', 'w'),
-    until(committed('S1', 3), 'S1, S2 and S3 hold entry 3 of term 4, but S1 never commits it', raftRules.commitLatency),
+    until(
+      committed('S1', 3),
+      'S1 must commit entry 3 of term 4 while it can reach a majority',
+      raftRules.commitLatency,
+    ),
   ],
 );
 
@@ -539,7 +553,7 @@ const deposedRightAfterCommand: Scenario = {
     ...elect('S2', 3),
     connect(['S2', 'S3']),
     ask('S2', 'y'),
-    until(committed('S2', 2), 'S2 and S3 hold entry 2 of term 3, but S2 never commits it'),
+    until(committed('S2', 2), 'S2 must commit entry 2 of term 3 while it can reach a majority'),
     connect(['S1', 'S2', 'S3']),
     ask('S1', 'x'),
     { do: 'release', order: 'oldest-first' },
@@ -605,16 +619,16 @@ const indexReused: Scenario = {
     connect(['S2', 'S3']),
     ...elect('S3', 3),
     ask('S3', 'z'),
-    until(committed('S3', 2), 'S2 and S3 hold entry 2 of term 3, but S3 never commits it'),
+    until(committed('S3', 2), 'S3 must commit entry 2 of term 3 while it can reach a majority'),
     connect(['S1', 'S2', 'S3']),
-    until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got entry 2 of term 3'),
+    until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S3 must replicate entry 2 of term 3 to S1'),
     ...elect('S1', 4),
     // If commands queue on a mutex, the log grows while the third command waits. That command is a read, so its result
     // differs from the results of the puts.
     ask('S1', 'v'),
     ask('S1', 'w'),
     { do: 'ask', node: 'S1', message: { command: { op: 'get', key: 'v' } } },
-    until(committed('S1', 5), 'all servers are up, but S1 never commits its entries of term 4'),
+    until(committed('S1', 5), 'S1 must commit its entries of term 4 while it can reach every server'),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,
@@ -657,11 +671,7 @@ const deposedByReply: Scenario = {
     ...elect('S2', 3),
     ask('S1', 'x'),
     { do: 'release', order: 'oldest-first' },
-    until(
-      [{ node: 'S1', field: 'currentTerm', is: 3 }],
-      'S3 replied with term 3, but S1 is still in term 2, and its client keeps waiting',
-      raftRules.terms,
-    ),
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 must adopt term 3 from S3’s replies', raftRules.terms),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,

@@ -27,7 +27,7 @@ test('commits and replies correctly, regardless of message order', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', is: 3 }],
-        otherwise: 'S1 never commits entries 2 and 3',
+        otherwise: 'S1 never reaches commitIndex 3',
         rule: raftRules.commitment,
       },
     ],
@@ -116,7 +116,7 @@ const indexReused: Explored = {
     {
       node: 'S1',
       when: [...leadsTerm6, { field: 'log.length', is: 2 }],
-      otherwise: 'S1 leads term 6, but never appends the client’s command',
+      otherwise: 'S1 never leads term 6 with two entries in its log: entry 1 and the client’s command',
       rule: raftRules.progress,
     },
   ],

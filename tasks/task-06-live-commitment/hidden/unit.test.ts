@@ -217,10 +217,10 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         name: 'no client is waiting',
         state: { waiting: [] },
         check: expectReplies([]),
-        because: 'No client is waiting.',
+        because: 'No client is waiting, so there is no reply to send.',
       }),
       deposedRow({
-        name: 'an entry is applied after its client was told that the outcome is unknown',
+        name: 'a waiting client’s entry is applied after the leader steps down',
         state: { log: logOf(1, 2, 2), commitIndex: 3, lastApplied: 3, waiting: [waiter(3, 2, 8)] },
         afterwards: [
           {
@@ -231,7 +231,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         ],
         check: expectReplies([[8, unknownOutcome]]),
         because:
-          'The new leader committed the entry, but this request already has a reply. Each request gets one reply.',
+          'The client must get "unknown" when the leader steps down, and no second reply when its entry is applied.',
       }),
     ],
   });

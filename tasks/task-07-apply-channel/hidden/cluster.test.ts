@@ -43,7 +43,7 @@ const committed = (node: string, index: Index): Until['all'] => [{ node, field: 
 const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastApplied', atLeast: index })),
-    `entry ${index} is committed, but at least one of ${nodes.join(', ')} has not applied it`,
+    `${nodes.join(', ')} must apply the entries up to ${index}`,
     raftRules.applying,
   );
 
@@ -77,7 +77,7 @@ const confirmWhileBusy: Scenario = {
     note('a command takes each machine 300 ms'),
     ...slowMachines(300),
     ask('S1', set('x', 1)),
-    until(committed('S1', 7), 'S1 never commits entry 7, which all servers hold', raftRules.commitment),
+    until(committed('S1', 7), 'S1 must commit entry 7 while it can reach every server', raftRules.commitment),
     ask('S1', set('x', 2)),
     wait(12),
     note('S2 and S3 have entry 8; they hear nothing more from S1, but S1 hears their answers'),
@@ -92,7 +92,7 @@ const confirmWhileBusy: Scenario = {
     note(`${ROUND_TRIP_MS} ms later their answers are here, or they have not left yet`),
     expect(
       committed('S1', 8),
-      'S2 and S3 have entry 8 on disk, but S1 has not committed it while the state machines are busy',
+      'S1 must commit entry 8 in one round trip, even while the state machines are busy',
       raftRules.offPath,
     ),
     connect(threeServers),
@@ -114,7 +114,7 @@ const commitWhileBusy: Scenario = {
     note(`${2 * ROUND_TRIP_MS} ms later`),
     expect(
       committed('S1', 11),
-      'all servers are up, but entry 11 is not committed while the state machines are busy with earlier entries',
+      'S1 must commit entry 11 without waiting for the state machines to apply earlier entries',
       raftRules.offPath,
     ),
   ],
@@ -129,10 +129,14 @@ test('acknowledges new entries without waiting for the state machine', async () 
 const expectS1StillLeads: readonly ScriptStep[] = [
   expect(
     threeServers.map((node) => ({ node, field: 'currentTerm', is: 2 })),
-    'another election was held although the leader had not failed',
+    'every server must stay in term 2, because applying entries must not delay heartbeats',
     raftRules.offPath,
   ),
-  expect([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 did not remain the leader', raftRules.offPath),
+  expect(
+    [{ node: 'S1', field: 'role', is: 'leader' }],
+    'S1 must stay the leader while the servers apply entries',
+    raftRules.offPath,
+  ),
 ];
 
 /** Forty entries commit at once. A follower campaigns after 150 to 300 ms without a heartbeat. */
@@ -214,10 +218,18 @@ const isolatedWhileApplying: Scenario = {
     ...elect('S1', 2),
     ...slowMachines(150, ['S1']),
     ask('S1', set('x', 1)),
-    until(committed('S1', 2), 'S1 never commits entry 2, which all servers hold', raftRules.commitment),
+    until(
+      committed('S1', 2),
+      'S1 must replicate and commit entry 2, even if its state machine is busy',
+      raftRules.commitment,
+    ),
     ask('S1', set('x', 2)),
     ask('S1', set('x', 3)),
-    until(committed('S1', 4), 'S1 never commits entry 4, which all servers hold', raftRules.commitment),
+    until(
+      committed('S1', 4),
+      'S1 must replicate and commit entry 4, even if its state machine is busy',
+      raftRules.commitment,
+    ),
     connect(['S1'], ['S2', 'S3']),
     haveApplied(['S1'], 4),
   ],
@@ -226,14 +238,14 @@ const isolatedWhileApplying: Scenario = {
 /** Catches code that resets its apply timer on every commit and so never applies under constant load. */
 const constantLoad: Scenario = {
   ...allHoldEntry1(['S1']),
-  name: 'a single server commits an entry every 4 ms for three seconds',
+  name: 'a single server gets a command every 4 ms for three seconds',
   disk: { writeMsMin: 1, writeMsMax: 1 },
   script: [
     ...elect('S1', 2),
     ...Array.from({ length: 750 }, (_, i) => [ask('S1', set('x', i)), wait(4)]).flat(),
     expect(
       [{ node: 'S1', field: 'lastApplied', atLeast: 2 }],
-      'entry 2 has been committed for three seconds, but S1 has not applied it',
+      'S1 must apply entry 2 even while new commands keep arriving',
       raftRules.applying,
     ),
   ],
@@ -258,7 +270,7 @@ const retriedAtNextLeader: Scenario = {
     ask('S1', fromClient('c1', 1, cas('x', 0, 1))),
     until(
       [...committed('S2', 3), ...committed('S3', 3)],
-      'entry 3 is not committed on S2 and S3',
+      'S2 and S3 must learn that entry 3 is committed, even while S1’s state machine is busy',
       raftRules.commitment,
     ),
     { do: 'crash', node: 'S1' },
@@ -321,11 +333,7 @@ const retriedBeforeCommit: Scenario = {
     ask('S1', fromClient('c1', 1, set('x', 0))),
     ask('S1', fromClient('c2', 1, cas('x', 0, 1))),
     ask('S1', fromClient('c3', 1, get('x'))),
-    until(
-      [{ node: 'S1', field: 'lastApplied', atLeast: 4 }],
-      'S1 never applies entry 4, which all servers hold',
-      raftRules.applying,
-    ),
+    until([{ node: 'S1', field: 'lastApplied', atLeast: 4 }], 'S1 must apply the entries up to 4', raftRules.applying),
     ask('S1', fromClient('c2', 1, cas('x', 0, 1))),
     wait(150),
   ],
@@ -399,7 +407,7 @@ const deposedWhileBusy: Scenario = {
     ask('S1', fromClient('c2', 1, get('x'))),
     until(
       [...committed('S1', 3), ...['S2', 'S3'].map((node) => ({ node, field: 'log.length', is: 3 }))],
-      'S1 never commits entry 3, which all servers hold',
+      'S1 must replicate and commit entry 3, even if its state machine is busy',
       raftRules.commitment,
     ),
     connect(['S1'], ['S2', 'S3']),
@@ -411,7 +419,11 @@ const deposedWhileBusy: Scenario = {
     ask('S3', fromClient('c4', 1, set('x', 4))),
     haveApplied(['S2', 'S3'], 5),
     connect(threeServers),
-    until([{ node: 'S1', field: 'log.4.term', is: 3 }], 'S1 never got entry 5 of term 3', raftRules.replication),
+    until(
+      [{ node: 'S1', field: 'log.4.term', is: 3 }],
+      'S1 must store entry 5 of term 3 once the partition heals',
+      raftRules.replication,
+    ),
     ...elect('S1', 4),
     ask('S1', fromClient('c3', 1, get('x'))),
     ask('S1', fromClient('c1', 2, set('x', 2))),
@@ -431,7 +443,7 @@ const reelectedWhileBusy: Scenario = {
     ask('S1', fromClient('c1', 1, set('x', 1))),
     until(
       [...committed('S1', 2), { node: 'S3', field: 'log.length', is: 2 }],
-      'S1 never commits entry 2, which all servers hold',
+      'S1 must replicate and commit entry 2, even if its state machine is busy',
       raftRules.commitment,
     ),
     ...elect('S3', 3),

@@ -52,7 +52,7 @@ test('applies three entries in log order under every event order', () =>
       {
         node: 'S2',
         when: [{ field: 'lastApplied', is: 3 }],
-        otherwise: 'three entries are committed, but S2 never applies the third',
+        otherwise: 'S2 never reaches lastApplied 3',
         rule: raftRules.applying,
       },
     ],
@@ -123,7 +123,7 @@ const entriesOverwritten: Explored = {
     {
       node: 'S1',
       when: [...leadsTerm6, { field: 'lastApplied', is: 2 }],
-      otherwise: 'S1 leads term 6 and commits entry 2, but never applies it',
+      otherwise: 'S1 never reaches lastApplied 2 as the leader of term 6',
       rule: raftRules.applying,
     },
   ],
@@ -172,7 +172,7 @@ const deposedWhileBusy: Explored = {
         { field: 'lastApplied', atLeast: 2 },
         { field: 'currentTerm', is: 2 },
       ],
-      otherwise: 'S1 leads term 2 and commits entry 2, but never applies it',
+      otherwise: 'S1 never reaches lastApplied 2 in term 2',
       rule: raftRules.applying,
     },
   ],

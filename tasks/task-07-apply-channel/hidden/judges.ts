@@ -54,8 +54,8 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
     for (const [i, expected] of [...results.entries()].slice(skipped)) {
       const { index, entry, result } = applied[i - skipped] ?? {};
       const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
-      if (index === undefined) return `${entryLabel}, is committed and was not applied`;
-      if (index !== i + 1) return `entry ${index} was applied out of order; expected ${entryLabel}`;
+      if (index === undefined) return `${entryLabel}, is committed, but was not reported with ctx.apply`;
+      if (index !== i + 1) return `ctx.apply reported entry ${index} next; expected ${entryLabel}`;
       if (canonicalText(entry) !== canonicalText(log[i]))
         return `${entryLabel}, was reported as ${canonicalText(entry)}`;
       if (!matchesExpected(result, expected))
@@ -70,7 +70,7 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
     }
     const extra = applied[results.length - skipped];
     if (extra)
-      return `it also applied entry ${extra.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`;
+      return `ctx.apply also reported entry ${extra.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`;
     const { lastApplied } = outcomes.at(-1)?.state ?? {};
     return lastApplied === results.length
       ? undefined

@@ -129,7 +129,7 @@ const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, time
     const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
     if (indices !== '4, 5')
-      return `after the snapshot it applied ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`;
+      return `after the snapshot, ctx.apply reported ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`;
     if (!matchesExpected(applied[0]?.result, found(3)))
       return `entry 4, get "x", had the result ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`;
     return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied}; expected 5`;
@@ -207,7 +207,8 @@ test('applies committed entries and replies to their waiting clients', async () 
           dropsNoRequest([103]),
           removesAnswered,
         ),
-        because: 'Entry 1 has been applied, so its client gets the result. The client of entry 3 keeps waiting.',
+        because:
+          'Entries 1 and 2 must be applied, and the client of entry 1 must get its result. The client of entry 3 must keep waiting.',
       },
     ],
   });
@@ -336,8 +337,7 @@ test('executes a request once even if the log contains duplicates', () =>
           fromClient('c1', 10, cas('x', 9, 10)),
         ],
         results: [...oneToNine.map(() => okNull), okNull, okNull],
-        because:
-          'Request 10 is the latest, so its result must be kept. Compare seq as a number: as a string, "10" sorts before "2".',
+        because: 'Request 10 is the client’s latest, so its retry must get the stored result.',
       }),
     ],
   }));
@@ -452,7 +452,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
     log: [...snapshottedLog, ...logOf([fromClient('c1', 1, set('x', 3)), get('x')])],
     valueIfReexecuted: 3,
     because:
-      'A snapshot (task 9) may replace state.sessions while an entry is being applied. Read state.sessions again for each entry.',
+      'A snapshot (task 9) may replace state.sessions while an entry is being applied. A retry of a request in those sessions must not be executed.',
   },
   {
     name: (when) =>
@@ -484,7 +484,7 @@ const retryRow = (
   ],
   check: (outcomes) =>
     matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(valueIfReexecuted))
-      ? `entry ${log.length}, get "x", returned ${valueIfReexecuted}, so the retry was executed again`
+      ? `entry ${log.length}, get "x", returned ${valueIfReexecuted}, the value in the retried put; expected the value of the later put`
       : undefined,
   because,
 });
@@ -542,7 +542,8 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
           },
         ],
         check: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, okNull]])),
-        because: 'This server already executed the request as a follower, so it must reply with the stored result.',
+        because:
+          'A server must record sessions as a follower too, so that it can answer a retry with the stored result once it leads.',
       },
     ],
   });
@@ -683,7 +684,7 @@ const deposedWhileApplying = (timers: number): Row =>
       removesAnswered,
     ),
     because:
-      'The leader replies "unknown" to waiting clients when it steps down. Don’t send those clients a second reply when their entries are applied.',
+      'The server must apply all three entries. Each client must get exactly one reply: its result, or "unknown".',
   });
 
 /**
@@ -742,7 +743,7 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         }),
       ),
       deposedRow({
-        name: 'one client already has its reply, and another is still waiting',
+        name: 'one client’s entry is committed before the leader steps down, and another’s is not',
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
         calls: [commitTo(2), stepDown],
         check: allOf(
@@ -752,21 +753,22 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
           ]),
           removesAnswered,
         ),
-        because: 'The first client already has its result. The other gets a reply that the outcome is unknown.',
+        because:
+          'The first client must get its result when entry 1 is applied. The other must get "unknown" when the leader steps down.',
       }),
       deposedRow({
         name: 'no client is waiting',
         state: { waiting: [] },
         check: expectReplies([]),
-        because: 'No client is waiting.',
+        because: 'No client is waiting, so there is no reply to send.',
       }),
       deposedRow({
-        name: 'the entry is committed after its client was told that the outcome is unknown',
+        name: 'a waiting client’s entry is committed after the leader steps down',
         state: { waiting: [waiter(3, 2, 103)] },
         calls: [stepDown, commitTo(3)],
         check: allOf(applies(threeEntries, [okNull, okNull, found(2)]), expectReplies([[103, unknownOutcome]])),
         because:
-          'The new leader committed the entry, but this request already has a reply. Each request gets one reply.',
+          'The client must get "unknown" when the leader steps down, and no second reply when its entry is applied.',
       }),
       ...[0, 1, 2, 3].map(deposedWhileApplying),
     ],

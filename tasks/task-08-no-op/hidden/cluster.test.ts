@@ -45,7 +45,7 @@ function collectVotes(node: string, term: number, voters: readonly string[]): re
   ]);
   return [
     { do: 'timeout', node, timer: 'election' },
-    until(granted, `${voters.join(' and ')} did not vote for ${node} in term ${term}`),
+    until(granted, `${voters.join(' and ')} must vote for ${node} in term ${term}`),
   ];
 }
 
@@ -55,7 +55,7 @@ const untilLeader = (node: string, term: number): ScriptStep =>
       { node, field: 'role', is: 'leader' },
       { node, field: 'currentTerm', is: term },
     ],
-    `${node} does not lead term ${term}`,
+    `${node} must become the leader of term ${term}`,
   );
 
 /** Waits until each node's log ends at `index` with an entry of `term` and is fully committed. */
@@ -66,14 +66,14 @@ const untilCommitted = (nodes: readonly string[], index: number, term: number): 
       { node, field: 'log.length', is: index },
       { node, field: `log.${index - 1}.term`, is: term },
     ]),
-    `without a client request, the entries from earlier terms (up to entry ${index - 1}) are never committed in term ${term}`,
+    `without a client request, the logs of ${nodes.join(', ')} must end with a committed no-op of term ${term}, as entry ${index}`,
     raftRules.firstEntry,
   );
 
 const expectNoSessions = (...nodes: readonly string[]): ScriptStep => ({
   do: 'expect',
   all: nodes.map((node) => ({ node, field: 'sessions', is: {} })),
-  otherwise: 'a session exists, although no client has sent a request',
+  otherwise: 'a no-op must open no session',
   rule: raftRules.firstEntry,
 });
 
@@ -149,7 +149,7 @@ const figure8UntilTerm4: readonly ScriptStep[] = [
   untilLeader('S1', 2),
   until(
     [{ node: 'S2', field: 'log.length', is: 2 }],
-    'S1 won term 2, but no entry from that term reaches S2',
+    'S1 must append one no-op in term 2, and replicate it to S2',
     raftRules.firstEntry,
   ),
   wait(20),
@@ -198,7 +198,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
         untilLeader('S5', 5),
         until(
           ['S2', 'S3', 'S4', 'S5'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
-          'S5 leads term 5, but its entries are never committed',
+          'S2 to S5 must commit three entries: entry 1, and the no-ops of terms 3 and 5',
           raftRules.firstEntry,
         ),
         wait(60),
@@ -216,7 +216,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
         untilLeader('S1', 4),
         until(
           [{ node: 'S1', field: 'commitIndex', is: 3 }],
-          'S1 can reach S2 and S3, but never commits an entry of term 4',
+          'S1 must commit its no-op of term 4, as entry 3, while it can reach a majority',
           raftRules.firstEntry,
         ),
         note('Fig. 8(e): S1 crashes; S5 can win no more, and S2 commits what is left'),
@@ -230,7 +230,7 @@ test('stays safe when a leader crashes before its no-op is fully replicated', as
             { node: 'S2', field: 'commitIndex', atLeast: 4 },
             { node: 'S5', field: 'commitIndex', atLeast: 4 },
           ],
-          'S2 is the leader and can reach the others, but entry 4 is not committed on both S2 and S5',
+          'S2 must win an election, and commit its no-op on S2 and S5',
           raftRules.firstEntry,
         ),
       ],
@@ -249,7 +249,7 @@ test('returns a read index that covers every entry committed before the read', a
         ...elect('S1', 2),
         until(
           ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 2 })),
-          'entry 1 and the no-op of term 2 are never committed on all servers',
+          'every server must commit two entries: entry 1 and the no-op of term 2',
           raftRules.firstEntry,
         ),
         { do: 'ask', node: 'S1', message: readRequest },
@@ -257,7 +257,7 @@ test('returns a read index that covers every entry committed before the read', a
         note('S1 commits entry 3 with S2, and crashes before S2 hears that it is committed'),
         connect(['S1', 'S2']),
         { do: 'ask', node: 'S1', message: put('x') },
-        until([{ node: 'S1', field: 'commitIndex', is: 3 }], 'S2 holds entry 3, but S1 does not commit it'),
+        until([{ node: 'S1', field: 'commitIndex', is: 3 }], 'S1 must commit the client’s command as entry 3'),
         { do: 'crash', node: 'S1' },
         note('S3 votes for S2; then nothing that S2 sends arrives'),
         connect(['S2', 'S3']),
@@ -272,7 +272,7 @@ test('returns a read index that covers every entry committed before the read', a
         connect(['S2', 'S3']),
         until(
           [{ node: 'S2', field: 'commitIndex', is: 4 }],
-          'S2 is the leader and can reach S3, but its commitIndex does not become 4',
+          'S2 must commit its no-op, as entry 4, once it can reach S3',
           raftRules.firstEntry,
         ),
         { do: 'ask', node: 'S2', message: readRequest },
@@ -314,7 +314,7 @@ const deposedWhileWriting: Scenario = {
     { do: 'ask', node: 'S2', message: put('x') },
     until(
       ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
-      'expected commitIndex 3 on all servers: entry 1, the no-op of term 3 and one command',
+      'every server must commit three entries: entry 1, the no-op of term 3 and one command',
       raftRules.firstEntry,
     ),
   ],
@@ -331,7 +331,7 @@ const candidateWhileWriting: Scenario = {
     ...s2WinsWhileS1Writes,
     until(
       [{ node: 'S1', field: 'log.1.term', is: 3 }],
-      'S2 leads term 3, but no entry from that term reaches S1',
+      'S2 must replicate its no-op of term 3 to S1, as entry 2',
       raftRules.firstEntry,
     ),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
@@ -353,7 +353,7 @@ const deposedImmediately: Scenario = {
     ...elect('S3', 3),
     until(
       [{ node: 'S2', field: 'log.length', is: 2 }],
-      'S3 leads term 3, but no entry from that term reaches S2',
+      'S3 must append one no-op in term 3, and replicate it to S2',
       raftRules.firstEntry,
     ),
     wait(20),
@@ -380,7 +380,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
         { do: 'ask', node: 'S4', message: put('y') },
         until(
           fiveServers.map((node) => ({ node, field: 'commitIndex', is: 5 })),
-          'expected commitIndex 5 on all servers: entry 1, two no-ops and two commands',
+          'every server must commit five entries: entry 1, two no-ops and two commands',
           raftRules.firstEntry,
         ),
         wait(100),

@@ -19,7 +19,7 @@ test('never loses a committed entry, even if messages are lost', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', atLeast: 2 }],
-        otherwise: 'S1 is re-elected, but the entries from its first term are never committed',
+        otherwise: 'S1 never commits entry 2, for which it must append a no-op in each of its terms',
         rule: raftRules.firstEntry,
       },
     ],
@@ -46,7 +46,7 @@ const afterLeaderCrash: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
     {
       node: 'S2',
       when: [{ field: 'commitIndex', is: 4 }],
-      otherwise: 'S2 leads term 3, but the entries from earlier terms are never committed',
+      otherwise: 'S2 never reaches commitIndex 4, for which it must append a no-op as entry 4',
       rule: raftRules.firstEntry,
     },
   ],

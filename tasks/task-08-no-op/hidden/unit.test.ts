@@ -74,7 +74,7 @@ test("appends and persists one entry with the leader's current term", () =>
         state: newLeaderState(3, logOf(1, 2)),
         calls: [callOnElected, { call: 'onElected', sets: newLeaderState(6, logOf(1, 2, 4)) }],
         check: appendsOneEntry(6, logOf(1, 2, 4)),
-        because: 'A server appends a no-op every time it wins an election, not only the first time.',
+        because: 'A server must append one no-op every time it wins an election.',
       },
       {
         name: 'S1 wins term 3, and immediately steps down in term 4',
@@ -99,7 +99,7 @@ test("appends and persists one entry with the leader's current term", () =>
           { ...callOnElected, sets: newLeaderState(5, logOf(1, 2, 4)) },
         ],
         check: appendsOneEntry(5, logOf(1, 2, 4)),
-        because: 'An abandoned no-op for term 3 must not prevent the no-op for term 5.',
+        because: 'The leader of term 5 must append one no-op of that term, whatever became of its no-op for term 3.',
       },
       {
         name: 'a cluster of one; S1 wins term 2',
@@ -133,21 +133,22 @@ test('appends only one no-op per term when more votes arrive', () =>
         state: newLeaderState(3, logOf(1, 2, 2)),
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(3, logOf(1, 2, 2)),
-        because: 'A late or duplicate vote must not make the leader append a second no-op.',
+        because: 'A leader must append exactly one no-op per term, however many votes arrive.',
       },
       {
         name: 'the log is empty, and two more votes arrive after the win',
         state: newLeaderState(1, []),
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(1, []),
-        because: 'A late or duplicate vote must not make the leader append a second no-op.',
+        because: 'A leader must append exactly one no-op per term, however many votes arrive.',
       },
       {
         name: 'another vote arrives after the no-op is committed',
         state: newLeaderState(3, logOf(1, 2, 2), { commitIndex: 1 }),
         calls: [callOnElected, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
         check: appendsOneEntry(3, logOf(1, 2, 2)),
-        because: 'A leader appends only one no-op per term, even if that no-op is not committed yet.',
+        because:
+          'A leader must append exactly one no-op per term, even if a vote arrives after that no-op is committed.',
       },
       {
         name: 'another vote arrives after a client’s command was appended after the no-op',

@@ -54,19 +54,19 @@ const hasApplied = (nodes: readonly string[], index: Index) =>
   nodes.map((node) => ({ node, field: 'lastApplied', is: index }));
 
 const untilApplied = (nodes: readonly string[], index: Index): ScriptStep =>
-  until(hasApplied(nodes, index), `a server has not applied all ${index} committed entries`);
+  until(hasApplied(nodes, index), `${nodes.join(', ')} must apply exactly the entries up to ${index}`);
 
 const expectBoundedLogs: ScriptStep = {
   do: 'expect',
   all: servers.map((node) => ({ node, field: 'log.length', atMost: RETAINED_MAX })),
-  otherwise: 'a server has applied all entries, but keeps too many of them in its log',
+  otherwise: `a server must keep at most ${RETAINED_MAX} applied entries in its log`,
   rule: raftRules.compaction,
 };
 
 const untilCompacted = (node: string, index: Index): ScriptStep => ({
   ...(until(
     [{ node, field: 'lastDiscardedIndex', atLeast: index }],
-    `${node} has applied more than ${RETAINED_MAX + index} entries, but has not compacted its log`,
+    `${node} must apply the commands and compact its log, so that at most ${RETAINED_MAX} applied entries remain`,
   ) as Extract<ScriptStep, { do: 'until' }>),
   rule: raftRules.compaction,
 });
@@ -74,7 +74,7 @@ const untilCompacted = (node: string, index: Index): ScriptStep => ({
 /** Checks matchIndex instead of the log length, because a server may discard any entry that it has applied. */
 const s3HasTwoEntries = until(
   [{ node: 'S1', field: 'matchIndex.S3', is: 2 }],
-  'the leader’s matchIndex for S3 never reached 2',
+  'S1 must replicate entry 2 to S3, and raise matchIndex[S3] to 2',
 );
 
 const restartAll: readonly ScriptStep[] = [
@@ -140,7 +140,7 @@ function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
       note('S1 is gone; S3 leads, with the log that it has received'),
       { do: 'crash', node: 'S1' },
       ...elect('S3', 3),
-      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), 'S2 and S3 make no progress without S1'),
+      until(hasApplied(['S2', 'S3'], 9 + MANY_COMMANDS), 'S2 and S3 must commit and apply S3’s no-op without S1'),
     ],
   };
 }
@@ -148,7 +148,7 @@ function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
 /** S1 must persist the higher term that it learns from the rejection. */
 const rejectedInHigherTerm: Scenario = {
   ...threeServers,
-  name: 'S3 rejects a snapshot because its term is higher, and then the leader crashes',
+  name: 'S3 needs a snapshot but has a higher term, and then the leader crashes',
   script: [
     ...leaveS3Behind(),
     note('S3 begins term 3, and nobody hears it; then the snapshot of S1 reaches it'),
@@ -157,13 +157,13 @@ const rejectedInHigherTerm: Scenario = {
     connect(['S1', 'S3']),
     until(
       [{ node: 'S1', field: 'currentTerm', is: 3 }],
-      'S1 does not adopt the higher term from a reply',
+      'S1 must send S3 a snapshot, and adopt the higher term from S3’s reply',
       raftRules.terms,
     ),
     {
       do: 'expect',
       all: [{ node: 'S1', field: 'role', is: 'follower' }],
-      otherwise: 'S1 has adopted term 3 and still leads, though it has not won that term',
+      otherwise: 'S1 must become a follower when it adopts term 3',
       rule: raftRules.terms,
     },
     ...keepsTermOfAnswer('S1', 3),
@@ -308,7 +308,7 @@ const supersededSnapshot: Scenario = {
     ...sendPuts('S1', MANY_COMMANDS, 8),
     until(
       [{ node: 'S3', field: 'commitIndex', is: 2 + MANY_COMMANDS }],
-      'S3 does not learn which entries are committed',
+      'S3 must learn which entries are committed, even while its state machine is busy',
     ),
     note('S1 and S2 go on without S3; the snapshot that S1 sends to it is held back'),
     connect(['S1', 'S2']),
@@ -321,7 +321,10 @@ const supersededSnapshot: Scenario = {
     note('the machine of S3 catches up, and its disk is slow'),
     { do: 'slow-disk', node: 'S3', byMs: 100 },
     { do: 'slow-machine', node: 'S3', byMs: 0 },
-    until([{ node: 'S3', field: 'lastApplied', is: 2 + MANY_COMMANDS }], 'S3 does not apply the committed entries'),
+    until(
+      [{ node: 'S3', field: 'lastApplied', is: 2 + MANY_COMMANDS }],
+      'S3 must apply the committed entries once its state machine is fast again',
+    ),
     wait(20),
     { do: 'release', order: 'oldest-first' },
     wait(300),

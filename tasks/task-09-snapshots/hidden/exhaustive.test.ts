@@ -41,13 +41,14 @@ test('installs a snapshot and later entries, regardless of message order', () =>
       {
         node: 'S1',
         when: [{ field: 'commitIndex', is: MANY_COMMANDS + 4 }],
-        otherwise: 'S2 never gets the entries after the snapshot',
+        otherwise:
+          'S1 never commits the two new commands, for which S2 must confirm the snapshot and the entries after it',
         rule: raftRules.progress,
       },
       {
         node: 'S2',
         when: [{ field: 'lastApplied', is: MANY_COMMANDS + 4 }],
-        otherwise: 'S2 never applies the entries after the snapshot',
+        otherwise: 'S2 never applies the last of the entries after the snapshot',
         rule: raftRules.progress,
       },
     ],

@@ -408,7 +408,7 @@ const rollsBackSessions: Check = (outcomes) => {
   return lastApplied === 26 && isEqual(last(outcomes).state.sessions, sessions)
     ? {
         kind: 'later-sessions',
-        message: 'after restoring the snapshot of entry 24, the sessions are still those of entry 26',
+        message: 'after restore, the sessions are those of entry 26; expected those of entry 24',
       }
     : undefined;
 };
@@ -481,7 +481,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
         check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
         because:
-          'Entries 23 to 26 stay in the log, unapplied. The server must wait for the leader to say which of ' +
+          'Restoring must bring back the state after entry 22. Entries 23 to 26 stay in the log until the leader says which of ' +
           'them are committed.',
       },
       {
@@ -495,7 +495,8 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
           { call: 'restore', sets: afterRestart },
         ],
         check: machineAsAfterCall(0, 24),
-        because: 'The snapshot of entry 24 must not change when the state machine applies entries 25 and 26.',
+        because:
+          'Restoring must bring back the state after entry 24, even though the state machine has applied entries 25 and 26 since.',
       },
       {
         name: 'more client requests are executed after the snapshot is taken',
@@ -509,7 +510,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         ],
         check: rollsBackSessions,
         because:
-          'The snapshot needs its own copy of the sessions. Otherwise a server that restores it skips requests 25 and 26 as duplicates.',
+          'Restoring must bring back the sessions as of entry 24. Otherwise the server skips requests 25 and 26 as duplicates.',
       },
     ],
   });
@@ -524,14 +525,15 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         calls: restoreApplyRestore,
         check: machineAsAfterCall(0, 24),
         because:
-          'The snapshot of entry 24 must not change when a state machine restored from it applies entries 25 and 26.',
+          'Every restore must bring back the state after entry 24, so applying entries 25 and 26 must not modify the snapshot.',
       },
       {
         name: 'more client requests are executed after the snapshot is restored',
         state,
         calls: restoreApplyRestore,
         check: rollsBackSessions,
-        because: 'restore must copy the sessions too, so that later requests don’t modify the snapshot.',
+        because:
+          'Every restore must bring back the sessions as of entry 24, so later requests must not modify the snapshot.',
       },
     ],
   });
@@ -554,7 +556,8 @@ test('discards only the entries that the snapshot covers', () =>
         state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
         calls: [...compactTwice],
         check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 27)),
-        because: 'Entries 25 to 27 are not applied yet, so they must stay in the log.',
+        because:
+          'A snapshot must replace older applied entries. Entries 25 to 27 are not applied yet, so they must stay in the log.',
       },
       {
         name: '24 more entries are applied after the first snapshot',
@@ -574,7 +577,8 @@ test('discards only the entries that the snapshot covers', () =>
           { call: 'compact' },
         ],
         check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 48)),
-        because: 'The log must be compacted every time it grows too long, not only once.',
+        because:
+          'The log must be compacted every time it grows too long, and the new snapshot must cover the discarded entries.',
       },
       {
         name: 'nothing is applied yet',
@@ -956,7 +960,8 @@ test("installs a snapshot unless the leader's term is stale", () =>
         name: 'a snapshot reaches a server with a few entries',
         receiverState: stateAfterApplying(2, { length: 5 }),
         checks: installedChecks,
-        because: 'The snapshot covers the server’s whole log and replaces it.',
+        because:
+          'The snapshot covers the server’s whole log. The server must discard that log and restore the state after entry 24.',
       }),
       installRow({
         name: 'the snapshot must be on disk before the reply is sent',
@@ -1014,7 +1019,7 @@ test("installs a snapshot unless the leader's term is stale", () =>
         term: 4,
         roleCheck: roleIs('follower', 4, null),
         checks: installedChecks,
-        because: 'A leader that receives a snapshot from a higher term steps down.',
+        because: 'A leader that receives a snapshot from a higher term must step down and install the snapshot.',
       }),
       installRow({
         name: 'a snapshot reaches a leader with a lower term, while a client waits for entry 5',
@@ -1084,7 +1089,8 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         name: 'the same snapshot arrives twice',
         receiverState: stateAfterApplying(24, { length: 26 }),
         checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 26)],
-        because: 'The server has already applied every entry in this snapshot.',
+        because:
+          'The server has already applied every entry in this snapshot, so it must keep its state and its later entries.',
       }),
       tagged(
         'commit-beyond-snapshot',
@@ -1230,8 +1236,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         leaderState({ currentTerm: 5 }),
         { reply: { term: 5 } },
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
-        'Check the request’s term, not only the reply’s: the peer was in term 5 and rejected this request from ' +
-          'term 3.',
+        'The leader must ignore this reply: the peer was in term 5, and so rejected the request from ' + 'term 3.',
       ),
       replyRow(
         'the reply arrives after the server has stepped down',

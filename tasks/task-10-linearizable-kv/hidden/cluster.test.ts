@@ -581,7 +581,7 @@ test('executes an operation once, even if the client retries', async () => {
 /** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
 const leaderCrashesAfterCommit: Scenario = {
   ...threeServers,
-  name: 'the first attempt takes effect but gets no reply, and then the cluster has no leader',
+  name: 'the first attempt gets no reply, and then the cluster has no leader',
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -604,7 +604,7 @@ test('does not report failure when an earlier attempt got no reply', () =>
 
 const allRepliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
-  name: `a ${operation.type} is executed, but all replies are lost`,
+  name: `a ${operation.type} is submitted, and all replies are lost`,
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -670,9 +670,12 @@ const leaderInMinority: Scenario = {
     wait(1000),
     ...submitWrites('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
     // C2 may spend all this time trying S1. `leaderLost` tests that clients fail over.
-    untilProgress(['S2', 'S3'], 'S2 and S3 are a majority, but make no progress without S1'),
+    untilProgress(
+      ['S2', 'S3'],
+      'S2 and S3 are a majority, so they must elect a leader and apply its entries without S1',
+    ),
     healNetwork,
-    untilProgress(serverIds, 'all servers are connected again, but S1 does not catch up'),
+    untilProgress(serverIds, 'every server must catch up once the partition heals'),
     submit('C2', write('x', 'after')),
     wait(OPERATION_MS),
     { do: 'crash', node: 'leader' },
@@ -697,7 +700,7 @@ const leaderLost = (name: string, fault: ScriptStep, newLeader: NodeId = 'S2'): 
     until(
       // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
       [{ node: newLeader, field: 'lastApplied', atLeast: 5 }],
-      `${newLeader} leads a majority and C1 can reach it, but C1’s writes never arrive there`,
+      `C1 must find the new leader, so that ${newLeader} applies one of its writes`,
       raftRules.clientRetries,
     ),
     ...healAll,

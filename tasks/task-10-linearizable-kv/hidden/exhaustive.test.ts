@@ -30,7 +30,7 @@ test('stays linearizable in every order of events', () =>
       {
         node: 'S2',
         when: [{ field: 'role', is: 'leader' }],
-        otherwise: 'S2 is never elected, although it is the only server that S3 can reach',
+        otherwise: 'S2 never becomes the leader',
         rule: raftRules.progress,
       },
     ],

@@ -137,7 +137,7 @@ function drawFailover(random: Random): Scenario {
       until(
         // Entry 1, two no-ops and two writes.
         [{ node: newLeader, field: 'lastApplied', atLeast: 5 }],
-        'a majority has a leader and C1 can reach it, but C1’s writes never arrive there',
+        `C1 must find the new leader, so that ${newLeader} applies one of its writes`,
         raftRules.clientRetries,
       ),
     ],
@@ -192,7 +192,7 @@ function outcomeRow(random: Random): Row {
       ok(value),
       isReadOf(value),
       `read_ok with ${stringify(value)}`,
-      'Only null means that the key is missing.',
+      'A successful read returns the key’s value. Only null means that the key is missing.',
     );
   }
   if (type === 'write' || !random.chance(0.7))

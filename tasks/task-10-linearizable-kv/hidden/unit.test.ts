@@ -155,7 +155,7 @@ test("converts a command's outcome into the client's reply", async () => {
         failed('no such key'),
         isErrorCode(20, 22),
         'error 20 or 22',
-        'The state machine executed the cas, and it failed because the key did not hold the expected value.',
+        'The state machine executed the cas, and it failed because the key does not exist.',
       ),
     ],
   });

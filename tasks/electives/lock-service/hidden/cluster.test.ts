@@ -27,7 +27,7 @@ const startIncrement = (node: NodeId): ScriptStep => ({ do: 'ask', node, message
 const untilPhase = (node: NodeId, phase: string): ScriptStep =>
   until(
     [{ node, field: 'lockPhase', is: phase }],
-    `${node} never ${phase === 'idle' ? 'finishes its increment' : `reaches its ${phase} step`}`,
+    `${node} must ${phase === 'idle' ? 'finish its increment' : `reach its ${phase} step`}`,
     lockRules.progress,
   );
 

@@ -28,7 +28,7 @@ test('loses no update in any order of an expiry, a late write and a crash', () =
         { field: 'lockPhase', is: 'release' },
         { field: 'value', is: value },
       ],
-      otherwise: `C2 can never write ${value === 1 ? 'after C1’s lease has expired' : 'after C1’s write'}`,
+      otherwise: `C2 never writes the value ${value}, which it must be able to do ${value === 1 ? 'after C1’s lease has expired' : 'after C1’s write'}`,
       rule: lockRules.progress,
     })),
     checkers: ['LOCK-RESULTS', 'NO-LOST-UPDATE'],

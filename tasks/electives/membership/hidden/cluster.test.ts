@@ -36,31 +36,27 @@ const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'el
 const elect = (node: NodeId): readonly ScriptStep[] => [
   wait(200),
   timeout(node),
-  until(
-    [{ node, field: 'role', is: 'leader' }],
-    `${node} does not win the election, although a majority could vote for it`,
-    membershipRules.progress,
-  ),
+  until([{ node, field: 'role', is: 'leader' }], `${node} must start an election and win it`, membershipRules.progress),
 ];
 
 const untilCommitted = (node: NodeId, index: number): ScriptStep =>
   until(
     [{ node, field: 'commitIndex', atLeast: index }],
-    `${node} does not learn that entry ${index} is committed`,
+    `${node} must commit the entries up to ${index}`,
     membershipRules.progress,
   );
 
 const untilConfiguration = (nodes: readonly NodeId[], members: readonly NodeId[]): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'configuration.servers', is: members })),
-    `the configuration ${formatSet(members)} does not reach ${nodes.join(', ')}`,
+    `${nodes.join(', ')} must use the configuration ${formatSet(members)}`,
     membershipRules.progress,
   );
 
 const untilSteppedDown = (node: NodeId): ScriptStep =>
   until(
     [{ node, field: 'role', is: 'follower' }],
-    `${node} has removed itself, but does not step down`,
+    `${node} must commit its own removal, and then step down`,
     membershipRules.removedServer,
   );
 
@@ -170,7 +166,7 @@ test('denies votes to a removed server, but votes for a new member', () =>
         {
           do: 'expect',
           all: [{ node: 'S1', field: 'currentTerm', is: 1 }],
-          otherwise: 'S4 has been removed, but its vote requests force S1 to step down',
+          otherwise: 'S1 must stay in term 1, even if the removed server S4 requests votes',
           rule: membershipRules.disruption,
         },
       ]),

@@ -32,7 +32,7 @@ test('stays safe in every event order when configuration changes compete', async
       {
         node: 'S2',
         when: [{ field: 'commitIndex', is: 3 }],
-        otherwise: 'S2 never commits the removal of S1',
+        otherwise: 'S2 never reaches commitIndex 3, for which it must commit the removal of S1',
         rule: membershipRules.progress,
       },
     ],
@@ -58,7 +58,8 @@ test('stays safe in every event order when configuration changes compete', async
           { field: 'commitIndex', is: 3 },
           { field: 'role', is: 'follower' },
         ],
-        otherwise: 'S1 never completes both changes and steps down',
+        otherwise:
+          'S1 never ends as a follower with commitIndex 3, for which it must commit both changes and step down',
         rule: membershipRules.progress,
       },
     ],
