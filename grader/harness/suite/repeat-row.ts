@@ -55,7 +55,7 @@ function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord
       {
         ...identifyCall(row, row.calls[i] ?? { call: '' }),
         callNumber: i + 1,
-        before: states[first] ?? {},
+        before: { ...states[first], ...row.calls[first]?.sets, ...row.calls[i]?.sets },
         after: states[i + 1] ?? {},
         // The emitted effects, except `answer`, which duplicates `result`.
         departures: all.filter(({ kind }) => kind !== 'answer'),
