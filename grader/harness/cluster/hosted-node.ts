@@ -120,6 +120,12 @@ export function isSleep(timer: string): boolean {
   return isImmediateTimer(timer) || timer.startsWith('after ');
 }
 
+/** Describes the call that set this timer. The harness also uses timers to implement waits. */
+export function describeTimer(timer: string): string {
+  if (timer.startsWith('work ')) return 'calls the state machine';
+  return isSleep(timer) ? 'starts a wait' : 'sets a timer';
+}
+
 /**
  * A warning that the code did something that its task doesn't support, such as setting a timer that no handler
  * receives. That may be harmless, so a caveat never fails a test. It is only used to explain a failure.

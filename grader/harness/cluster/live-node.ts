@@ -403,7 +403,7 @@ function unhandledRejectionFault(error: unknown, files: readonly string[]): Faul
   if (!isRpcTimeout(error))
     return {
       ...fault,
-      summary: `An error in async code that is never awaited: ${fault.summary}`,
+      summary: `In an async call that runs in the background: ${fault.summary}`,
       ...(fault.error && { error: { ...fault.error, isUnawaited: true } }),
     };
   return {

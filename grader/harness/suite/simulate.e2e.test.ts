@@ -344,7 +344,7 @@ describe('reports misbehaving node code', () => {
       return follower.onAppendEntries(state, message, ctx);
     });
     const { failure } = await run(make, followerBinding);
-    expect(failure?.summary).toMatch(/never awaited.*TypeError: no seq here/);
+    expect(failure?.summary).toMatch(/in the background.*TypeError: no seq here/);
     expect(failure?.error).toEqual({ name: 'TypeError', isUnawaited: true });
   });
 

@@ -1,5 +1,5 @@
 import { describeEffect } from '../../cluster/call-recorder.ts';
-import type { Effect } from '../../cluster/hosted-node.ts';
+import { describeTimer, type Effect } from '../../cluster/hosted-node.ts';
 import { setStepObserver, type StepObserver } from '../../cluster/step-observer.ts';
 import { frozenCopy } from '../../kernel/plain.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
@@ -79,7 +79,7 @@ class ProbeRecorder implements StepObserver {
 
   onEffect(effect: Effect): void {
     if (!this.#isRecording) return;
-    const text = effect.kind === 'timer' ? 'sets a timer' : (describeEffect(effect) ?? 'cancels a timer');
+    const text = effect.kind === 'timer' ? describeTimer(effect.name) : (describeEffect(effect) ?? 'cancels a timer');
     this.#effects.push({ kind: effect.kind, text });
   }
 
