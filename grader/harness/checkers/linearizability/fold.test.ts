@@ -54,6 +54,13 @@ describe('reports a violation at the step where', () => {
     });
   });
 
+  test('a client reports an indefinite error as a result', () => {
+    const trace = new ClientTrace().operation('C1', write(1), { type: 'error', code: 13 });
+    expect(fold(trace.events)).toMatchObject({
+      broken: { got: 'error 13 as a result', expected: 'a retry, or a report that the outcome is unknown' },
+    });
+  });
+
   test('a client reports a failure for a write that was already observed', () => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))

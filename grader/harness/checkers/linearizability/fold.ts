@@ -1,4 +1,4 @@
-import { canonicalText } from '../../kernel/plain.ts';
+import { canonicalText, isRecord } from '../../kernel/plain.ts';
 import { type NodeId, isClient } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
@@ -142,6 +142,11 @@ function callAt(frontier: Frontier, slot: number): Plain {
   return frontier.slots[slot]?.kind.call;
 }
 
+/** Whether a reply is Maelstrom's error 0 (timeout) or 13 (crash). */
+function isIndefiniteError(result: Plain): boolean {
+  return isRecord(result) && result['type'] === 'error' && (result['code'] === 0 || result['code'] === 13);
+}
+
 function wrongResultViolation(
   client: NodeId,
   before: Frontier,
@@ -150,8 +155,16 @@ function wrongResultViolation(
   transitions: TransitionTable,
 ): Broken {
   const expected = formatAlternatives(resultTexts(possibleResultsAt(before, slot, transitions)));
+  const operation = callNoun(callAt(before, slot));
+  if (isIndefiniteError(result))
+    return new Broken({
+      summary: `${client} reported ${resultText(result)} as the result of its ${operation}, but that error only means that the outcome is unknown`,
+      got: `${resultText(result)} as a result`,
+      expected: 'a retry, or a report that the outcome is unknown',
+      nodes: [client],
+    });
   return new Broken({
-    summary: `${client}'s ${callNoun(callAt(before, slot))} returned ${resultText(result)}, but every valid order of the operations gives ${expected}`,
+    summary: `${client}'s ${operation} returned ${resultText(result)}, but every valid order of the operations gives ${expected}`,
     got: resultText(result),
     expected,
     nodes: [client],

@@ -19,7 +19,7 @@ describe('A vote is on disk before it is sent (Raft §5.1, Fig. 2)', () => {
     const trace = follower().step('S2', { currentTerm: 2, votedFor: 'S1' }).reply('S2', 'S1', voteRequest, granted);
     expect(trace.violation(durability)).toMatchObject({
       summary: 'S2 replied to S1 before it had persisted its vote for S1 in term 2; a crash now would lose that state',
-      got: "S2's disk holds term 1, vote none",
+      got: "S2's disk holds term 1, vote none; after that state was saved, currentTerm changed to 2 and votedFor changed to S1",
       nodes: ['S2', 'S1'],
     });
   });
@@ -34,6 +34,11 @@ describe('A vote is on disk before it is sent (Raft §5.1, Fig. 2)', () => {
         .reply('S2', 'S1', voteRequest, granted)
         .violation(durability),
     ).toBeDefined();
+  });
+
+  test('reports a change only for a field that has changed in memory', () => {
+    const trace = follower().stepAndPersist('S2', { currentTerm: 2 }).reply('S2', 'S1', voteRequest, granted);
+    expect(trace.violation(durability)?.got).toBe("S2's disk holds term 2, vote none");
   });
 
   test('allows a persisted vote, also when repeated', () => {
@@ -70,7 +75,9 @@ describe('Entries are on disk before they are acknowledged (Raft §5.1, Fig. 2)'
       .reply('S2', 'S1', append(2, 1, 2), success);
     expect(other.violation(durability)?.got).toBe("S2's disk holds entry 2 of term 1");
     const earlier = follower().step('S2', { currentTerm: 2 }).reply('S2', 'S1', append(2, 1), success);
-    expect(earlier.violation(durability)?.got).toBe("S2's disk holds currentTerm 1");
+    expect(earlier.violation(durability)?.got).toBe(
+      "S2's disk holds currentTerm 1; after that state was saved, currentTerm changed to 2",
+    );
   });
 
   test('reports success before the last entry is written', () => {

@@ -10,72 +10,106 @@ import { snapshotIndexOf, lastIndexOf, termOf, type RaftDisk } from '../accessor
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { diskTracking, type Disks } from './disks.ts';
+import type { Disks } from './disks.ts';
+
+type TermAndVote = Pick<RaftDisk, 'currentTerm' | 'votedFor'>;
+
+interface Memory {
+  readonly disks: Disks;
+  /** What each server has in memory, which shows whether a missing value was set too late or not at all. */
+  readonly current: Readonly<Record<NodeId, TermAndVote>>;
+}
+
+/** A fact that a reply relies on (`claim`), and what the disk holds instead. */
+interface Unpersisted {
+  readonly claim: string;
+  readonly onDisk: string;
+  readonly fields?: readonly (keyof TermAndVote)[];
+}
 
 /** Checks that a server persists a vote, appended entries or an installed snapshot before it sends the reply. */
-export const durability = defineChecker<RaftTypes, Disks>({
+export const durability = defineChecker<RaftTypes, Memory>({
   id: 'DUR',
   name: 'Persistent state is on disk before a reply is sent',
   source: 'Raft §5.1, Fig. 2 (persistent state)',
   allowsStateMerging: false,
-  ...diskTracking,
-  onReply(disks, { to, request, reply }, node) {
-    const disk = disks[node];
-    return (disk && checkReplyPersisted(node, to, request, reply, disk)) ?? disks;
+  initial: { disks: {}, current: {} },
+  onBegin: (_memory, { disks }) => ({
+    disks,
+    current: Object.fromEntries(Object.entries(disks).map(([node, disk]) => [node, termAndVoteOf(disk)])),
+  }),
+  onWritten: ({ disks, current }, { node, disk }) => ({ disks: { ...disks, [node]: disk }, current }),
+  onStep: (memory, { node, after }) => withCurrent(memory, node, after),
+  onCrash: (memory, { node }) => withCurrent(memory, node, memory.disks[node]),
+  onReply(memory, { to, request, reply }, node) {
+    const disk = memory.disks[node];
+    const missing = disk && findUnpersisted(request, reply, disk);
+    if (!missing) return memory;
+    const { claim, onDisk, fields = [] } = missing;
+    const current = memory.current[node] ?? disk;
+    const changes = fields
+      .filter((field) => current[field] !== disk[field])
+      .map((field) => `${field} changed to ${current[field]}`);
+    const since = changes.length > 0 ? `; after that state was saved, ${changes.join(' and ')}` : '';
+    return new Broken({
+      summary: `${node} replied to ${to} before it had persisted ${claim}; a crash now would lose that state`,
+      got: `${node}'s disk holds ${onDisk}${since}`,
+      expected: 'first the change, then ctx.persist(), then the reply',
+      nodes: [node, to],
+    });
   },
 });
 
-function checkReplyPersisted(
-  node: NodeId,
-  to: NodeId,
-  request: RaftTypes['message'],
-  reply: unknown,
-  disk: RaftDisk,
-): Broken | undefined {
+function termAndVoteOf({ currentTerm, votedFor }: TermAndVote): TermAndVote {
+  return { currentTerm, votedFor };
+}
+
+function withCurrent(memory: Memory, node: NodeId, state: TermAndVote | undefined): Memory {
+  const known = memory.current[node];
+  if (!known || !state || (known.currentTerm === state.currentTerm && known.votedFor === state.votedFor)) return memory;
+  return { disks: memory.disks, current: { ...memory.current, [node]: termAndVoteOf(state) } };
+}
+
+function findUnpersisted(request: RaftTypes['message'], reply: unknown, disk: RaftDisk): Unpersisted | undefined {
   if (request.type === 'RequestVote') {
     if (request.preVote || !(reply as RequestVoteReply).voteGranted) return undefined;
     if (disk.currentTerm === request.term && disk.votedFor === request.candidateId) return undefined;
     // A newer term on disk supersedes this vote.
     if (disk.currentTerm > request.term) return undefined;
-    return durabilityViolation(
-      node,
-      to,
-      `its vote for ${request.candidateId} in term ${request.term}`,
-      `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
-    );
+    return {
+      claim: `its vote for ${request.candidateId} in term ${request.term}`,
+      onDisk: `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
+      fields: ['currentTerm', 'votedFor'],
+    };
   }
   if (request.type === 'AppendEntries' && (reply as AppendEntriesReply).success)
-    return checkEntriesPersisted(node, to, request, disk);
-  if (request.type === 'InstallSnapshot')
-    return checkSnapshotPersisted(node, to, request, reply as InstallSnapshotReply, disk);
+    return findUnpersistedEntries(request, disk);
+  if (request.type === 'InstallSnapshot') return findUnpersistedSnapshot(request, reply as InstallSnapshotReply, disk);
   return undefined;
 }
 
 /** A reply in the leader's term acknowledges all entries through lastIncludedIndex, so they must be on disk. */
-function checkSnapshotPersisted(
-  node: NodeId,
-  to: NodeId,
+function findUnpersistedSnapshot(
   request: InstallSnapshot,
   reply: InstallSnapshotReply,
   disk: RaftDisk,
-): Broken | undefined {
+): Unpersisted | undefined {
   // A reply acknowledges nothing if the chunk is not the last, or if it requests another chunk.
   if (reply.term !== request.term || !request.done || reply.nextOffset !== undefined || disk.currentTerm > request.term)
     return undefined;
   const { lastIncludedIndex } = request;
   const persistedThrough = Math.max(snapshotIndexOf(disk), lastIndexOf(disk));
   if (persistedThrough >= lastIncludedIndex && disk.currentTerm === request.term) return undefined;
-  return durabilityViolation(
-    node,
-    to,
-    `the entries up to ${lastIncludedIndex} and term ${request.term}`,
-    `entries up to ${persistedThrough}, currentTerm ${disk.currentTerm}`,
-  );
+  return {
+    claim: `the entries up to ${lastIncludedIndex} and term ${request.term}`,
+    onDisk: `entries up to ${persistedThrough}, currentTerm ${disk.currentTerm}`,
+    fields: ['currentTerm'],
+  };
 }
 
-function checkEntriesPersisted(node: NodeId, to: NodeId, request: AppendEntries, disk: RaftDisk): Broken | undefined {
+function findUnpersistedEntries(request: AppendEntries, disk: RaftDisk): Unpersisted | undefined {
   if (disk.currentTerm < request.term) {
-    return durabilityViolation(node, to, `term ${request.term}`, `currentTerm ${disk.currentTerm}`);
+    return { claim: `term ${request.term}`, onDisk: `currentTerm ${disk.currentTerm}`, fields: ['currentTerm'] };
   }
   // An async handler may reply after a newer leader has overwritten the entries.
   if (disk.currentTerm > request.term) return undefined;
@@ -83,21 +117,10 @@ function checkEntriesPersisted(node: NodeId, to: NodeId, request: AppendEntries,
     const index = request.prevLogIndex + 1 + i;
     if (index <= snapshotIndexOf(disk) || termOf(disk, index) === entry.term) continue;
     const onDisk = termOf(disk, index);
-    return durabilityViolation(
-      node,
-      to,
-      `entry ${index} of term ${entry.term}`,
-      onDisk === undefined ? `no entry ${index}` : `entry ${index} of term ${onDisk}`,
-    );
+    return {
+      claim: `entry ${index} of term ${entry.term}`,
+      onDisk: onDisk === undefined ? `no entry ${index}` : `entry ${index} of term ${onDisk}`,
+    };
   }
   return undefined;
-}
-
-function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: string): Broken {
-  return new Broken({
-    summary: `${node} replied to ${to} before it had persisted ${claim}; a crash now would lose that state`,
-    got: `${node}'s disk holds ${onDisk}`,
-    expected: `ctx.persist() before the reply`,
-    nodes: [node, to],
-  });
 }
