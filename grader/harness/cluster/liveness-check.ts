@@ -37,6 +37,10 @@ export function findUnanswered({ fleet }: Cluster, nodes: readonly NodeId[]): Un
   return undefined;
 }
 
+export function runningServers(fleet: Cluster['fleet']): readonly ServerSnapshot<StateCopy>[] {
+  return [...fleet.states()].map(([id, state]) => ({ id, state, disk: fleet.node(id).disk.contents }));
+}
+
 /**
  * The last phase of a run, after all faults have healed. Submits one final request and reports a liveness violation
  * unless it takes effect on every correct server in time.
@@ -95,22 +99,13 @@ export class LivenessCheck {
     request = this.#options.protocol.lastRequest,
   ): void {
     const { judge, protocol, withinMs } = this.#options;
-    const got = protocol.whereIs?.(request, this.#serverSnapshots(), judge.trace.events);
+    const got = protocol.whereIs?.(request, runningServers(this.#options.cluster.fleet), judge.trace.events);
     judge.miss(protocol.liveness, {
       summary,
       ...(got !== undefined && { got }),
       expected: `within ${withinMs} ms after the last fault, ${expected}`,
       nodes: [node],
     });
-  }
-
-  #serverSnapshots(): readonly ServerSnapshot<StateCopy>[] {
-    const { cluster } = this.#options;
-    return [...cluster.fleet.states()].map(([id, state]) => ({
-      id,
-      state,
-      disk: cluster.fleet.node(id).disk.contents,
-    }));
   }
 
   #readNewEvents(): void {

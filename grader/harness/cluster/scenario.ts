@@ -27,7 +27,10 @@ export type ScriptStep =
   | { readonly do: 'wait'; readonly ms: Milliseconds }
   /** Makes manual timers fire automatically from now on. */
   | { readonly do: 'free-timers' }
-  /** Runs until all conditions hold. On timeout, reports a violation of `rule` with the message `otherwise`. */
+  /**
+   * Runs until all conditions hold. On timeout, reports a violation of `rule` with the message `otherwise`. That message
+   * states the requirement, and the simulator adds what it observed.
+   */
   | {
       readonly do: 'until';
       readonly all: readonly Condition[];
@@ -155,6 +158,8 @@ export interface ProtocolView {
     servers: readonly ServerSnapshot<StateCopy>[],
     events: readonly TraceEvent[],
   ) => string | undefined;
+  /** Describes the facts that bear on a script's unmet condition, or returns undefined if there are none to add. */
+  readonly describeUnmet?: (condition: Condition, servers: readonly ServerSnapshot<StateCopy>[]) => string | undefined;
   /** Describes, in the protocol's terms, a run that was stopped for sending too many messages. */
   readonly describeStorm?: (events: readonly TraceEvent[]) => string | undefined;
   /** The rule to report if the cluster makes no progress. */

@@ -54,7 +54,7 @@ describe('a script', () => {
       rule,
       violation: {
         summary: 'something was to be committed',
-        got: 'S2 commitIndex = 0',
+        got: "S2 commitIndex = 0; S2's log ends at entry 0",
         expected: 'S2 commitIndex >= 1 and <= 3',
         nodes: ['S2'],
       },

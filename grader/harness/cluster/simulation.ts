@@ -1,6 +1,7 @@
 import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { fastDisk } from '../disk/disk.ts';
 import { cutBetween, type FaultAction } from '../faults/faults.ts';
+import { canonicalText } from '../kernel/plain.ts';
 import { calmNetwork } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
@@ -15,7 +16,7 @@ import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
-import { LivenessCheck, type LivenessCheckOptions } from './liveness-check.ts';
+import { LivenessCheck, runningServers, type LivenessCheckOptions } from './liveness-check.ts';
 
 /**
  * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
@@ -185,10 +186,21 @@ class Simulation {
     if (!failed) return;
     this.#judge.miss(step.rule, {
       summary: step.otherwise,
-      got: `${failed.node} ${failed.field} = ${JSON.stringify(valueAt(this.#stateOf(failed), failed.field))}`,
+      got: this.#describeUnmet(failed),
       expected: describeCondition(failed),
       nodes: [failed.node],
     });
+  }
+
+  #describeUnmet(condition: Condition): string {
+    const { node, field } = condition;
+    const { fleet } = this.#cluster;
+    const actual = `${node} ${field} = ${canonicalText(valueAt(this.#stateOf(condition), field))}`;
+    const running = runningServers(fleet);
+    const facts = this.#options.protocol.describeUnmet?.(condition, running);
+    if (facts === undefined) return actual;
+    const down = this.#servers.filter((id) => !running.some((server) => server.id === id));
+    return [actual, facts, ...(down.length > 0 ? [`not counting ${down.join(', ')} (down)`] : [])].join('; ');
   }
 
   #stateOf({ node }: Condition): StateCopy {

@@ -2,6 +2,7 @@
  * The harness treats parts, states and messages as untyped data. Each function here type-checks a definition against a
  * protocol's own types, and returns it with the harness's interface. Nothing is validated at run time.
  */
+import type { Condition } from '../cluster/condition.ts';
 import type { Convergence, ProtocolView } from '../cluster/scenario.ts';
 import type { ServerSnapshot } from '../cluster/stages.ts';
 import type { NodeId } from '../node/node.ts';
@@ -33,6 +34,10 @@ interface TypedViewMembers<Types extends ProtocolTypes, Request, Reply> {
     request: Request,
     servers: readonly ServerSnapshot<Types['state'], Types['disk']>[],
     events: readonly TraceEvent[],
+  ) => string | undefined;
+  readonly describeUnmet?: (
+    condition: Condition,
+    servers: readonly ServerSnapshot<Types['state'], Types['disk']>[],
   ) => string | undefined;
   readonly convergence?: Convergence<Types['state']>;
 }

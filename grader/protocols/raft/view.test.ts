@@ -41,6 +41,20 @@ test('reports which servers have appended, persisted, committed and applied a re
   expect(raftView.whereIs?.({}, [s1], [])).toBeUndefined();
 });
 
+test('says which servers hold the entry that a script waits for', () => {
+  const s1 = { id: 'S1', state: { ...leading(2), log: logOf(1, 2) }, disk: state({ log: logOf(1) }) };
+  const s2 = { id: 'S2', state: state({ log: logOf(1, 2) }), disk: state({ log: logOf(1, 2) }) };
+  const s3 = { id: 'S3', state: state({ log: logOf(1, 1) }), disk: state({ log: logOf(1, 1) }) };
+  const describe = (condition: object, servers = [s1, s2, s3]) =>
+    raftView.describeUnmet?.({ node: 'S1', field: 'commitIndex', ...condition }, servers);
+  expect(describe({ is: 2 })).toBe("S1's entry 2 has term 2; in the log of S1, S2; on the disk of S2");
+  expect(describe({ field: 'lastApplied', atLeast: 2 })).toMatch(/; committed on no server$/);
+  expect(describe({ field: 'matchIndex.S2', is: 3 })).toBe("S1's log ends at entry 2");
+  expect(describe({ field: 'currentTerm', is: 3 })).toBeUndefined();
+  expect(describe({ is: 1 }, [{ ...s1, state: { ...s1.state, commitIndex: 2 } }])).toBeUndefined();
+  expect(describe({ is: 2 }, [s1, { ...s2, state: state({ lastDiscardedIndex: 2 }) }])).toBeUndefined();
+});
+
 test('explains why a server lags behind', () => {
   const leader = { ...leading(2), log: logOf(1, 1) };
   const explain = (s2: RaftStateCopy, s1: RaftStateCopy = leader): string =>

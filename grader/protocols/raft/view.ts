@@ -5,6 +5,7 @@ import type { ClientCommand } from './messages.ts';
 import { entryOf, lastIndexOf, lastDiscardedIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
 import { raftConvergence } from './convergence.ts';
 import type { Index, LogEntry } from './state.ts';
+import { valueAt, type Condition } from '../../harness/cluster/condition.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
 import { defineView } from '../../harness/protocol/define.ts';
 import type { RaftTypes } from './trace-types.ts';
@@ -67,6 +68,32 @@ function describeRequestProgress(
   });
 }
 
+/** The fields whose value is a log index. */
+const INDEX_FIELD = /^(?:commitIndex|lastApplied|matchIndex\.\w+)$/u;
+
+/** If a server has not reached the index that a condition requires, says which servers hold its entry at that index. */
+function describeAwaitedEntry(
+  condition: Condition,
+  servers: readonly ServerSnapshot<RaftStateCopy, RaftDisk>[],
+): string | undefined {
+  const { node, field, is, atLeast: index = is } = condition;
+  const own = servers.find(({ id }) => id === node)?.state;
+  if (!own || !INDEX_FIELD.test(field) || typeof index !== 'number') return undefined;
+  if (Number(valueAt(own, field)) >= index) return undefined;
+  if (lastIndexOf(own) < index) return `${node}'s log ends at entry ${lastIndexOf(own)}`;
+  // A snapshot doesn't show which entry it has replaced.
+  if (servers.some(({ state, disk }) => Math.max(lastDiscardedIndexOf(state), lastDiscardedIndexOf(disk)) >= index))
+    return undefined;
+  const term = entryOf(own, index)?.term;
+  if (term === undefined) return undefined;
+  const hasEntry = (log: RaftDisk): boolean => entryOf(log, index)?.term === term;
+  return describeStages(`${node}'s entry ${index} has term ${term}`, servers, {
+    'in the log of': ({ state }) => hasEntry(state),
+    'on the disk of': ({ disk }) => hasEntry(disk),
+    ...(field === 'lastApplied' && { 'committed on': ({ state }) => hasEntry(state) && state.commitIndex >= index }),
+  });
+}
+
 /** Lets the simulator find the Raft leader, check progress and explain a stall. */
 export const raftView = defineView<RaftTypes, ClientCommand, KvOutcome>({
   leader: leaderOf,
@@ -84,6 +111,7 @@ export const raftView = defineView<RaftTypes, ClientCommand, KvOutcome>({
   isSuccess: (answer: KvOutcome): boolean => answer.type === 'ok',
   explainLack: explainLag,
   whereIs: describeRequestProgress,
+  describeUnmet: describeAwaitedEntry,
   liveness: {
     id: 'LIVE',
     name: 'Progress',
