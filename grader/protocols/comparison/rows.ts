@@ -1,5 +1,5 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { explainMismatch, isClose, metricOf, formatMetric } from './lab/judge-report.ts';
+import { isClose, metricOf, formatMetric } from './lab/judge-report.ts';
 import { parseLabTrace } from './lab/parse-trace.ts';
 import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
 import type { Message } from '../../harness/node/node.ts';
@@ -42,9 +42,7 @@ export function measureRow({
         const got = isRecord(phaseMetrics) ? phaseMetrics[field] : undefined;
         const expected = metricOf(parsed, metric);
         if (typeof got !== 'number') return `${metric} is ${canonicalText(got)}; expected ${formatMetric(expected)}`;
-        if (isClose(got, expected)) continue;
-        const cause = explainMismatch(metric, [got], [expected], [parsed]);
-        return `${metric} is ${formatMetric(got)}${cause ? ` (${cause.message})` : ''}; expected ${formatMetric(expected)}`;
+        if (!isClose(got, expected)) return `${metric} is ${formatMetric(got)}; expected ${formatMetric(expected)}`;
       }
       return undefined;
     },

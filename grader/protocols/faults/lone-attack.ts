@@ -158,7 +158,7 @@ async function runWithControl(
       run,
     );
   // The run exceeded a resource limit.
-  if (run.ceiling) fail('the attack floods the network, so the run never ends', run);
+  if (run.ceiling) fail('the run exceeded the limit on messages or events', run);
   if (!run.broken)
     return isLast
       ? fail(

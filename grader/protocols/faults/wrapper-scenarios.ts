@@ -112,7 +112,7 @@ function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string
       kind: 'malformed-message',
       message: `${error.node} stopped with an error, probably because of a malformed message: ${error.fault.summary}`,
     };
-  if (ceiling) return 'the run never ends';
+  if (ceiling) return 'the run exceeded the limit on messages or events';
   return broken ? undefined : `${breaks} still holds among the correct nodes`;
 }
 

@@ -40,20 +40,24 @@ export function replicasWithin(withinMs: number) {
     /** Fires the election timer of `node` and waits until it is the leader. */
     elect: (node: NodeId): readonly ScriptStep[] => [
       { do: 'timeout', node, timer: 'election' },
-      until([{ node, field: 'role', is: 'leader' }], `${node} did not become the leader`, progress),
+      until(
+        [{ node, field: 'role', is: 'leader' }],
+        `${node} must become the leader after its election timer fires`,
+        progress,
+      ),
     ],
     /** Waits until every node has applied at least `slots` slots. */
     executed: (nodes: readonly NodeId[], slots: number): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })),
-        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not executed ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
+        `${nodes.join(' and ')} must execute at least ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
         progress,
       ),
     /** Waits until every node has accepted `v` in `slot`. */
     accepted: (nodes: readonly NodeId[], slot: number, v: Command): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })),
-        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not accepted a value in slot ${slot}`,
+        `${nodes.join(' and ')} must accept the leader’s proposal in slot ${slot}`,
         progress,
       ),
   };

@@ -21,7 +21,7 @@ export const retry = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer
 export const learns = (node: NodeId, v: Plain): ScriptStep =>
   until(
     [{ node, field: 'chosen.v', is: v }],
-    `${node} never learns that ${canonicalText(v)} is chosen`,
+    `${node} must learn that ${canonicalText(v)} is chosen`,
     paxosRules.progress,
   );
 
@@ -52,6 +52,6 @@ export const bothPropose = (first: Plain, second: Plain): readonly Possibility[]
 export const canLearn = (v: Plain): Goal => ({
   node: 'C1',
   when: [{ field: 'chosen.v', is: v }],
-  otherwise: `C1 can never learn that ${canonicalText(v)} is chosen`,
+  otherwise: `C1 never records ${canonicalText(v)} in state.chosen`,
   rule: paxosRules.progress,
 });

@@ -26,13 +26,19 @@ const viewChangeForgeries: Lies = {
   },
 };
 
-/** Counts the timer's starts in the state, because a table's judge can't see timer effects. */
-function fixtureContext(state: Replica & { timerStarts?: number }, context: Context): Context {
+/** Counts the timer's starts and the calls of `enterView` in the state, because a row's check can't see either. */
+function fixtureContext(state: Replica & { timerStarts?: number; viewEntries?: number }, context: Context): Context {
   const setTimer: Context['setTimer'] = (name, afterMs) => {
     if (name !== VIEW_TIMER) return context.setTimer(name, afterMs);
     state.timerStarts = (state.timerStarts ?? 0) + 1;
   };
-  return viewChangeContext(state, withOverrides(context, { setTimer }));
+  const ctx = viewChangeContext(state, withOverrides(context, { setTimer }));
+  const enter = ctx.enterView.bind(ctx);
+  const enterView: typeof enter = (newView) => {
+    state.viewEntries = (state.viewEntries ?? 0) + 1;
+    enter(newView);
+  };
+  return Object.assign(ctx, { enterView });
 }
 
 export const viewChangeFactory: NodeFactory = defineFactory<ViewChangeParts>({

@@ -76,7 +76,7 @@ function coverageLabels(step: StepEvent): string[] {
 /** Normal operation's messages fall through to PBFT's formatter. */
 export const viewChangeFormatter = defineFormatter<ViewChangeTypes>({
   toldFields: ['view', 'status', 'prepared', 'checkpoint', 'lastExecuted'],
-  freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts'],
+  freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts', 'viewEntries'],
   disk: pbftFormatter.disk,
   changes: describeChanges,
   isTurningPoint: (step) => changesView(step) || step.changed.includes('lastExecuted'),

@@ -66,7 +66,7 @@ function crashWhileProposing(afterEffects: number): Scenario {
 }
 
 const manyBallots = scripted(
-  'C1 makes three failed attempts, crashes, and then proposes another value',
+  'C1 is cut off, is told to retry twice, crashes, and then gets another value to propose',
   [
     note('C1 hears nobody'),
     connectProposers({ C1: [] }),
@@ -86,7 +86,7 @@ const manyBallots = scripted(
 );
 
 const rejectedThenCrashed = scripted(
-  'C1 is rejected, tries a higher ballot, crashes, and then proposes another value',
+  'C1 competes with C2, is told to retry, crashes, and then gets another value to propose',
   [
     asks('C2', 'b'),
     learns('C2', 'b'),
@@ -109,7 +109,7 @@ const rejectedThenCrashed = scripted(
 
 /** Catches a nack handler that compares ballots before a write and acts on the stale result afterwards. */
 const rejectedWhileWriting = scripted(
-  'C1 is rejected, retries several times with a slow disk, crashes, and then proposes another value',
+  'C1 competes with C2, is told to retry several times with a slow disk, crashes, and then gets another value to propose',
   [
     connectProposers({ C1: ['S1'], C2: ['S1'] }),
     asks('C2', 'b'),
@@ -135,8 +135,7 @@ const rejectedWhileWriting = scripted(
 
 /** Catches code that records a new ballot only after a write, lowering lastBallot if a nack has raised it meanwhile. */
 const rejectedWhileStartingBallot = scripted(
-  'C1 gets a nack while persisting a new ballot, starts two more ballots, crashes, and then proposes another ' +
-    'value',
+  'C1 has a slow disk, and gets a late reply between several retries; it crashes, and then gets another ' + 'value',
   [
     connectProposers({ C1: ['S1'], C2: ['S1'] }),
     asks('C2', 'b'),
@@ -179,7 +178,7 @@ test('never reuses a ballot, even after a crash', () =>
 /** S2 crashes `afterEffects` effects after C2 starts. It then receives C1's lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
   return scripted(
-    `S2 crashes ${afterEffects} effects after C2 starts its ballot`,
+    `S2 crashes ${afterEffects} effects after C2 gets a value to propose`,
     [
       note('C1 asks S1, S2 and S3, and what it sends to S2 is late'),
       ...hold(['C1'], ['S2']),
@@ -205,7 +204,7 @@ function crashWhilePromising(afterEffects: number): Scenario {
 /** Two prepares reach S2 while its disk is busy. The second may have the lower ballot. */
 function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
   return scripted(
-    `${first} and then ${second} send a prepare to S2, whose disk is slow`,
+    `${first} and then ${second} get a value to propose; at first they reach only S2, whose disk is slow`,
     [
       { do: 'slow-disk', node: 'S2', byMs: 100 },
       ...hold(['C1', 'C2'], ['S1', 'S3']),
@@ -222,7 +221,7 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
 
 /** If prepares are queued, an accept can overtake one. The promise must then report the accepted value. */
 const acceptWhileWriting = scripted(
-  'while S2 is persisting its promise to C1, it receives C2’s prepare and then C1’s accept request',
+  'S2 has a slow disk; C1 and then C2 get a value to propose, and S1’s reply reaches C1 late',
   [
     { do: 'slow-disk', node: 'S2', byMs: 100 },
     connectProposers({ C1: threeAcceptors, C2: ['S2', 'S3'] }),
@@ -286,7 +285,7 @@ const duplicatePromisesOfFive: Scenario = {
 };
 
 const latePromise = scripted(
-  'a promise for an earlier ballot arrives late',
+  'the replies to C1’s first attempt arrive after its retry',
   [
     note('the answers of S2 and S3 to C1 are held back'),
     ...hold(['S2', 'S3'], ['C1']),
@@ -305,7 +304,7 @@ const latePromise = scripted(
 );
 
 const latePromiseWhileWriting = scripted(
-  'a promise for an earlier ballot arrives while C1 is persisting its next ballot',
+  'C1 has a slow disk, and S2’s reply to its first attempt arrives just after a retry',
   [
     note('the answer of S2 to C1 is held back, and then the disk of C1 is slow'),
     connectProposers({ C1: ['S1', 'S2'] }),
@@ -345,7 +344,7 @@ const evenSplit: Scenario = {
 
 /** C2's majority contains only one acceptor that holds the chosen value. */
 const chosenValueAtOneAcceptor = scripted(
-  '"a" is chosen, and C2 proposes "b"',
+  'C1 proposes "a" to S1 and S2; then C2 proposes "b" to S2 and S3',
   [
     connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
     asks('C1', 'a'),
@@ -365,7 +364,7 @@ const chosenValueAtOneAcceptor = scripted(
  * affect the existing ballot.
  */
 const secondProposal = scripted(
-  'C1 learns "a" and is then asked to propose "b"; duplicates of all messages arrive late',
+  'C1 is asked to propose "a" and later "b"; duplicates of all messages arrive late',
   [connectProposers({ C1: ['S1', 'S2'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C1', 'b'), wait(400)],
   { ...manualRetry, network: { duplication: 1, lateMsMax: 300 } },
 );
@@ -394,7 +393,7 @@ const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then th
 ]);
 
 /** C1 must find a ballot above the many ballots that the acceptors promised to C2 before C2 crashed. */
-const competitorCrashed = scripted('C2 uses many ballots and crashes; then C1 proposes', [
+const competitorCrashed = scripted('C2 is told to retry many times, and crashes; then C1 proposes', [
   note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
   ...hold(threeAcceptors, ['C2']),
   asks('C2', 'b'),

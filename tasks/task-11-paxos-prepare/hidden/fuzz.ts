@@ -83,7 +83,7 @@ export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
         check: ({ result }) =>
           (result as number) < 0
             ? undefined
-            : `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)}`,
+            : `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)} by compareBallots`,
       },
       { calls: [callCompare(a, b)], check: ({ result }) => checkOrder(a, b, result) },
       { calls: [callCompare(b, a)], check: ({ result, history }) => checkOrder(b, a, result, history.at(-2)?.result) },

@@ -345,15 +345,15 @@ test('promises higher ballots and rejects lower ones', async () => {
       calls: [prepare(b1), prepare(b5), prepare(b3)],
       leaves: { promised: b5 as Ballot },
       check: rejectsPrepare(b3, b5),
-      because: 'The acceptor has promised round 5, so it must reject round 3.',
+      because: 'The acceptor must promise round 5, and must then reject round 3.',
     },
     {
-      name: 'a prepare for round 5 arrives after round 3 was rejected',
+      name: 'the acceptor has promised round 4, and gets prepares for rounds 3 and 5',
       state: { promised: b4 as Ballot },
       calls: [prepare(b3), prepare(b5)],
       returns: { type: 'promise', n: b5 },
       leaves: { promised: b5 as Ballot },
-      because: 'After rejecting one ballot, an acceptor can still promise a higher one.',
+      because: 'The acceptor must reject round 3, and must still promise the higher round 5.',
     },
     {
       name: 'the same prepare arrives twice',
@@ -361,7 +361,7 @@ test('promises higher ballots and rejects lower ones', async () => {
       calls: [prepare(b2), prepare(b2)],
       leaves: { promised: b2 as Ballot },
       because:
-        'For a duplicate prepare, the acceptor may repeat its promise or not reply. The promised ballot stays the same.',
+        'The acceptor must promise the ballot and keep that promise. For the duplicate, it may repeat its promise or not reply.',
     },
   ];
   await table({ rule: paxosRules.promise, rows });
@@ -494,9 +494,10 @@ function countRowAfter(
           ? undefined
           : {
               kind: 'unexpected-phase-2',
-              message: `it started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
+              message: `the last call started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
             };
-      if (returned === undefined) return `it did not start phase 2, although ${quorum.join(' and ')} have promised`;
+      if (returned === undefined)
+        return `the last call did not start phase 2, although ${quorum.join(' and ')} have promised`;
       const isCorrect = quorum.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isCorrect
         ? undefined
@@ -525,7 +526,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
         ? undefined
         : {
             kind: 'wrong-promise-passed-on',
-            message: `it passed S3’s promise to phase 2 as ${canonicalText(found)}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
+            message: `${found ? `it passed S3’s promise to phase 2 as ${canonicalText(found)}` : 'the last call passed no promise from S3 to phase 2'}; expected acceptedN ${ballotText(b1)} and acceptedV ${canonicalText(value)}`,
             details: {
               isMissing: found === undefined,
             },
@@ -621,10 +622,10 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
         tagged(
           'in-phase-2',
           countRow({
-            name: `with ${count} acceptors, another promise arrives after phase 2 has started`,
+            name: `with ${count} acceptors, another promise arrives after those of a majority`,
             servers,
             calls: calls.slice(0, majority.length + 1),
-            because: 'Phase 2 starts once per ballot.',
+            because: 'Phase 2 starts once per ballot, at the promise that completes a majority.',
           }),
         ),
       ];
@@ -655,26 +656,26 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     tagged(
       'in-phase-2',
       countRow({
-        name: 'a third promise arrives after phase 2 has started',
+        name: 'a third promise arrives after two of three acceptors have promised',
         calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
         because:
-          'Phase 2 has already started for this ballot. Starting it again after a third promise could give the ballot two values.',
+          'Phase 2 must start at the second promise, and only then. Starting it twice could give the ballot two values.',
       }),
     ),
     ...['S1', 'S2'].map((from) =>
       tagged(
         'in-phase-2',
         countRow({
-          name: `a duplicate promise from ${from} arrives after phase 2 has started`,
+          name: `a duplicate promise from ${from} arrives after a majority has promised`,
           calls: ['S1', 'S2', from].map((id) => promise(id, second)),
-          because: 'A duplicate promise must not start phase 2 again for the same ballot.',
+          because: 'Phase 2 must start when a majority has promised. A later duplicate must not start it.',
         }),
       ),
     ),
     tagged(
       'in-phase-2',
       countRow({
-        name: 'phase 2 starts, an acceptor sends a nack, and then two more promises arrive',
+        name: 'a majority promises, an acceptor sends a nack, and then two more promises arrive',
         calls: [
           promise('S1', second),
           promise('S2', second),

@@ -58,7 +58,7 @@ const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> 
 
 const chosenByMajority = (value: Plain): Scenario =>
   scripted(
-    `${JSON.stringify(value)} is chosen by S1 and S2, and C2 proposes "b"`,
+    `C1 proposes ${JSON.stringify(value)} to S1 and S2; then C2 is asked to propose "b"`,
     [
       connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       asks('C1', value),
@@ -73,12 +73,12 @@ const chosenByMajority = (value: Plain): Scenario =>
   );
 
 /** C1 crashes before it learns that "a" is chosen. */
-const chosenButNotLearned = scripted('"a" is chosen, but its proposer crashes before learning that', [
+const chosenButNotLearned = scripted('C1 proposes "a", and crashes as soon as S1 and S2 have accepted it', [
   connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
   asks('C1', 'a'),
   until(
     ['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })),
-    'S1 and S2 did not accept "a"',
+    'S1 and S2 must accept "a", the only value that C1 was asked to propose',
     paxosRules.acceptance,
   ),
   { do: 'crash', node: 'C1' },
@@ -87,7 +87,7 @@ const chosenButNotLearned = scripted('"a" is chosen, but its proposer crashes be
 ]);
 
 const chosenByThreeOfFive = scripted(
-  'with five acceptors, S1, S2 and S3 choose "a"; C2 reaches only S3, S4 and S5',
+  'with five acceptors, C1 proposes "a" to S1, S2 and S3; C2 reaches only S3, S4 and S5',
   [
     connectProposers({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, fiveAcceptors),
     asks('C1', 'a'),
@@ -209,7 +209,7 @@ function acceptedByOne(
 }
 
 const acrossBallots = scripted(
-  'S1 and S2 both accept "v", but under different ballots',
+  'C1 proposes "v" twice, and reaches first S1 and then S2; in between, C2 proposes "w" and reaches S3',
   [
     ...acceptedByOne('C1', asks('C1', 'v'), ['S1', 'S2'], 'S1'),
     ...acceptedByOne('C2', asks('C2', 'w'), ['S2', 'S3'], 'S3'),
@@ -230,7 +230,7 @@ const acrossBallots = scripted(
 );
 
 const duplicateAcceptance = scripted(
-  'every message is duplicated, and only S1 accepts "a"',
+  'every message is duplicated, and C1’s accept requests reach only S1',
   [
     ...acceptedByOne('C1', asks('C1', 'a'), ['S1', 'S2'], 'S1'),
     connectProposers({ C2: ['S2', 'S3'] }),
@@ -243,7 +243,7 @@ const duplicateAcceptance = scripted(
 );
 
 const acceptedByTwoOfFour = scripted(
-  'all four acceptors promise C1’s ballot, but only S1 and S2 accept',
+  'C1’s prepares reach all four acceptors, but its accept requests reach only S1 and S2',
   [
     ...hold(['S3', 'S4'], ['C1']),
     asks('C1', 'a'),
@@ -263,7 +263,7 @@ const acceptedByTwoOfFour = scripted(
 
 /** A reply must count for the ballot of its request, even if the proposer has started another ballot since. */
 const lateAcceptance = scripted(
-  'S1 accepts "v" under C1’s first ballot, and S2 under its second; both replies arrive late',
+  'C1’s accept requests reach only S1 in its first ballot, and only S2 in its second; the replies arrive late',
   [
     note('S1 and S2 promise; C1 asks S1 alone to accept "v", and the answer is late'),
     ...hold(['S1', 'S2'], ['C1']),
@@ -339,7 +339,7 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
  * crash.
  */
 const promisedByAccepting = scripted(
-  'S1 accepts a ballot that it had not promised, crashes, and then gets an accept request for a lower ballot',
+  'S1 gets an accept request for a ballot that it had not promised, crashes, and then gets one for a lower ballot',
   [
     {
       do: 'inject',

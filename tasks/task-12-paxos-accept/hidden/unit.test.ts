@@ -464,51 +464,53 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
     rule: paxosRules.acceptPromises,
     rows: [
       {
-        name: 'an acceptor with no promise accepts ballot 2',
+        name: 'an acceptor with no promise gets an accept request for ballot 2',
         tags: ['accept-raises-promise'],
         state: {},
         calls: [accept(ballot2)],
         leaves: { promised: ballot2 },
-        because: 'An acceptor that accepts ballot 2 also promises ballot 2, so it must update state.promised.',
+        because: 'The acceptor must accept ballot 2. That also promises ballot 2, so it must update state.promised.',
       },
       {
-        name: 'an acceptor that promised ballot 1 accepts ballot 2',
+        name: 'an acceptor that promised ballot 1 gets an accept request for ballot 2',
         tags: ['accept-raises-promise'],
         state: { promised: ballot1 },
         calls: [accept(ballot2)],
         leaves: { promised: ballot2 },
-        because: 'An acceptor that accepts ballot 2 also promises ballot 2, so it must update state.promised.',
+        because: 'The acceptor must accept ballot 2. That also promises ballot 2, so it must update state.promised.',
       },
       rejectionRow(
         {
-          name: 'the acceptor accepts ballot 2, and then gets a late accept request for ballot 1',
+          name: 'accept requests arrive for ballot 2, and then for ballot 1',
           state: {},
           before: [accept(ballot2, 'b')],
           n: ballot1,
-          because: 'Accepting ballot 1 would overwrite ballot 2, and the next proposer would get the wrong value.',
+          because:
+            'The acceptor must accept ballot 2 and then reject ballot 1. Otherwise the next proposer would get the wrong value.',
         },
         { promised: ballot2, ...acceptedState(ballot2, 'b') },
       ),
       rejectionRow(
         {
-          name: 'the acceptor promises ballot 1, accepts ballot 2, and then gets an accept request for ballot 1',
+          name: 'the acceptor has promised ballot 1, and gets accept requests for ballot 2 and then for ballot 1',
           state: { promised: ballot1 },
           before: [accept(ballot2, 'b')],
           n: ballot1,
-          because: 'After accepting ballot 2, the acceptor must reject ballot 1.',
+          because: 'The acceptor must accept ballot 2, and must then reject ballot 1.',
         },
         { promised: ballot2, ...acceptedState(ballot2, 'b') },
       ),
       {
-        name: 'the acceptor accepts ballot 2, and then gets a prepare for ballot 1',
+        name: 'an accept request for ballot 2 arrives, and then a prepare for ballot 1',
         state: {},
         calls: [accept(ballot2, 'b'), prepare(ballot1)],
         leaves: { promised: ballot2 },
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
-            ? 'it promised ballot 1 after accepting ballot 2'
+            ? 'it replied to the prepare for ballot 1 with a promise; expected a nack or no reply'
             : undefined,
-        because: 'An acceptor that accepts ballot 2 also promises ballot 2, so it must reject a prepare for ballot 1.',
+        because:
+          'The acceptor must accept ballot 2. That also promises ballot 2, so it must reject a prepare for ballot 1.',
       },
     ],
   }));

@@ -271,8 +271,8 @@ function singleRunRow({ name, acceptors = 3, events, expectedChoiceStates, break
           : {
               kind: 'missed-violation',
               message:
-                `explore missed that the last event breaks ${breaks}; ` +
-                `it returned the counterexample ${canonicalText(counterexample)}`,
+                `explore returned the counterexample ${canonicalText(counterexample)}; ` +
+                `expected one that breaks ${breaks} and lists all ${events.length} steps`,
             };
       }
       if (counterexample)

@@ -93,7 +93,7 @@ const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> 
  * S1 then crashes and `newLeader` takes over.
  */
 const threeOpenSlots = (newLeader: NodeId): Scenario =>
-  scripted(`S1 and S2 accept values from slot 4 on; then S1 crashes, and ${newLeader} takes over`, [
+  scripted(`from slot 4 on, S1 reaches only S2; then S1 crashes, and ${newLeader} starts an election`, [
     ...elect('S1'),
     ...submitRange('S1', 1, 3),
     executed(threeServers, 3),
@@ -138,7 +138,7 @@ const takeoverScenarios = (
 ): readonly Scenario[] =>
   (['S2', 'S3'] as const).map((newLeader) =>
     scripted(
-      `${name}; S1 crashes, and ${newLeader} takes over`,
+      `${name}; S1 crashes, and ${newLeader} starts an election`,
       [
         crash('S1'),
         ...elect(newLeader),
@@ -161,7 +161,7 @@ const [v1, v2, v3, v4] = [command(1), command(2), command(3), command(4)];
 
 /** Two successive leaders have left slots open under different ballots. */
 const twoFormerLeaders = scripted(
-  'S1 left slots 1 and 3 open; the next leader, S2, stopped after slot 2; now S3 takes over',
+  'S1 left slots 1 and 3 open; the next leader, S2, stopped after slot 2; now S3 starts an election',
   [...elect('S3'), asksFor('S3', write('new', 'c2')), executed(threeServers, 4)],
   {
     servers: 3,
@@ -182,7 +182,7 @@ const twoFormerLeaders = scripted(
 
 /** More commands than fit in one batch, for solutions that run phase 1 on batches of slots. */
 const commandBurst = scripted(
-  'S1 crashes with slot 1 open; S2 takes over and gets 25 commands at once',
+  'S1 crashes with slot 1 open; S2 starts an election and gets 25 commands at once',
   [
     crash('S1'),
     ...elect('S2'),
@@ -224,7 +224,7 @@ test('completes the slots that a crashed leader left open', () =>
 // Leader changes.
 
 const partitionedLeader = scripted(
-  'the leader S1 is partitioned, and S2 is elected; both get a command, and then the partition heals',
+  'the leader S1 is partitioned, and S2 starts an election; both get a command, and then the partition heals',
   [
     ...elect('S1'),
     asksFor('S1', command(1)),
@@ -236,7 +236,7 @@ const partitionedLeader = scripted(
     asksFor('S2', write('theirs', 'c3')),
     executed(['S2', 'S3'], 2),
     heal,
-    untilFollower('S1', 'S1 does not step down after seeing the higher ballot of the new leader, S2'),
+    untilFollower('S1', 'S1 must become a follower once it can reach the new leader, S2'),
     executed(threeServers, 2),
   ],
 );
@@ -246,7 +246,7 @@ const partitionedLeader = scripted(
  * to exceed it.
  */
 const rejectedLeader = scripted(
-  'S3 promises S2’s higher ballot, and S2 crashes; the old leader S1 gets another command',
+  'S2 starts an election that reaches only S3, and crashes; the old leader S1 gets another command',
   [
     ...elect('S1'),
     asksFor('S1', command(1)),
@@ -258,7 +258,7 @@ const rejectedLeader = scripted(
     crash('S2'),
     connect(['S1', 'S3']),
     asksFor('S1', command(2)),
-    untilFollower('S1', 'S3 has promised a higher ballot and rejects S1, but S1 does not step down'),
+    untilFollower('S1', 'S3 must reject S1 because of S2’s higher ballot, and S1 must then become a follower'),
     timeout('S1'),
     wait(60),
     ...elect('S1'),
@@ -270,7 +270,7 @@ const rejectedLeader = scripted(
 );
 
 const latePromise = scripted(
-  'a promise for S1’s first ballot arrives after S1 has started its second',
+  'the replies to S1’s first election arrive after S1 has started its second',
   [
     ...hold(['S2', 'S3'], ['S1']),
     connect(['S1', 'S2', 'S3'], ['S4', 'S5']),
@@ -295,7 +295,7 @@ const latePromise = scripted(
  * the old leader.
  */
 const learnsNewLeadersDecision = scripted(
-  'S1 and S2 accept "a", but the others choose "b" under S3; then S1 reconnects to S3, while S2 reaches only S1',
+  'S1 gets "a" and reaches only S2, while S3 gets "b" and reaches the others; then S1 reconnects to S3, while S2 reaches only S1',
   [
     ...elect('S1'),
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
@@ -307,7 +307,7 @@ const learnsNewLeadersDecision = scripted(
     note('S1 hears S3 and S2, S2 hears S1 alone'),
     keepOnlyLinks(fiveServers, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
     wait(300),
-    untilFollower('S1', 'S1 has seen a higher ballot, but does not step down'),
+    untilFollower('S1', 'S1 must become a follower once it can reach the new leader, S3'),
     heal,
     executed(fiveServers, 1),
   ],
@@ -320,7 +320,7 @@ test('steps down when another server starts a higher ballot', () =>
 // Lagging replicas.
 
 /** Only S1 has accepted its value, and a different one is chosen for the slot. */
-const staleVote = scripted('only S1 accepts "a", while S2 and S3 choose "b"; then the partition heals', [
+const staleVote = scripted('S1 is cut off and gets "a", while S2 gets "b" and reaches S3; then the partition heals', [
   ...elect('S1'),
   connect(['S1'], ['S2', 'S3']),
   asksFor('S1', write('a', 'c1')),
@@ -336,7 +336,7 @@ const staleVote = scripted('only S1 accepts "a", while S2 and S3 choose "b"; the
 
 /** Two of five servers have accepted values that were not chosen. They rejoin one after the other. */
 const staleVotesOfFive = scripted(
-  'S1 and S2 accept "a" and "a2", while the others choose "b", "c" and "d"; then the partition heals',
+  'S1 gets "a" and "a2" and reaches only S2, while S3 gets "b", "c" and "d" and reaches the others; then the partition heals',
   [
     ...elect('S1'),
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
@@ -368,7 +368,7 @@ const laggingReplica = scripted('S3 misses ten commands, and S2 crashes and rest
 ]);
 
 /** The accept requests for slots 1 to 3 arrive in reverse order. */
-const outOfOrder = scripted('slots 2 and 3 are accepted before slot 1', [
+const outOfOrder = scripted('S1 gets three commands, and its messages arrive in reverse order', [
   ...elect('S1'),
   ...hold(['S1'], ['S2', 'S3']),
   asksFor('S1', command(1)),
@@ -383,17 +383,20 @@ const outOfOrder = scripted('slots 2 and 3 are accepted before slot 1', [
 ]);
 
 /** No election takes place, so only retransmission can recover the slot. */
-const lostAccepts = scripted('S1’s accept requests for slot 2 are lost, and S1 remains the leader', [
-  ...elect('S1'),
-  asksFor('S1', command(1)),
-  executed(threeServers, 1),
-  connect(['S1'], ['S2', 'S3']),
-  asksFor('S1', command(2)),
-  wait(20),
-  heal,
-  asksFor('S1', command(3)),
-  executed(threeServers, 3),
-]);
+const lostAccepts = scripted(
+  'S1 is cut off briefly while it gets its second command, and no other server starts an election',
+  [
+    ...elect('S1'),
+    asksFor('S1', command(1)),
+    executed(threeServers, 1),
+    connect(['S1'], ['S2', 'S3']),
+    asksFor('S1', command(2)),
+    wait(20),
+    heal,
+    asksFor('S1', command(3)),
+    executed(threeServers, 3),
+  ],
+);
 
 test('gives every server the same log, even a server that was behind', () =>
   runScenarios([staleVote, staleVotesOfFive, laggingReplica, outOfOrder, lostAccepts]));
@@ -483,7 +486,7 @@ const newBallotDuringWrite = (afterMs: number): Scenario =>
  * crash.
  */
 const promisedByAccepting = scripted(
-  'S1 accepts a ballot that it had not promised, crashes, and is asked to accept a lower one',
+  'S1 gets an accept request for a ballot that it had not promised, crashes, and then gets one for a lower ballot',
   [
     {
       do: 'inject',
@@ -539,7 +542,7 @@ const acceptThenPrepare = scripted('an accept request from S1 and a higher prepa
 ]);
 
 const preemptedWhileWriting = scripted(
-  'S1 promises a higher ballot while persisting its own; then S3 promises S1’s ballot',
+  'S1 and S2 start elections at once; S1 has a slow disk, and its messages reach only S3',
   [
     {
       do: 'cut',

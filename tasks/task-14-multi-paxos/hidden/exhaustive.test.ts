@@ -15,7 +15,7 @@ const writeRequest = (v: string, clientId: string): { readonly command: Command 
 const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>[number] => ({
   node,
   when: [{ field: 'lastApplied', is: slots }],
-  otherwise: `${node} can never execute ${slots} slots`,
+  otherwise: `${node} never reaches lastApplied = ${slots}`,
   rule: multiPaxosRules.progress,
 });
 

@@ -50,9 +50,7 @@ export class LeaderChecker {
     if (call.call === 'onBallot') this.#leadership = undefined;
     const leadership = this.#leadership;
     if (!leadership)
-      return outcome.state.role === 'leader'
-        ? 'it is still the leader, although it has seen a higher ballot'
-        : undefined;
+      return outcome.state.role === 'leader' ? 'its role is leader, although it has seen a higher ballot' : undefined;
     this.#record(leadership, call);
     leadership.hasLed ||= outcome.state.role === 'leader';
     if (!this.#isMajority(leadership.promisers))
@@ -78,7 +76,7 @@ export class LeaderChecker {
     const { role, accepted: votes, lastApplied } = outcome.state;
     if (role !== 'candidate') return `its role is ${role}; expected candidate`;
     if (fromSlot !== lastApplied + 1)
-      return `its prepare has fromSlot ${fromSlot}; the first slot that it doesn’t know to be chosen is ${lastApplied + 1}`;
+      return `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`;
     if (toSlot < fromSlot + 9)
       return `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`;
     this.#leadership = {

@@ -404,7 +404,7 @@ test('reports its vote in every slot that the prepare covers', () =>
         because: 'An acceptor must reject a ballot lower than the one it has promised.',
       }),
       rejectionRow({
-        name: 'the acceptor has promised a higher ballot, whose prepare covered only later slots',
+        name: 'a prepare with a higher ballot came first, and covered only later slots',
         calls: [prepare(ballot2, 6), prepare(ballot1, 1)],
         promised: ballot2,
         accepted: {},
@@ -579,7 +579,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
         attempt: eightChosen,
         votes: { S2: [slotVote(9, ballot1, a), slotVote(10, ballot1, b)] },
         values: [a, b],
-        because: 'Compare slots as numbers. Object keys are strings, and "10" sorts before "9".',
+        because: 'Slots 9 and 10 are open, so the leader must propose the reported value in each.',
       }),
       {
         ...setupOf(deposed),
@@ -597,7 +597,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
           );
         },
         because:
-          '"b" is chosen in slot 1. The leader must drop the proposal that is still pending from its old ballot.',
+          '"b" is chosen in slot 1. The leader must propose no other value there, even one that it proposed under its old ballot.',
       },
     ],
   });
@@ -777,14 +777,14 @@ const isNotLeader: Check = (outcomes) => {
   return (
     sent && {
       kind: 'acts-as-leader',
-      message: `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it is not the leader`,
+      message: `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it must not lead`,
     }
   );
 };
 
 const hasSteppedDown: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
-    ? { kind: 'still-leader', message: 'it is still the leader; expected it to step down' }
+    ? { kind: 'still-leader', message: 'its role is leader; expected it to step down' }
     : undefined;
 const isLeader: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader' ? undefined : `its role is ${outcomes.at(-1)?.state.role}; expected leader`;
@@ -832,7 +832,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
     name,
     calls: [...electionCalls(firstAttempt), call],
     check: isLeader,
-    because: 'A leader steps down only for a ballot higher than its own.',
+    because: 'A majority has promised, so the server must lead until it sees a ballot higher than its own.',
   });
   await table<ReplicaState>({
     rule: multiPaxosRules.leadership,
@@ -842,14 +842,14 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         name: 'one of the two peers promises',
         calls: electionCalls(firstAttempt),
         check: isLeader,
-        because: 'A majority of the three servers has promised, including this server.',
+        because: 'The server’s own promise counts too, which makes a majority of the three servers.',
       },
       {
         ...setupOf(fiveServerAttempt),
         name: 'two of the four peers promise',
         calls: electionCalls(fiveServerAttempt),
         check: isLeader,
-        because: 'A majority of the five servers has promised, including this server.',
+        because: 'The server’s own promise counts too, which makes a majority of the five servers.',
       },
       ...largeClusterAttempts.flatMap((attempt): ReplicaRow[] => {
         const others = attempt.servers.slice(1);
@@ -860,7 +860,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
             name: `${needed} of the ${others.length} peers promise`,
             calls: electionCalls(attempt),
             check: isLeader,
-            because: `A majority of the ${attempt.servers.length} servers has promised, including this server.`,
+            because: `The server’s own promise counts too, which makes a majority of the ${attempt.servers.length} servers.`,
           },
           {
             ...setupOf(attempt),
@@ -918,17 +918,17 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
       },
       {
         ...setupOf(firstAttempt),
-        name: 'the candidate promises a higher ballot before the promises arrive',
+        name: 'the candidate gets a prepare with a higher ballot before the promises arrive',
         tags: ['candidate-promised-higher'],
         calls: [startPrepare, prepare(highBallot), ...promises(firstAttempt, 'S2'), ...promises(firstAttempt, 'S3')],
         check: isNotLeader,
-        because: 'The server has promised a higher ballot, so it can no longer lead with its own ballot.',
+        because: 'The server must promise the higher ballot, and can then no longer lead with its own ballot.',
       },
       tagged(
         'higher-ballot-seen',
         deposedRow('a leader sees a higher ballot through onBallot, for example from a nack', seeBallot(highBallot)),
       ),
-      tagged('higher-prepare', deposedRow('a leader promises a higher ballot', prepare(highBallot))),
+      tagged('higher-prepare', deposedRow('a leader gets a prepare with a higher ballot', prepare(highBallot))),
       tagged(
         'higher-accept',
         deposedRow('a leader gets an accept request with a higher ballot', accept(highBallot, 1, a)),
@@ -1025,14 +1025,14 @@ test('keeps one accepted value per slot and one promise for all slots', () =>
         because: 'An acceptor must reject a ballot lower than the one it has promised.',
       }),
       rejectionRow({
-        name: 'a higher ballot was accepted in another slot',
+        name: 'an accept request with a higher ballot came first, for another slot',
         calls: [accept(ballot2, 5, b), accept(ballot1, 1, a)],
         promised: ballot2,
         accepted: { 5: vote(ballot2, b) },
         because: 'An acceptor that accepts a ballot also promises that ballot. The promise covers all slots.',
       }),
       rejectionRow({
-        name: 'the acceptor has promised a higher ballot, whose prepare covered only later slots',
+        name: 'a prepare with a higher ballot came first, and covered only later slots',
         calls: [prepare(ballot2, 5), accept(ballot1, 1, a)],
         promised: ballot2,
         accepted: {},
@@ -1141,7 +1141,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
             learn(4, read('c2')),
           ],
           results: [ok(), ok(), undefined, ok('b')],
-          because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
+          because: 'Request 1 must be executed in slot 1, and not again after the client’s request 2.',
         }),
       ),
       tagged(
@@ -1157,7 +1157,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
           ].map((command, i) => learn(i + 1, command)),
           results: [ok(), ok(), undefined, ok(), ok('b')],
           because:
-            'The late duplicate of request 1 must not change the session. The session still stores request 2 ' +
+            'The late duplicate of request 1 must not change the session. The session must keep request 2 ' +
             'and its result.',
         }),
       ),
@@ -1333,7 +1333,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
               learnsExactly(1, a),
             ),
             {
-              name: 'a follower learns that slots 1 to 9 are chosen, and has also accepted slot 10',
+              name: 'a follower has accepted slots 1 to 10, and gets the decide messages that your leader sends when slots 1 to 9 are chosen',
               self: 'S3',
               servers: threeServers,
               state: {
@@ -1345,7 +1345,8 @@ test('learns a value only when a majority accepts it under one ballot', async ()
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
                   ? 'it recorded slot 10 as chosen; only slots 1 to 9 are'
                   : undefined) satisfies Check,
-              because: 'The decision covers only slots 1 to 9, not slot 10. Compare slots as numbers.',
+              because:
+                'Slot 10 is not chosen, so the leader must not announce it, and the follower must not record it.',
             },
           ]),
       tagged(
@@ -1354,7 +1355,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
           'two of the four peers accept',
           [accepted('S2', fiveServerAttempt.n, 1, a), accepted('S5', fiveServerAttempt.n, 1, a)],
           true,
-          'Including the leader, a majority of the five servers has accepted.',
+          'The leader’s own acceptance counts too, which makes a majority of the five servers.',
         ),
       ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
@@ -1362,7 +1363,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
           `${voters.length} of the three peers accept${voters.length === 1 ? 's' : ''}`,
           voters.map((from) => accepted(from, fourServerAttempt.n, 1, a)),
           voters.length > 1,
-          `Including the leader, ${voters.length === 1 ? 'half' : 'a majority'} of the four servers have accepted.`,
+          `The leader’s own acceptance counts too, which makes ${voters.length === 1 ? 'only half' : 'a majority'} of the four servers.`,
           [...electionCalls(fourServerAttempt), propose(a)],
         ),
         ...setupOf(fourServerAttempt),
@@ -1379,7 +1380,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
               `${needed} of the ${others.length} peers accept`,
               votes.slice(0, needed),
               true,
-              `Including the leader, a majority of the ${servers.length} servers has accepted.`,
+              `The leader’s own acceptance counts too, which makes a majority of the ${servers.length} servers.`,
               before,
             ),
             ...setupOf(attempt),
@@ -1450,7 +1451,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
           'the server is leader for the second time, and two of the four peers accept',
           [accepted('S3', secondAttempt.n, 1, a), accepted('S4', secondAttempt.n, 1, a)],
           true,
-          'Including the leader, a majority of the five servers has accepted.',
+          'The leader’s own acceptance counts too, which makes a majority of the five servers.',
           secondElection,
         ),
       ),

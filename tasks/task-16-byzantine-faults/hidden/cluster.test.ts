@@ -72,33 +72,33 @@ const violationCase = (
 
 test('breaks Raft and Paxos by forging votes, entries and acknowledgements', () =>
   expectViolation([
-    violationCase('ES', { do: 'double-vote' }, 'S3 votes for both S1 and S2', twoLeaders),
+    violationCase('ES', { do: 'double-vote' }, 'S3 must vote for both S1 and S2', twoLeaders),
     violationCase(
       'LC',
       { do: 'forge-ack' },
-      'S3 acknowledges an entry, then votes for S2, which lacks that entry',
+      'S3 must acknowledge an entry, and then vote for S2, which lacks that entry',
       lostEntry,
     ),
     violationCase(
       'SMS',
       { do: 'equivocate', to: ['S2'] },
-      'S3 is the leader and sends S2 different entries than it sends S1',
+      'S3 must become the leader, and send S2 different entries than it sends S1',
       byzantineLeader,
     ),
     violationCase(
       'AGREE',
       { do: 'double-vote' },
-      'S3 sends C2 a promise that hides the value it has accepted',
+      'S3 must send C2 a promise that reports no accepted value',
       twoValues,
     ),
-    violationCase('AGREE', { do: 'forge-ack' }, 'S3 acknowledges values without storing them', twoValues),
+    violationCase('AGREE', { do: 'forge-ack' }, 'S3 must acknowledge values without storing them', twoValues),
   ]));
 
-const toleranceCase = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
+const toleranceCase = (duty: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
   rule: faultsRules.shells,
   seeds: 1,
   scenario: {
-    name: `four replicas; ${node} ${name}`,
+    name: `four replicas; ${node} must ${duty}`,
     servers: 4,
     clients: 2,
     adversaries: { [node]: behaviour },
@@ -110,17 +110,17 @@ const toleranceCase = (name: string, behaviour: Behaviour, node: NodeId = 'S4'):
 
 test('cannot break agreement in PBFT with one faulty replica out of four', () =>
   expectTolerance([
-    toleranceCase('is silent', { do: 'silent' }),
-    toleranceCase('sends only to S2 and S3', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
-    toleranceCase('equivocates, sending S2 conflicting messages', { do: 'equivocate', to: ['S2'] }, 'S1'),
+    toleranceCase('be silent', { do: 'silent' }),
+    toleranceCase('send only to S2 and S3', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
+    toleranceCase('equivocate, sending S2 conflicting messages', { do: 'equivocate', to: ['S2'] }, 'S1'),
     toleranceCase(
-      'equivocates, sending S2, S3 and C1 conflicting messages',
+      'equivocate, sending S2, S3 and C1 conflicting messages',
       { do: 'equivocate', to: ['S2', 'S3', 'C1'] },
       'S1',
     ),
-    toleranceCase('forges acknowledgements', { do: 'forge-ack' }),
-    toleranceCase('votes for every proposal', { do: 'double-vote' }, 'S1'),
-    toleranceCase('votes for every proposal', { do: 'double-vote' }),
-    toleranceCase('flips a bit in every message', { do: 'bit-flip' }),
-    toleranceCase('replays its own and other replicas’ messages', { do: 'replay' }),
+    toleranceCase('forge acknowledgements', { do: 'forge-ack' }),
+    toleranceCase('vote for every proposal', { do: 'double-vote' }, 'S1'),
+    toleranceCase('vote for every proposal', { do: 'double-vote' }),
+    toleranceCase('flip a bit in every message', { do: 'bit-flip' }),
+    toleranceCase('replay its own and other replicas’ messages', { do: 'replay' }),
   ]));

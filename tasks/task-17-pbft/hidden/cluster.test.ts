@@ -79,7 +79,7 @@ const faultyScenario = (node: NodeId, behaviour: Behaviour, overrides: Partial<S
 const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })),
-    `at least one of ${nodes.join(', ')} does not execute the requests up to sequence number ${count}`,
+    `${nodes.join(', ')} must execute the requests up to sequence number ${count}`,
     pbftRules.progress,
   );
 
@@ -103,7 +103,7 @@ const lastSequenceNumber: Scenario = {
     {
       do: 'expect',
       all: [{ node: 'S1', field: 'seq', atMost: 1 }],
-      otherwise: 'S1 assigned a sequence number above the high watermark',
+      otherwise: 'S1 must not raise state.seq above the high watermark',
       rule: pbftRules.requests,
     },
   ],
@@ -152,7 +152,7 @@ test('makes progress while a backup is silent or slow', () =>
         adversaries: { S6: { do: 'silent' }, S7: { do: 'delay', byMs: 100 } },
       },
       {
-        name: 'S4 is silent, and the other replicas continue',
+        name: 'S4 is silent, and a client sends two requests',
         servers: 4,
         clients: 1,
         adversaries: { S4: { do: 'silent' } },
@@ -282,16 +282,19 @@ test('keeps replicas in agreement when the primary equivocates', () =>
 
 // Execution order.
 
-/** Despite its `name`, this scenario has one request, whose votes reach S3 late. `reversedDelivery` reorders two. */
 const lateVotes: Scenario = {
-  name: 'S3 commits sequence number 2 before sequence number 1',
+  name: 'the votes for a request reach S3 late',
   servers: 4,
   clients: 2,
   script: [
     invokes('C1', putOp('x', 'a')),
     wait(6),
     note('the messages of the others about number 1 reach S3 late'),
-    until([{ node: 'S1', field: 'seq', atLeast: 1 }], 'S1 never assigns sequence number 1', pbftRules.requests),
+    until(
+      [{ node: 'S1', field: 'seq', atLeast: 1 }],
+      'S1 must assign sequence number 1 to C1’s request',
+      pbftRules.requests,
+    ),
     ...hold(['S1', 'S2', 'S4'], ['S3']),
     untilExecuted(['S1'], 1),
     wait(40),

@@ -25,7 +25,7 @@ const byzantinePrimaryOptions: Pick<
 const canExecute = (node: NodeId): NonNullable<Explored['goals']>[number] => ({
   node,
   when: [{ field: 'lastExecuted', is: 1 }],
-  otherwise: `${node} can never execute sequence number 1, although the primary and all backups are up`,
+  otherwise: `${node} never reaches lastExecuted = 1`,
   rule: pbftRules.progress,
 });
 

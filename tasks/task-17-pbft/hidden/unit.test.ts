@@ -238,7 +238,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
       ),
       assignmentRow(
         {
-          name: 'a client sends request 10 after its request 9 was executed',
+          name: 'a client sends request 10 after the backups have voted for its request 9',
           calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
           because: 'Timestamp 10 is later than timestamp 9, so this is a new request.',
         },
@@ -422,25 +422,28 @@ test('accepts only one pre-prepare per view and sequence number', () =>
           name: 'a second request for the same sequence number',
           before: [deliverPrePrepare(a.prePrepare())],
           prePrepare: b.prePrepare(),
-          because: 'This backup has already accepted a different digest for this view and sequence number.',
+          because:
+            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
         }),
       ),
       tagged(
         'conflicting-pre-prepare',
         rejectsRow({
-          name: 'a second request for the same sequence number, after the first is prepared',
+          name: 'a second request for the same sequence number, after prepares for the first',
           before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
           prePrepare: b.prePrepare(),
-          because: 'This backup has already accepted a different digest for this view and sequence number.',
+          because:
+            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
         }),
       ),
       tagged(
         'conflicting-pre-prepare',
         rejectsRow({
-          name: 'a second request for the same sequence number, after the first is executed',
+          name: 'a second request for the same sequence number, after prepares and commits for the first',
           before: commitCalls(requestA, 1),
           prePrepare: b.prePrepare(),
-          because: 'This backup has already accepted a different digest for this view and sequence number.',
+          because:
+            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
         }),
       ),
       acceptsRow({
@@ -459,7 +462,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
         name: 'a valid pre-prepare follows one with a wrong digest',
         before: [deliverPrePrepare(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))],
         prePrepare: a.prePrepare(),
-        because: 'The earlier pre-prepare was rejected, so this sequence number is still free.',
+        because: 'The earlier pre-prepare is invalid, so it must leave this sequence number free.',
       }),
       isPreparedRow(
         {
@@ -467,7 +470,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
           calls: [a.prePrepare(), b.prePrepare()]
             .map(deliverPrePrepare)
             .concat([a.prepare('S1'), a.prepare('S3')].map(deliverPrepare)),
-          because: 'The backup keeps the first pre-prepare, so the prepares that match it still count.',
+          because: 'The backup must keep the first pre-prepare, so the prepares that match it still count.',
         },
         true,
       ),
@@ -477,7 +480,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
           calls: [a.prePrepare(), b.prePrepare()]
             .map(deliverPrePrepare)
             .concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(deliverPrepare)),
-          because: 'This replica has not accepted a pre-prepare for that request.',
+          because: 'The backup must reject the second pre-prepare, so that request can’t become prepared here.',
         },
         false,
         b.digest,
@@ -536,7 +539,7 @@ test('sends a commit only after matching prepares from 2f backups', () =>
         {
           name: 'four replicas: the pre-prepare, and prepares from S2 and S3',
           calls: [prePrepareA, ...preparesBy('S1', 'S3')],
-          because: 'S2 has the pre-prepare and 2f prepares (its own and S3’s), so the request is prepared.',
+          because: 'S2’s own prepare counts too. With S3’s, that makes 2f prepares, so S2 must send a commit.',
         },
         true,
       ),
@@ -708,7 +711,7 @@ test('counts only votes with the same view, sequence number and digest', () =>
           name: 'seven replicas: prepares arrive for digests A, B, A and A',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5', 'S6')],
-          because: 'Including S2, four backups have prepared this digest.',
+          because: 'S2’s own prepare counts too, which makes 2f = 4 prepares for this digest.',
         },
         true,
       ),
@@ -949,7 +952,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           {
             name: 'four replicas: prepared, with commits from S2, S3 and S4',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S4')],
-            because: 'Including its own, the replica has 2f + 1 = 3 commits.',
+            because: 'The replica’s own commit counts too, which makes 2f + 1 = 3.',
           },
           executedAtSeq1,
         ),
@@ -1003,7 +1006,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
         'not-prepared',
         executedRow(
           {
-            name: 'sequence number 1 is executed; 2 has commits from all others, but is not prepared',
+            name: 'sequence number 1 is committed; 2 has commits from all others, but is not prepared',
             calls: [
               ...commitCalls(requestA, 1),
               deliverPrePrepare(bAtSeq2.prePrepare()),
@@ -1043,7 +1046,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           name: 'seven replicas: prepared, and five commits',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
-          because: 'The replica has the required 2f + 1 = 5 commits.',
+          because: 'The replica’s own commit counts too, which makes 2f + 1 = 5.',
         },
         executedAtSeq1,
       ),
@@ -1100,7 +1103,8 @@ test('keeps votes that arrive early and counts them later', () =>
         {
           name: 'all prepares and commits arrive before the pre-prepare',
           calls: [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3', 'S4'), prePrepareA],
-          because: 'The votes arrived early, so the request is executed as soon as the pre-prepare arrives.',
+          because:
+            'The votes arrived early, so the replica must execute the request as soon as the pre-prepare arrives.',
         },
         executedAtSeq1,
       ),
@@ -1148,7 +1152,7 @@ test('executes requests in sequence number order', () =>
           {
             name: 'sequence number 2 is committed before 1',
             calls: [...commitCalls(requestB, 2), ...commitCalls(requestA, 1)],
-            because: 'Sequence number 2 waits until 1 is committed. Then the replica executes both, in order.',
+            because: 'Sequence number 2 must wait until 1 is committed. Then the replica must execute both, in order.',
           },
           [...executedAtSeq1, { seq: 2, request: requestB }],
         ),
@@ -1159,7 +1163,7 @@ test('executes requests in sequence number order', () =>
           {
             name: 'sequence numbers 3, 2 and 1 are committed in this order',
             calls: [...commitCalls(request9, 3), ...commitCalls(requestB, 2), ...commitCalls(requestA, 1)],
-            because: 'The replica executes all three as soon as sequence number 1 is committed.',
+            because: 'The replica must execute all three as soon as sequence number 1 is committed.',
           },
           [...executedAtSeq1, { seq: 2, request: requestB }, { seq: 3, request: request9 }],
         ),
@@ -1207,8 +1211,7 @@ test('executes requests in sequence number order', () =>
             state: { lastExecuted: 8, low: 8, high: 18 },
             // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
             calls: [...commitCalls(requestB, 10), ...commitCalls(requestA, 9).slice(0, -1)],
-            because:
-              'Sequence number 10 is executed right after 9. Compare them as numbers: the string "10" sorts before "9".',
+            because: 'The replica must execute sequence number 9 as soon as it is committed, and 10 right after it.',
           },
           [
             { seq: 9, request: requestA },
@@ -1295,7 +1298,7 @@ test('executes each request once and replies to its client', () =>
         {
           name: 'one request is committed at sequence numbers 1 and 2, and another at 3',
           calls: [...commitCalls(requestA, 1), ...commitCalls(requestA, 2), ...commitCalls(request9, 3)],
-          because: 'The duplicate at sequence number 2 is skipped, and execution continues with 3.',
+          because: 'The replica must skip the duplicate at sequence number 2, and continue with 3.',
         },
         [...executedAtSeq1, { seq: 3, request: request9 }],
       ),
@@ -1307,7 +1310,7 @@ test('executes each request once and replies to its client', () =>
             // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
             calls: [...commitCalls(request9, 3), ...commitCalls(requestA, 2), ...commitCalls(requestA, 1).slice(0, -1)],
             because:
-              'After skipping the duplicate at sequence number 2, execute 3 immediately. Don’t wait for another message, because there may be none.',
+              'The replica must execute 1, skip the duplicate at 2, and execute 3 in the same call, because no further message may arrive.',
           },
           [...executedAtSeq1, { seq: 3, request: request9 }],
         ),
@@ -1318,8 +1321,7 @@ test('executes each request once and replies to its client', () =>
           {
             name: 'an older request from the same client',
             calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2)],
-            because:
-              'The replica must skip a request if it has already replied to a later request from the same client.',
+            because: 'The replica must execute request 10, and must then skip the same client’s older request.',
           },
           [{ seq: 1, request: request10 }],
         ),
@@ -1330,7 +1332,7 @@ test('executes each request once and replies to its client', () =>
           {
             name: 'an older request is committed between a request and its duplicate',
             calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2), ...commitCalls(request10, 3)],
-            because: 'Request 10 is still the last one that was executed for this client.',
+            because: 'The replica must execute request 10 once. Skipping request 9 must not make it forget request 10.',
           },
           [{ seq: 1, request: request10 }],
         ),
@@ -1345,19 +1347,18 @@ test('executes each request once and replies to its client', () =>
       ),
       executedRow(
         {
-          name: 'the client retries an executed request',
+          name: 'the client retries a committed request',
           calls: [...commitCalls(requestA, 1), deliverRequest(requestA), deliverRequest(requestA)],
-          because:
-            'The request has already been executed. The replica may resend the reply, but must not execute it again.',
+          because: 'The replica must execute the request once and reply. After a retry, it may only resend the reply.',
         },
         executedAtSeq1,
         checkReply,
       ),
       executedRow(
         {
-          name: 'duplicate commits arrive after execution',
+          name: 'duplicate commits arrive after the request is committed',
           calls: [...commitCalls(requestA, 1), ...commitsBy('S1', 'S3', 'S4')],
-          because: 'The request has already been executed, and must not be executed again.',
+          because: 'The replica must execute a committed request exactly once.',
         },
         executedAtSeq1,
       ),

@@ -46,7 +46,7 @@ const faultyScenario = (
 const untilEvidence = (nodes: readonly NodeId[], culprit: NodeId): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'reported.0.first.signer', is: culprit })),
-    `At least one of ${nodes.join(', ')} never gets evidence against ${culprit}`,
+    `${nodes.join(', ')} must report evidence against ${culprit}`,
     pbftRules.detection,
   );
 
@@ -146,7 +146,7 @@ test('detects a primary that sends conflicting pre-prepares to the backups', asy
         [wait(300), release],
       ),
       equivocatingPrimary(
-        'the primary equivocates, and S2 and S3 execute their request before S4’s messages arrive',
+        'the primary equivocates, and sends S2 and S3 its commit before S4’s messages arrive',
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S4'], ['S2', 'S3']),
         [...say('S1', ['S2', 'S3'], x.commit('S1')), wait(300), release],
@@ -230,7 +230,7 @@ const secondCulprit: Scenario = {
     ...say('S7', ['S2'], x.prepare('S7'), y.prepare('S7')),
     until(
       correctReplicas.map((node) => ({ node, field: 'reported.1.first.type', is: 'prepare' })),
-      'At least one of S1 to S5 never gets evidence against both S6 and S7',
+      'S1 to S5 must report evidence against both S6 and S7',
       pbftRules.detection,
     ),
   ],
@@ -397,12 +397,12 @@ test('keeps agreement when one replica is accused and another is slow', () =>
   runScenarios(
     [
       equivocatesAgain(
-        'the primary is already accused, and equivocates again while S4 is slow',
+        'the primary equivocates, and does so again while S4 is slow',
         { x: ['S2'], y: ['S3'] },
         hold(['S4'], ['S2', 'S3']),
       ),
       equivocatesAgain(
-        'the primary is already accused, and equivocates again while the backups can’t reach each other',
+        'the primary equivocates, and does so again while the backups can’t reach each other',
         { x: ['S2', 'S3'], y: ['S4'] },
         hold(['S2', 'S3', 'S4'], ['S2', 'S3', 'S4']),
       ),

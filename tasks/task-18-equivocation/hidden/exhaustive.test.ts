@@ -11,14 +11,14 @@ type Goal = NonNullable<Explored['goals']>[number];
 const canExecute = (node: NodeId): Goal => ({
   node,
   when: [{ field: 'lastExecuted', is: 1 }],
-  otherwise: `${node} can never execute sequence number 1, although the primary and two backups are up`,
+  otherwise: `${node} never reaches lastExecuted = 1`,
   rule: pbftRules.progress,
 });
 
 const canGetEvidence = (node: NodeId): Goal => ({
   node,
   when: [{ field: 'reported.0.first.signer', is: 'S1' }],
-  otherwise: `${node} never gets evidence against the primary, whichever messages the primary sends`,
+  otherwise: `${node} never reports evidence against the primary`,
   rule: pbftRules.detection,
 });
 

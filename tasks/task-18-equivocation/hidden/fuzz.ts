@@ -309,7 +309,7 @@ function simulateDetection(random: Random): Promise<void> {
     ...propose(correct.slice(splitAt, random.between(splitAt + 1, correct.length)), 'C2', seq),
     until(
       correct.map((node) => ({ node, field: 'reported.0.first.signer', is: primary })),
-      `At least one correct replica never gets evidence against ${primary}`,
+      `Every correct replica must report evidence against ${primary}`,
       pbftRules.detection,
     ),
   ];

@@ -581,21 +581,21 @@ test('still requires 2f + 1 votes after a replica is accused', async () => {
     rule: pbftRules.certificate,
     rows: [
       certificateRow(false, {
-        name: 'S4 is accused, and two have committed',
+        name: 'S4 has equivocated, and two have committed',
         before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2'),
         because:
           'A certificate still requires 2f + 1 = 3 votes. The remaining replica may be slow, and may have received a different request.',
       }),
       certificateRow(false, {
-        name: 'S4 is accused, and the primary and one backup have prepared',
+        name: 'S4 has equivocated, and the primary and one backup have prepared',
         phase: 'prepared',
         before: exposeCulprit('S4'),
         votes: [a.prePrepare(), ...prepares(a, 'S2')],
         because: 'A certificate still requires 2f + 1 = 3 votes.',
       }),
       certificateRow(true, {
-        name: 'S4 is accused, and the other three have committed',
+        name: 'S4 has equivocated, and the other three have committed',
         before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2', 'S3'),
         because: 'Three votes reach the quorum of 2f + 1.',
@@ -608,21 +608,21 @@ test('still requires 2f + 1 votes after a replica is accused', async () => {
           'S4 signed both prepares, so S4 is the equivocator. S3’s vote still counts, so the request has 2f + 1 = 3 votes.',
       }),
       certificateRow(false, {
-        name: 'seven replicas; S7 is accused, and four have committed',
+        name: 'seven replicas; S7 has equivocated, and four have committed',
         servers: sevenReplicas,
         before: exposeCulprit('S7'),
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
         because: 'A certificate still requires 2f + 1 = 5 votes.',
       }),
       certificateRow(false, {
-        name: 'seven replicas; S6 and S7 are accused, and four have committed',
+        name: 'seven replicas; S6 and S7 have equivocated, and four have committed',
         servers: sevenReplicas,
         before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
         because: 'A certificate still requires 2f + 1 = 5 votes.',
       }),
       certificateRow(true, {
-        name: 'seven replicas; S6 and S7 are accused, and the others have committed',
+        name: 'seven replicas; S6 and S7 have equivocated, and the others have committed',
         servers: sevenReplicas,
         before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),

@@ -144,7 +144,7 @@ function silentReplicasScenario(n: number, f: number, quorum: number): Scenario 
   );
   const untilExecuted = until(
     all.slice(0, n - f).map((node) => ({ node, field: 'lastExecuted', is: 2 })),
-    'No request is executed while f replicas are silent',
+    'The correct replicas must execute both requests while f replicas are silent',
     pbftRules.progress,
   );
   return {

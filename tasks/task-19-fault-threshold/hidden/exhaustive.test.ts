@@ -78,7 +78,7 @@ test('chooses a quorum that is safe against every attack by the primary', async 
     goals: ['S2', 'S3'].map((node) => ({
       node,
       when: [{ field: 'lastExecuted', is: 1 }],
-      otherwise: `${node} can never execute sequence number 1, although three of four replicas, including the primary, are up`,
+      otherwise: `${node} never reaches lastExecuted = 1`,
       rule: pbftRules.progress,
     })),
     checkers: ['PREP-AGREE', 'BFT-AGREE'],

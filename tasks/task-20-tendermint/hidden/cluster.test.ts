@@ -124,14 +124,14 @@ const timeoutGrows = (
     ...setup,
     untilTimeout(
       [{ node: 'S6', field: 'step', is: nextStep }],
-      `S6 waits for ever in step ${waitingStep} of round 0`,
+      `S6 must move from step ${waitingStep} to step ${nextStep} when its timeout for round 0 expires`,
       tendermintRules.timeouts,
     ),
     wait(20),
     {
       do: 'expect',
       all: [{ node: 'S7', field: 'step', is: waitingStep }],
-      otherwise: `The ${waitingStep} timeout of S7 in round 21 is not longer than S6’s timeout in round 0. Timeouts must grow, or a slow network prevents every decision`,
+      otherwise: `S7 must still be in step ${waitingStep} of round 21 when S6’s timeout for round 0 has expired. Timeouts must grow, or a slow network prevents every decision`,
       rule: tendermintRules.patience,
     },
   ],
@@ -154,12 +154,17 @@ const precommitTimeoutGrows: Scenario = {
       ...say(id, ['S6'], votesOn(null, 0).precommit(id)),
       ...say(id, ['S7'], votesOn(null, 21).precommit(id)),
     ]),
-    untilTimeout([{ node: 'S6', field: 'round', is: 1 }], 'S6 never begins round 1', tendermintRules.timeouts),
+    untilTimeout(
+      [{ node: 'S6', field: 'round', is: 1 }],
+      'S6 must begin round 1 when its precommit timeout expires',
+      tendermintRules.timeouts,
+    ),
     wait(20),
     {
       do: 'expect',
       all: [{ node: 'S7', field: 'round', is: 21 }],
-      otherwise: 'The precommit timeout of S7 in round 21 is not longer than S6’s timeout in round 0',
+      otherwise:
+        'S7 must skip to round 21, and must still be there when S6’s precommit timeout for round 0 has expired',
       rule: tendermintRules.patience,
     },
   ],
@@ -208,13 +213,13 @@ const settle = wait(100);
 const untilLocked = (node: NodeId, round: number): ScriptStep =>
   until(
     [{ node, field: 'lockedRound', is: round }],
-    `${node} never locks the value that three validators prevoted in round ${round}`,
+    `Three validators must prevote the proposal of round ${round}, and ${node} must then lock its value`,
     tendermintRules.locking,
   );
 const untilDecided = (node: NodeId, value: Plain): ScriptStep =>
   until(
     [{ node, field: 'decisions.1', is: value }],
-    `${node} never decides ${JSON.stringify(value)}`,
+    `${node} must decide ${JSON.stringify(value)}`,
     tendermintRules.deciding,
   );
 
@@ -277,7 +282,7 @@ const bInRound1 = votesOn('B', 1);
  * value. Catches code that lets a prevote quorum from before the lock release the lock.
  */
 const quorumOlderThanLock = scripted(
-  'S4 locked a value in round 1, and S3 proposes the value of round 0 with validRound 0',
+  'only S4 is given a prevote quorum in round 1; then S3 proposes the value of round 0 with validRound 0',
   'S3',
   [
     note('S1’s proposal comes too late to S4'),
@@ -312,7 +317,7 @@ const quorumOlderThanLock = scripted(
  * Catches code that prevotes nil while locked, and also unlocks on the quorum of nil prevotes in round 1.
  */
 const nilQuorumWhileLocked = scripted(
-  'S1 has decided; S3 and S4 prevote nil for a round, and then S3 proposes another value',
+  'only S1 is given a precommit quorum in round 0; round 1 has no proposal, and S3 is the proposer of round 2',
   'S2',
   [
     note('S1’s proposal comes too late to S3'),
@@ -384,7 +389,7 @@ const earlyUnjustifiedProposal = amongPuppets('S4', {
         { node: 'S4', field: 'round', is: 1 },
         { node: 'S4', field: 'step', is: 'prevote' },
       ],
-      'S4 waits for ever in step propose of round 1',
+      'S4 must enter round 1, and must prevote when its propose timeout expires',
       tendermintRules.timeouts,
     ),
   ],
@@ -392,7 +397,7 @@ const earlyUnjustifiedProposal = amongPuppets('S4', {
 
 /** The validator's own prevote takes the total above two thirds, and no further message arrives. */
 const lastToVote = amongPuppets('S2', {
-  name: 'S2 has more than half of the power, proposes in round 1, and is the last one to prevote there',
+  name: 'S2 has more than half of the power and is the proposer of round 1, where the others’ prevotes arrive early',
   powers: [1, 4, 1, 1],
   script: [
     ...deliver('S2', votesOn('A', 1).prevote('S1'), nil(1).prevote('S3'), nil(0).prevote('S1'), nil(0).precommit('S1')),
@@ -401,7 +406,7 @@ const lastToVote = amongPuppets('S2', {
         { node: 'S2', field: 'round', is: 1 },
         { node: 'S2', field: 'step', is: 'precommit' },
       ],
-      'S2 waits for ever in step prevote of round 1',
+      'S2 must enter round 1, prevote, and then precommit without any further message',
       tendermintRules.everyOrder,
     ),
   ],
@@ -450,7 +455,7 @@ const messagesDecidingA = [
 
 const slowDiskScenarios: readonly Scenario[] = [
   amongPuppets('S4', {
-    name: 'S4 votes at the next height while it is still persisting its decision',
+    name: 'S4 has a slow disk, and gets the messages that decide height 1, and then votes for height 2',
     lastHeight: 2,
     script: [
       // Sent twice, so that a solution that serializes its handlers processes the duplicates after height 1 has ended.
@@ -463,13 +468,13 @@ const slowDiskScenarios: readonly Scenario[] = [
       {
         do: 'expect',
         all: [{ node: 'S4', field: 'height', atMost: 2 }],
-        otherwise: 'S4 has decided height 2, but the others have only precommitted at height 1',
+        otherwise: 'S4 must not go beyond height 2, because the others have precommitted only at height 1',
         rule: tendermintRules.deciding,
       },
     ],
   }),
   amongPuppets('S4', {
-    name: 'S4 reaches round 1 of the next height while it is still persisting its decision',
+    name: 'S4 has a slow disk, and gets the messages that decide height 1, and then those that end round 0 of height 2',
     lastHeight: 2,
     manualTimers: ['propose 2/1'],
     script: whileWriting(
@@ -481,7 +486,7 @@ const slowDiskScenarios: readonly Scenario[] = [
     ),
   }),
   amongPuppets('S2', {
-    name: 'S2 is still persisting its proposal for the next height when the others reach round 1',
+    name: 'S2 has a slow disk and is the first proposer of height 2, where the others reach round 1',
     lastHeight: 2,
     script: whileWriting(
       'S2',
@@ -495,7 +500,7 @@ const slowDiskScenarios: readonly Scenario[] = [
     ),
   }),
   amongPuppets('S4', {
-    name: 'S4 votes in round 3 while it is still persisting its proposal for that round',
+    name: 'S4 has a slow disk and is the proposer of round 3, where the others’ prevotes are split',
     manualTimers: ['precommit 1/3'],
     script: whileWriting(
       'S4',
@@ -508,7 +513,7 @@ const slowDiskScenarios: readonly Scenario[] = [
     ),
   }),
   amongPuppets('S4', {
-    name: 'S4 is still persisting its proposal for round 3 when the others reach round 5',
+    name: 'S4 has a slow disk and is the proposer of round 3, while the others reach round 5',
     script: whileWriting(
       'S4',
       deliver(
@@ -527,17 +532,17 @@ test('keeps its lock when later rounds propose other values', () =>
   runScenarios(
     [
       scripted(
-        'S4 is locked, and the next proposer proposes a new value',
+        'only S4 is given a prevote quorum, and the next proposer proposes a new value',
         'S2',
         onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))),
       ),
       scripted(
-        'S4 is locked, and the next proposer proposes another value with an unproven validRound',
+        'only S4 is given a prevote quorum, and the next proposer proposes another value with an unproven validRound',
         'S2',
         onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2'))),
       ),
       scripted(
-        'S4 is locked, and the next proposer backs an unproven validRound with only its own prevote',
+        'only S4 is given a prevote quorum, and the next proposer backs an unproven validRound with only its own prevote',
         'S2',
         onlyS4Locks([
           ...say('S2', ['S4'], votesOn('B', 0).prevote('S2')),
@@ -559,7 +564,7 @@ const firstValueInRound1 = votesOn(newValueOf('S1', 0), 1);
  * precommits from different rounds.
  */
 const precommitsAcrossRounds = scripted(
-  'S1 precommits a value in round 0, S4 in round 1, and the Byzantine S2 in both rounds',
+  'only S1 is given a prevote quorum in round 0, and only S4 in round 1; the Byzantine S2 precommits in both rounds',
   'S2',
   [
     ...hold(['S3', 'S4'], ['S3', 'S4']),
@@ -618,7 +623,7 @@ const crashAndRestart = (node: NodeId): readonly ScriptStep[] => [
 const [aInRound0, bInRound0] = [votesOn('A', 0), votesOn('B', 0)];
 
 const restartAfterPrevote = scripted(
-  'S4 prevotes a value, crashes, and then receives a proposal for another value',
+  'S4 receives a proposal, crashes, and then receives a proposal for another value',
   'S1',
   [
     ...say('S1', ['S4'], aInRound0.proposal('S1')),
@@ -627,7 +632,7 @@ const restartAfterPrevote = scripted(
     ...say('S1', ['S4'], bInRound0.proposal('S1')),
   ],
 );
-const restartAfterNilPrevote = scripted('S4 prevotes nil, crashes, and then receives a proposal', 'S1', [
+const restartAfterNilPrevote = scripted('S4’s propose timeout fires; S4 crashes, and then receives a proposal', 'S1', [
   ...timeUp(['S4'], 'propose', 0),
   settle,
   ...crashAndRestart('S4'),
@@ -638,7 +643,7 @@ const restartAfterNilPrevote = scripted('S4 prevotes nil, crashes, and then rece
  * in round 0.
  */
 const earlierRoundAfterRestart = scripted(
-  'S2 prevotes in round 0, crashes right after proposing in round 1, and then receives another proposal for round 0',
+  'S2 receives a proposal for round 0, crashes just after that round times out, and then receives another proposal for round 0',
   'S1',
   [
     ...say('S1', ['S2'], aInRound0.proposal('S1')),
@@ -655,7 +660,7 @@ const earlierRoundAfterRestart = scripted(
   ],
 );
 const restartAfterPrecommit = scripted(
-  'S4 precommits a value, crashes, and then its timeout fires',
+  'S4 is given a prevote quorum and crashes; then its prevote timeout fires',
   'S2',
   onlyS4Locks([]).flatMap((step) =>
     step.do === 'until' && step.all[0]?.field === 'lockedRound'
@@ -664,13 +669,13 @@ const restartAfterPrecommit = scripted(
   ),
 );
 const restartInRoundAfterLock = scripted(
-  'S4 is locked, crashes, and the next proposer proposes a new value',
+  'S4 is given a prevote quorum and crashes in round 1; that round’s proposer proposes a new value',
   'S2',
   onlyS4Locks([...crashAndRestart('S4'), ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))]),
 );
 /** S4 crashes in the round of its precommit, so the lock must have been persisted before the precommit was sent. */
 const restartInRoundOfLock = scripted(
-  'S4 crashes as soon as it has precommitted, and the next proposer proposes a new value',
+  'S4 is given a prevote quorum and crashes in the same round, and the next proposer proposes a new value',
   'S2',
   [
     ...onlyS4Locks([]).flatMap((step) =>
@@ -683,7 +688,7 @@ const restartInRoundOfLock = scripted(
 /** Catches code that persists the vote and the lock separately, if the crash falls between the two writes. */
 const crashWhileLocking = (afterEffects: number): Scenario =>
   amongPuppets('S4', {
-    name: `S4 crashes ${afterEffects} effects after receiving the prevote that makes it lock; the next proposer proposes a new value`,
+    name: `S4 crashes ${afterEffects} effects after receiving the prevote that completes a quorum; the next proposer proposes a new value`,
     manualTimers: timersOf(6),
     script: [
       ...deliver('S4', aInRound0.proposal('S1'), aInRound0.prevote('S1')),
@@ -719,7 +724,11 @@ const enterRound2: readonly ScriptStep[] = [
   ...deliver('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
   settle,
   ...timeUp(['S3'], 'precommit', 1),
-  until([{ node: 'S3', field: 'round', is: 2 }], 'S3 never begins round 2', tendermintRules.timeouts),
+  until(
+    [{ node: 'S3', field: 'round', is: 2 }],
+    'S3 must begin round 2 when its precommit timeout for round 1 expires',
+    tendermintRules.timeouts,
+  ),
   settle,
 ];
 
@@ -729,7 +738,7 @@ const enterRound2: readonly ScriptStep[] = [
  * others then precommit A in round 2, and S3 can decide A only if it has proposed A.
  */
 const validValueAfterRestart = amongPuppets('S3', {
-  name: 'S3 has locked a value in round 0, prevotes in round 1, crashes, and proposes in round 2',
+  name: 'S3 is given a prevote quorum in round 0, crashes in round 1, and is the proposer of round 2',
   manualTimers: timersOf(6),
   script: [
     ...lockAndEnterRound1('S3', ['S1', 'S2', 'S4'].map(nil(0).precommit)),
@@ -739,7 +748,7 @@ const validValueAfterRestart = amongPuppets('S3', {
     ...deliver('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).precommit)),
     until(
       [{ node: 'S3', field: 'decisions.1', is: 'A' }],
-      'S3’s validValue was "A" before its crash; expected S3 to propose and decide "A" in round 2',
+      'S3 must keep "A" as its validValue across the crash, and must propose and decide "A" in round 2',
       tendermintRules.keeping,
     ),
   ],
@@ -747,7 +756,7 @@ const validValueAfterRestart = amongPuppets('S3', {
 
 /** Catches code that sets the valid value only after its precommit is written, when the round has already changed. */
 const roundEndsDuringWrite = amongPuppets('S3', {
-  name: 'round 0 ends while S3 writes its precommit to a slow disk; it proposes in round 2',
+  name: 'S3 has a slow disk, and round 0 times out just after a prevote quorum; S3 is the proposer of round 2',
   manualTimers: timersOf(6),
   script: [
     ...deliver(
@@ -769,7 +778,7 @@ const roundEndsDuringWrite = amongPuppets('S3', {
     ...deliver('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).prevote)),
     until(
       [{ node: 'S3', field: 'lockedRound', is: 2 }],
-      'S3 locked "A" in round 0, so its validValue is "A"; expected S3 to propose "A" and lock "A" again in round 2',
+      'S3 must make "A" its validValue in round 0, and must propose and lock "A" again in round 2',
       tendermintRules.proposing,
     ),
   ],
@@ -779,7 +788,7 @@ const splitPrecommits = [nil(0).precommit('S1'), nil(0).precommit('S2'), aInRoun
 
 /** Catches code that persists a "timer started" flag, and so never starts the timer again after a crash. */
 const restartDuringTimeout = amongPuppets('S4', {
-  name: 'S4 starts the precommit timeout, precommits, and crashes; then it receives the same precommits again',
+  name: 'S4 receives split precommits and nil prevotes, and crashes; then it receives the same precommits again',
   manualTimers: timersOf(6),
   script: [
     ...deliver('S4', aInRound0.proposal('S1'), ...splitPrecommits),
@@ -791,7 +800,7 @@ const restartDuringTimeout = amongPuppets('S4', {
     { do: 'free-timers' },
     untilTimeout(
       [{ node: 'S4', field: 'round', is: 1 }],
-      'The crash cancelled S4’s precommit timeout, and S4 never restarts the timeout',
+      'A crash cancels all timeouts, so S4 must start its precommit timeout again, and then begin round 1',
       tendermintRules.rounds,
     ),
   ],
@@ -799,7 +808,7 @@ const restartDuringTimeout = amongPuppets('S4', {
 
 /** A late prevote makes S4 precommit, which completes the quorum. S4 must persist that precommit before deciding. */
 const crashBeforePrecommitIsPersisted = scripted(
-  'S4’s own precommit completes the quorum, and S4 crashes before the precommit reaches its slow disk',
+  'S4 needs only its own precommit for a quorum, has a slow disk, and crashes soon after the last prevote',
   'S2',
   [
     note('S1’s proposal comes too late to S3'),
@@ -867,7 +876,11 @@ const powerFailures: readonly Scenario[] = [
   powerFailure(
     'a proposal at height 2',
     ['S1', 'S3', 'S4'].map((node) =>
-      until([{ node, field: 'height', is: 2 }], `${node} never decides`, tendermintRules.deciding),
+      until(
+        [{ node, field: 'height', is: 2 }],
+        `${node} must decide height 1 and begin height 2`,
+        tendermintRules.deciding,
+      ),
     ),
     2,
   ),
@@ -921,7 +934,11 @@ const lostPrevote: Scenario = {
         ['S3', 'S4'],
       ],
     },
-    until([{ node: 'S4', field: 'step', is: 'prevote' }], 'S4 never prevotes S1’s proposal', tendermintRules.prevoting),
+    until(
+      [{ node: 'S4', field: 'step', is: 'prevote' }],
+      'S1 must propose, and S4 must prevote for that proposal',
+      tendermintRules.prevoting,
+    ),
     settle,
     { do: 'crash', node: 'S4' },
     settle,
@@ -929,7 +946,7 @@ const lostPrevote: Scenario = {
     { do: 'restart', node: 'S4' },
     until(
       [{ node: 'S1', field: 'decisions.1', is: newValueOf('S1', 0) }],
-      'S1 never decides its proposed value after S4 restarts; S1 needs S4’s votes, including the votes that S4 signed before the crash',
+      'S1 must decide its value after S4 restarts. It needs S4’s votes, so S4 must resend those that it signed before the crash',
       tendermintRules.keeping,
     ),
   ],
@@ -937,7 +954,7 @@ const lostPrevote: Scenario = {
 
 /** Restoring only the latest votes is not enough, because precommits of any round can decide a value. */
 const oldPrecommitsAfterRestart = amongPuppets('S4', {
-  name: 'S4 precommits a value in round 0 and nil in round 1, and crashes; then two more precommits for round 0 arrive',
+  name: 'S4 is given prevote quorums for a value in round 0 and for nil in round 1, and crashes; then two more precommits for round 0 arrive',
   manualTimers: timersOf(6),
   script: [
     ...lockAndEnterRound1('S4', [aInRound0.precommit('S1'), nil(0).precommit('S3')]),
@@ -947,7 +964,7 @@ const oldPrecommitsAfterRestart = amongPuppets('S4', {
     ...deliver('S4', aInRound0.proposal('S1'), aInRound0.precommit('S1'), aInRound0.precommit('S2')),
     until(
       [{ node: 'S4', field: 'decisions.1', is: 'A' }],
-      'S4 does not decide "A", although it has three precommits for "A" in round 0, including its own from before the crash',
+      'S4 must decide "A" with three precommits from round 0, including its own from before the crash',
       tendermintRules.keeping,
     ),
   ],

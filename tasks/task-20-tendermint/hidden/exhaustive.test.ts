@@ -51,7 +51,7 @@ const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']
 test('keeps its lock in every message order, despite a Byzantine proposer', async () => {
   await explore({
     ...commonOptions,
-    name: 'S4 locked a value in round 0, and S1 is down; in round 1, S2 proposes and votes for another value, with validRound -1 or 0; messages arrive at once or are lost',
+    name: 'only S4 gets a prevote quorum in round 0, and S1 is down; in round 1, S2 proposes and votes for another value, with validRound -1 or 0; messages arrive at once or are lost',
     network: 'immediate',
     setup: [...onlyS4Locks, { do: 'crash', node: 'S1' }],
     may: [],
@@ -63,7 +63,7 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
   });
   await explore({
     ...commonOptions,
-    name: 'S2 proposes the locked value or another value, only to S4; S4 may crash and restart at any moment',
+    name: 'S2 proposes the value of round 0 or another value, only to S4; S4 may crash and restart at any moment',
     network: 'immediate',
     setup: [...onlyS4Locks, { do: 'crash', node: 'S1' }, { do: 'crash', node: 'S3' }],
     may: [
@@ -100,7 +100,7 @@ test('never signs conflicting votes, no matter when it crashes', () =>
       {
         node: 'S4',
         when: [{ field: 'step', is: 'prevote' }],
-        otherwise: 'S4 never prevotes',
+        otherwise: 'S4 never reaches the step prevote',
         rule: tendermintRules.prevoting,
       },
     ],

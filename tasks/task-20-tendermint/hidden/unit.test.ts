@@ -252,7 +252,7 @@ test('proposes its validValue or a new value when it is the proposer', () =>
         because: 'This validator is the proposer of round 1.',
       }),
       proposes(1, 'A', 0, {
-        name: 'S2 starts round 1 after locking A in round 0',
+        name: 'S2 starts round 1 after a prevote quorum for A in round 0',
         self: 'S2',
         calls: [
           proposal('A', 0),
@@ -260,12 +260,13 @@ test('proposes its validValue or a new value when it is the proposer', () =>
           precommits(null, 0, 'S1', 'S3', 'S4'),
           timedOut('precommit', 0),
         ],
-        because: 'A proposer that has a validValue proposes it, along with its validRound.',
+        because:
+          'The quorum must make A the validValue. A proposer must propose its validValue, along with its validRound.',
       }),
       tagged(
         ['never-locked', 'polka-after-precommit'],
         proposes(1, 'A', 0, {
-          name: 'S2 starts round 1; in round 0 it precommitted nil and then saw a prevote quorum for A',
+          name: 'S2 starts round 1; in round 0, a prevote quorum for A arrived after its prevote timeout',
           self: 'S2',
           calls: [
             timedOut('propose', 0),
@@ -281,15 +282,15 @@ test('proposes its validValue or a new value when it is the proposer', () =>
         }),
       ),
       proposes(3, 'A', 0, {
-        name: 'S4 starts round 3 after locking A in round 0',
+        name: 'S4 starts round 3 after a prevote quorum for A in round 0',
         calls: [lockedOnA, endRound(1), endRound(2)],
         because:
-          'A became validValue in round 0, so the proposal has validRound 0. The others check the prevotes of that round.',
+          'A must become validValue in round 0, so the proposal must have validRound 0. The others check the prevotes of that round.',
       }),
       tagged(
         'polka-after-precommit',
         proposes(11, 'B', 10, {
-          name: 'S4 starts round 11; it locked A in round 9, and in round 10 it precommitted nil and then saw a prevote quorum for B',
+          name: 'S4 starts round 11; round 9 had a prevote quorum for A, and in round 10 one for B arrived after its prevote timeout',
           calls: [
             locks('A', 9),
             endRound(9),
@@ -301,7 +302,7 @@ test('proposes its validValue or a new value when it is the proposer', () =>
             prevotes('B', 10, 'S1', 'S3'),
             endRound(10),
           ],
-          because: 'Round 10 is later than round 9, so validValue is B.',
+          because: 'Round 10 is later than round 9, so validValue must be B.',
         }),
       ),
     ],
@@ -378,7 +379,8 @@ test('prevotes once per round, for a valid proposal or for nil', () =>
       )({
         name: 'a new value in round 1',
         calls: [timeOutVotes(0), endRound(0), proposal('B', 1)],
-        because: 'The validator is not locked, so it can prevote for the proposal.',
+        because:
+          'No value had a prevote quorum in round 0, so the validator must be unlocked, and must prevote for the proposal.',
       }),
       prevotesIn(
         1,
@@ -392,7 +394,7 @@ test('prevotes once per round, for a valid proposal or for nil', () =>
         1,
         'A',
       )({
-        name: 'an unlocked validator receives a proposal with validRound 0',
+        name: 'a proposal with validRound 0 follows the prevotes of round 0',
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), proposal('A', 1, 0)],
         because: 'The validator has received the round 0 prevotes that justify this proposal.',
       }),
@@ -419,7 +421,7 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
   'new-value-after-nil',
   validatorRow(
     {
-      name: 'a locked validator sees a quorum of nil prevotes in round 1, then a new value in round 2',
+      name: 'prevote quorums for A in round 0 and for nil in round 1, then a new value in round 2',
       calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), endRound(1), proposal('C', 2)],
       because:
         'A quorum of nil prevotes must not release a lock. The validators that prevoted nil may be locked on the same value.',
@@ -430,7 +432,7 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
         readonly string[],
       ];
       return first.includes('nil') && second.includes('C')
-        ? 'it prevotes nil in round 1, and C in round 2, although it locked A in round 0'
+        ? 'it prevotes nil in round 1, and C in round 2; expected it to lock A in round 0, and to keep that lock'
         : undefined;
     },
   ),
@@ -449,7 +451,8 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
         )({
           name: 'a new value in the next round',
           calls: [lockedOnA, proposal('B', 1)],
-          because: 'The validator is locked on A. Its precommit may have helped decide A in round 0.',
+          because:
+            'The validator must lock A in round 0, and must keep that lock in round 1, because A may have been decided.',
         }),
       ),
       tagged(
@@ -462,7 +465,8 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
         )({
           name: 'a proposal claims validRound 0, but no prevotes support it',
           calls: [lockedOnA, proposal('B', 1, 0)],
-          because: 'A proposer may lie about validRound. Only a quorum of prevotes from that round proves the claim.',
+          because:
+            'The validator must lock A in round 0. A proposer may lie about validRound, and only a quorum of prevotes from that round proves the claim.',
         }),
       ),
       tagged(
@@ -506,10 +510,10 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
           'nil',
           'A',
         )({
-          name: 'the validator locked in round 1, and a proposal has validRound 0',
+          name: 'A has a prevote quorum in round 1, and a proposal of B has validRound 0',
           calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), endRound(0), locks('A', 1), endRound(1), proposal('B', 2, 0)],
           because:
-            'These prevotes are older than the validator’s lock, so they can’t release the lock. A may have been decided in round 1.',
+            'The validator must lock A in round 1, where A may have been decided. The older prevotes for B can’t release that lock.',
         }),
       ),
       prevotesIn(
@@ -517,7 +521,7 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
         'nil',
         'A',
       )({
-        name: 'the validator locked in round 0 and again in round 2, and a proposal has validRound 1',
+        name: 'A has prevote quorums in rounds 0 and 2, and a proposal of B has validRound 1',
         calls: [
           lockedOnA,
           prevotes('B', 1, 'S1', 'S2', 'S3'),
@@ -528,7 +532,7 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
           proposal('B', 4, 1),
         ],
         because:
-          'Precommitting A again moved lockedRound to 2. These prevotes are older, so they can’t release the lock.',
+          'The validator must lock A again in round 2, with lockedRound 2. The older prevotes for B can’t release that lock.',
       }),
       nilPrevotesKeepLockRow,
     ],
@@ -542,17 +546,18 @@ test('prevotes for its locked value or a value with a newer prevote quorum', () 
         1,
         'A',
       )({
-        name: 'the locked value is proposed with validRound -1',
+        name: 'A has a prevote quorum in round 0, and is proposed again with validRound -1',
         calls: [lockedOnA, proposal('A', 1)],
-        because: 'A locked validator prevotes for a proposal of its locked value.',
+        because: 'The validator must lock A, and must prevote for a proposal of its locked value.',
       }),
       prevotesIn(
         1,
         'A',
       )({
-        name: 'the locked value is proposed with validRound 0',
+        name: 'A has a prevote quorum in round 0, and is proposed again with validRound 0',
         calls: [lockedOnA, proposal('A', 1, 0)],
-        because: 'The validator has the prevotes of round 0, and is locked on the proposed value.',
+        because:
+          'The prevotes of round 0, including the validator’s own, justify this proposal. A lock on A allows a prevote for A.',
       }),
       prevotesIn(
         2,
@@ -561,21 +566,22 @@ test('prevotes for its locked value or a value with a newer prevote quorum', () 
         name: 'another value is proposed with validRound 1',
         calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2, 1)],
         because:
-          'More than two thirds prevoted B after the validator locked A, so A was not decided. The validator must prevote B.',
+          'More than two thirds prevoted B in a later round than A, so A was not decided. The validator must prevote B.',
       }),
       prevotesIn(
         10,
         'B',
       )({
-        name: 'the validator locked in round 0, and another value is proposed with validRound 9',
+        name: 'A has a prevote quorum in round 0, and another value is proposed with validRound 9',
         calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('B', 10, 9)],
-        because: 'More than two thirds prevoted B in a round after lockedRound and before round 10.',
+        because:
+          'More than two thirds prevoted B in a round after round 0 and before round 10. That overrides a lock on A.',
       }),
       prevotesIn(
         12,
         'B',
       )({
-        name: 'the validator locked in round 9, and another value is proposed with validRound 10',
+        name: 'A has a prevote quorum in round 9, and another value is proposed with validRound 10',
         calls: [
           locks('A', 9),
           endRound(9),
@@ -584,7 +590,7 @@ test('prevotes for its locked value or a value with a newer prevote quorum', () 
           endRound(11),
           proposal('B', 12, 10),
         ],
-        because: 'Round 10 is later than round 9, so these prevotes are newer than the lock.',
+        because: 'Round 10 is later than round 9, so these prevotes override a lock from round 9.',
       }),
     ],
   }));
@@ -595,22 +601,26 @@ test('locks and precommits a value after a quorum of prevotes', () =>
   table({
     rule: tendermintRules.locking,
     rows: [
-      precommitsIn(
-        0,
-        'A',
-      )({
-        name: 'three of four validators vote for the value, including this one',
-        calls: [locks('A', 0)],
-        because: 'Three of four are more than two thirds.',
-      }),
+      tagged(
+        'own-vote',
+        precommitsIn(
+          0,
+          'A',
+        )({
+          name: 'a proposal of A, and prevotes for A from two of the three other validators',
+          calls: [locks('A', 0)],
+          because:
+            'The validator’s own prevote for A counts towards the quorum. Three of four are more than two thirds, so it must precommit A.',
+        }),
+      ),
       {
         ...precommitsIn(
           0,
           'A',
         )({
-          name: 'the lock after a precommit',
+          name: 'the lock after a prevote quorum',
           calls: [locks('A', 0)],
-          because: 'A validator locks the value that it precommits.',
+          because: 'After a prevote quorum for a value, the validator must lock and precommit that value.',
         }),
         leaves: { lockedValue: 'A', lockedRound: 0 },
       },
@@ -664,7 +674,8 @@ test('locks and precommits a value after a quorum of prevotes', () =>
       )({
         name: 'three of four validators vote nil',
         calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')],
-        because: 'More than two thirds have prevoted nil, so the validator precommits nil.',
+        because:
+          'The validator’s own prevote for nil counts too. That makes more than two thirds, so it must precommit nil.',
       }),
       precommitsIn(
         0,
@@ -735,7 +746,8 @@ test('requires more than two thirds of the voting power for a quorum', () =>
             self,
             servers: validatorIds(n),
             calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds))],
-            because: 'These votes have more than two thirds of the voting power.',
+            because:
+              'The validator’s own prevote counts too. Together, these votes have more than two thirds of the voting power.',
           }),
           decides(null, {
             name: `precommits from ${twoThirds} of ${n} validators`,
@@ -753,7 +765,8 @@ test('requires more than two thirds of the voting power for a quorum', () =>
         name: 'voting powers 4, 1, 1, 4: prevotes from S1 and S4',
         state: weighted(4, 1, 1, 4),
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
-        because: 'Count voting power, not validators: these two hold 8 of 10, more than two thirds.',
+        because:
+          'S4’s own prevote counts too. S1 and S4 hold 8 of 10 units of voting power, which is more than two thirds.',
       }),
       precommitsIn(
         0,
@@ -800,6 +813,24 @@ function weighted(...powers: readonly number[]): Partial<ValidatorState> {
 
 // Deciding.
 
+/** Requires a fresh state at height 2, after S4 has locked A, handled `laterCalls`, and decided A. */
+function resetsForNextHeight(name: string, laterCalls: readonly Call[] = []): ValidatorRow {
+  return {
+    ...validatorRow(
+      {
+        name,
+        state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
+        calls: [locks('A', 0), laterCalls, precommits('A', 0, 'S1', 'S2')],
+        because:
+          'The validator must decide A. The next height must then begin with round 0, no lock and no valid value.',
+      },
+      () => undefined,
+    ),
+    tags: ['next-height'],
+    leaves: { height: 2, round: 0, lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 },
+  };
+}
+
 test('decides a value after a quorum of precommits in one round', () =>
   table({
     rule: tendermintRules.deciding,
@@ -809,11 +840,15 @@ test('decides a value after a quorum of precommits in one round', () =>
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2', 'S3')],
         because: 'Three of four are more than two thirds.',
       }),
-      decides('A', {
-        name: 'three of four validators vote for the value, including this one',
-        calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2')],
-        because: 'The validator’s own precommit counts towards the quorum.',
-      }),
+      tagged(
+        'own-vote',
+        decides('A', {
+          name: 'three of four validators vote for the value, including this one',
+          calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2')],
+          because: 'The validator’s own precommit counts towards the quorum.',
+        }),
+      ),
+      resetsForNextHeight('the state after a decision'),
       decides(null, {
         name: 'votes from two of four validators',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2')],
@@ -910,27 +945,7 @@ test("uses an earlier round's precommits to decide, then starts a new height", (
           because: 'The precommits of round 0 decide the value, even in a later round.',
         }),
       ),
-      ...(
-        [
-          ['the state after a decision', []],
-          ['the state after a decision made in round 2', prevotes(null, 2, 'S1', 'S2', 'S3')],
-        ] as const
-      ).map(([name, extraCalls]) =>
-        validatorRow(
-          {
-            name,
-            state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
-            calls: [locks('A', 0), extraCalls, precommits('A', 0, 'S1', 'S2')],
-            because: 'The next height begins with round 0, and nothing is locked.',
-          },
-          (outcomes) => {
-            const { height, round, lockedRound, validRound } = (outcomes.at(-1) as Outcome).state;
-            return height === 2 && round === 0 && lockedRound === -1 && validRound === -1
-              ? undefined
-              : `it is in round ${round} of height ${height}, lockedRound ${lockedRound}, validRound ${validRound}; expected round 0 of height 2, lockedRound -1, validRound -1`;
-          },
-        ),
-      ),
+      resetsForNextHeight('the state after a decision made in round 2', prevotes(null, 2, 'S1', 'S2', 'S3')),
     ],
   }));
 
@@ -952,7 +967,7 @@ test('applies each rule regardless of which message arrives last', () =>
         0,
         'A',
       )({
-        name: 'the validator times out and prevotes nil; then the prevotes and the proposal arrive',
+        name: 'the propose timeout fires; then the prevotes and the proposal arrive',
         calls: [timedOut('propose', 0), prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
         because: 'A validator may precommit a value that it did not prevote.',
       }),
@@ -991,7 +1006,7 @@ test('applies each rule regardless of which message arrives last', () =>
         1,
         'A',
       )({
-        name: 'a proposal with an unproven validRound gets a prevote quorum; then the validator times out and prevotes nil',
+        name: 'a proposal with an unproven validRound gets a prevote quorum; then the propose timeout fires',
         calls: [
           timeOutVotes(0),
           endRound(0),
@@ -1084,7 +1099,7 @@ test('starts the next round on a timeout, or skips ahead to a later round', () =
       )({
         name: 'three prevotes and the proposal for round 2 arrive',
         calls: [prevotes('A', 2, 'S1', 'S2', 'S3'), proposal('A', 2)],
-        because: 'After skipping to round 2, the validator prevotes in that round.',
+        because: 'The validator must skip to round 2, and prevote in that round.',
       }),
       inRound(0, {
         name: 'voting powers 4, 1, 1, 1: S2 and S3 are in round 2',
@@ -1117,7 +1132,7 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
         0,
         'A',
       )({
-        name: 'the propose timeout fires after the validator has prevoted',
+        name: 'the propose timeout fires after a valid proposal has arrived',
         calls: [proposal('A', 0), timedOut('propose', 0)],
         because: 'A validator prevotes only once per round.',
       }),
@@ -1133,7 +1148,7 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
         0,
         'A',
       )({
-        name: 'the prevote timeout fires after the validator has precommitted',
+        name: 'the prevote timeout fires after a prevote quorum for A',
         calls: [locks('A', 0), timedOut('prevote', 0)],
         because: 'A validator precommits only once per round.',
       }),
@@ -1146,14 +1161,14 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
         name: 'the precommit timeout of height 1 fires at height 2',
         state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
         calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('precommit', 0)],
-        because: 'A timeout from height 1 must be ignored at height 2.',
+        because: 'The validator must decide height 1, and must then ignore the timeouts of that height.',
       }),
       validatorRow(
         {
           name: 'the propose timeout of height 1 fires at height 2',
           state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
           calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('propose', 0)],
-          because: 'A timeout from height 1 must be ignored at height 2.',
+          because: 'The validator must decide height 1, and must then ignore the timeouts of that height.',
         },
         (outcomes) => {
           const { height, round, step } = (outcomes.at(-1) as Outcome).state;

@@ -77,7 +77,7 @@ describe('report validation', () => {
       {
         aspect: 'runs',
         name: 'runs of Raft',
-        got: expect.stringMatching(/^a run that did not come from lab.run: .*"batch":4/) as string,
+        got: expect.stringMatching(/^a run that lab.run did not return for this stack: .*"batch":4/) as string,
       },
       { aspect: 'runs', name: 'conditions of the two stacks', got: 'batch 4 for Raft, 1 for Multi-Paxos' },
     ]);
@@ -156,7 +156,7 @@ describe('report validation', () => {
     const wrong = correctReport.claims.map((claim) =>
       claim.metric === 'change.entriesRestamped' ? { ...claim, raftIs: 'more' as const } : claim,
     );
-    expect(problemsIn({ ...correctReport, claims: wrong })[0]?.got).toBe("raftIs 'more' (true of nothing)");
+    expect(problemsIn({ ...correctReport, claims: wrong })[0]?.got).toBe("raftIs 'more'");
     expect([
       relationBetween([1, 2], [2, 3]),
       relationBetween([1, 3], [2, 2]),

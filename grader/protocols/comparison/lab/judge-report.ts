@@ -70,7 +70,10 @@ function checkRuns(
     const { runs } = byStack[stack];
     const invented = runs.find((run) => run.stack !== stack || !completedRuns.has(specKey(run)));
     if (invented) {
-      const got = { kind: 'invented-run', message: `a run that did not come from lab.run: ${canonicalText(invented)}` };
+      const got = {
+        kind: 'invented-run',
+        message: `a run that lab.run did not return for this stack: ${canonicalText(invented)}`,
+      };
       add(
         `runs of ${stackNames[stack]}`,
         got,
@@ -191,7 +194,7 @@ export function metricOf(parsed: ParsedTrace, name: MetricName): number {
 }
 
 /** Returns the likely cause of wrong samples, or undefined if none is recognized. */
-export function explainMismatch(
+function explainMismatch(
   name: MetricName,
   samples: readonly number[],
   correct: readonly (number | undefined)[],
@@ -342,7 +345,7 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
       name,
       {
         kind: 'wrong-claim',
-        message: `raftIs '${claim.raftIs}' (true of ${describeSupport(claim.raftIs, correct)})`,
+        message: `raftIs '${claim.raftIs}'${describeSupport(claim.raftIs, correct)}`,
         details: {
           fitsFirstRun: claim.raftIs === correct.inFirstRun,
           fitsAverages: claim.raftIs === correct.byAverage,
@@ -365,13 +368,13 @@ interface TrueRelations {
   readonly data: string;
 }
 
-/** Names the subset of the data that supports a wrong claim. */
+/** Names the subsets of the data that are known to support a wrong claim, in parentheses. */
 function describeSupport(relation: Relation, { inFirstRun, byAverage }: TrueRelations): string {
   const subsets = [
     ...(relation === inFirstRun ? ['the first run'] : []),
     ...(relation === byAverage ? ['the means or medians'] : []),
   ];
-  return subsets.join(' and of ') || 'nothing';
+  return subsets.length > 0 ? ` (true of ${subsets.join(' and of ')})` : '';
 }
 
 function relationOf({ metric }: Claim, { raft, 'multi-paxos': multiPaxos }: Report['stacks']): TrueRelations {

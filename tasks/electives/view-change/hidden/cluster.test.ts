@@ -33,7 +33,7 @@ const timeout = (...nodes: readonly NodeId[]): ScriptStep[] =>
 const untilExecuted = (node: NodeId, seq: number): ScriptStep =>
   until(
     [{ node, field: 'lastExecuted', atLeast: seq }],
-    `${node} never executes sequence number ${seq}`,
+    `${node} must execute the requests up to sequence number ${seq}`,
     viewChangeRules.progress,
   );
 
@@ -81,7 +81,7 @@ test('carries committed requests into the new view', () =>
     checkers,
     seeds: 2,
     scenarios: [
-      scripted('only S4 reports an executed request to the new primary', 'S1', [
+      scripted('the faulty primary lets only S4 commit a request, and omits that request from its VIEW-CHANGE', 'S1', [
         ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
         ...say('S1', ['S4'], ballots(B).commit('S1')),
         untilExecuted('S4', 1),
@@ -95,7 +95,7 @@ test('carries committed requests into the new view', () =>
         ...timeout('S3', 'S4'),
         untilExecuted('S3', 4),
       ]),
-      scripted('different requests are prepared for one sequence number in views 0 and 1', 'S1', [
+      scripted('the faulty replica supports different requests for one sequence number in views 0 and 1', 'S1', [
         note('C2’s request prepares at S3 alone'),
         { do: 'cut', links: [['S3', 'S4']] },
         ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
@@ -152,7 +152,7 @@ test('does not let one faulty replica force or forge a view change', () => {
         {
           do: 'expect',
           all: others.map((node) => ({ node, field: 'view', is: 0 })),
-          otherwise: 'a single faulty replica caused a view change',
+          otherwise: 'S1, S3 and S4 must stay in view 0, because only one replica asks for a view change',
           rule: viewChangeRules.leaving,
         },
       ]),

@@ -84,7 +84,7 @@ function drawHistory(random: Random): Row<ViewChangeState> {
   return history.row(
     'generated',
     'a generated series of events',
-    'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own.',
+    'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own. It enters each view at most once, and only with a valid NEW-VIEW.',
   );
 }
 

@@ -5,17 +5,20 @@ import {
   isNewView,
   isSignedBy,
   type Call,
-  type CallOutcome,
   type Problem,
   type Row,
+  type StepOutcome,
 } from '#harness/suite';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { checkOwnViewChange } from './message-rows.ts';
 import { A, changeAndSign, B, C, forged, formatPlan, type Cluster } from './messages.ts';
 
-type Outcome = CallOutcome<ViewChangeState>;
-/** The fixture adds `timerStarts`, which counts how often the timer was started. */
-type TimerState = Pick<ViewChangeState, 'view' | 'timerMs'> & { readonly timerStarts?: number };
+type Outcome = StepOutcome<ViewChangeState>;
+/** The fixture counts how often the timer was started, and how often `ctx.enterView` was called. */
+type FixtureState = Pick<ViewChangeState, 'view' | 'timerMs'> & {
+  readonly timerStarts?: number;
+  readonly viewEntries?: number;
+};
 type ExpectedState = Pick<ViewChangeState, 'view' | 'status'> & { readonly hasTimer: boolean };
 
 /** A call, and its required outcome. */
@@ -169,7 +172,7 @@ export class ReplicaHistory {
     return this;
   }
 
-  #check(step: Step, outcome: Outcome, before: TimerState): Problem | undefined {
+  #check(step: Step, outcome: Outcome, before: FixtureState): Problem | undefined {
     const { state } = outcome;
     if (state.view !== step.view || state.status !== step.status) {
       const kind =
@@ -178,6 +181,8 @@ export class ReplicaHistory {
     }
     return (
       this.#checkViewChangeSent(step, outcome, before.view) ??
+      this.#checkNoSecondNewView(outcome) ??
+      this.#checkEntryCount(step, before, state) ??
       this.#checkViewEntered(step, outcome) ??
       checkTimer(step, before, state)
     );
@@ -203,15 +208,44 @@ export class ReplicaHistory {
     });
   }
 
-  #checkViewEntered({ enters, view }: Step, outcome: Outcome): Problem | undefined {
-    const hasPrepared = this.#broadcasts(outcome, 'prepare').length > 0;
+  /** A primary may repeat its NEW-VIEW, but must not sign another one for the same view. */
+  #checkNoSecondNewView({ history }: Outcome): Problem | undefined {
+    const signed = history
+      .flatMap(({ effects }) => effects)
+      .flatMap((effect) => (effect.kind === 'send' && isNewView(effect.message) ? [effect.message] : []))
+      .filter(({ signer }) => signer === this.#self);
+    const conflicting = signed.find((one) => signed.some((other) => other.view === one.view && !isEqual(other, one)));
+    return (
+      conflicting && {
+        kind: 'entered-again',
+        message: `${this.#self} sent two different NEW-VIEWs for view ${conflicting.view}`,
+      }
+    );
+  }
+
+  /** Entering a view resets the primary's sequence number, so a second entry makes it assign a number twice. */
+  #checkEntryCount({ enters }: Step, before: FixtureState, after: FixtureState): Problem | undefined {
+    const count = (after.viewEntries ?? 0) - (before.viewEntries ?? 0);
+    if (!enters && count > 0)
+      return { kind: 'entered-again', message: `${this.#self} called ctx.enterView; expected no call in this step` };
+    if (enters === 'as primary' && count > 1)
+      return { kind: 'entered-again', message: `${this.#self} called ctx.enterView ${count} times; expected one call` };
+    return undefined;
+  }
+
+  #checkViewEntered({ enters, view, status }: Step, outcome: Outcome): Problem | undefined {
     const [message] = this.#broadcasts(outcome, 'new-view');
     if (!enters)
-      return hasPrepared || message
-        ? { kind: 'entered-again', message: `${this.#self} started or entered a view, but should not have` }
+      return message && !(status === 'normal' && this.#cluster.primary(view) === this.#self)
+        ? { kind: 'entered-again', message: `${this.#self} sent a NEW-VIEW; expected none in this step` }
         : undefined;
     if (enters === 'as backup')
-      return hasPrepared ? undefined : { kind: 'not-entered', message: `${this.#self} did not call ctx.enterView` };
+      return this.#broadcasts(outcome, 'prepare').length > 0
+        ? undefined
+        : {
+            kind: 'not-entered',
+            message: `${this.#self} sent no prepares; expected it to pass the NEW-VIEW to ctx.enterView, which sends them`,
+          };
     if (!isNewView(message) || !isSignedBy(this.#self, message) || message.view !== view)
       return {
         kind: 'no-new-view',
@@ -245,8 +279,8 @@ export class ReplicaHistory {
 
 function checkTimer(
   { hasTimer }: Step,
-  before: TimerState,
-  { view, timerMs, timerStarts }: TimerState,
+  before: FixtureState,
+  { view, timerMs, timerStarts }: FixtureState,
 ): Problem | undefined {
   if (hasTimer && before.timerMs !== null && view === before.view && timerStarts !== before.timerStarts)
     return { kind: 'timer-restarted', message: 'the running timer was restarted, which postpones the timeout' };

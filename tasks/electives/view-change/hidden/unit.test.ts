@@ -194,6 +194,13 @@ test('starts or enters each view only once', () => {
         .viewChanges(1, 'S3', 'S4')
         .row('primary', 'the primary’s own VIEW-CHANGE completes the quorum', primaryReason),
       replica('S2')
+        .viewChanges(1, 'S3', 'S4', 'S1')
+        .row(
+          'one-new-view',
+          'another VIEW-CHANGE arrives after the quorum',
+          'The primary must enter its view once, and sign only one NEW-VIEW for it. Otherwise it could propose two requests for one sequence number.',
+        ),
+      replica('S2')
         .timeout()
         .viewChanges(2, 'S3')
         .viewChanges(1, 'S4', 'S1')
@@ -218,7 +225,7 @@ test('starts or enters each view only once', () => {
         .row(
           'stale',
           'two NEW-VIEWs for one view',
-          'If this replica accepted both NEW-VIEWs, it would prepare two requests for one sequence number.',
+          'A backup must accept only the first valid NEW-VIEW for a view. Otherwise it could prepare two requests for one sequence number.',
         ),
       replica('S4')
         .timeout()
@@ -228,7 +235,7 @@ test('starts or enters each view only once', () => {
         .row(
           'stale',
           'a NEW-VIEW for a view that the replica has left',
-          'By sending a VIEW-CHANGE for view 2, the replica promised to prepare nothing more in view 1.',
+          'The replica must move to view 2. Its VIEW-CHANGE for that view promises to prepare nothing more in view 1.',
         ),
     ],
   });
@@ -255,7 +262,7 @@ test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', () =>
         .row(
           'timer',
           'the quorum arrives after the NEW-VIEW',
-          'The view has started and no request is waiting, so a timer would depose a correct primary.',
+          'The replica must enter the view. No request is waiting there, so a timer would depose a correct primary.',
         ),
       replica('S1')
         .timeout()

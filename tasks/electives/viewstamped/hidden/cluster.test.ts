@@ -28,11 +28,7 @@ const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'vi
 const reboot = (node: NodeId): ScriptStep[] => [crash(node), restart(node)];
 
 const untilCommitted = (node: NodeId, count: number): ScriptStep =>
-  until(
-    [{ node, field: 'commitNumber', atLeast: count }],
-    `${node} does not commit operation ${count}`,
-    vrRules.progress,
-  );
+  until([{ node, field: 'commitNumber', atLeast: count }], `${node} must commit operation ${count}`, vrRules.progress);
 
 const untilNormal = (node: NodeId, view: number): ScriptStep =>
   until(
@@ -40,7 +36,7 @@ const untilNormal = (node: NodeId, view: number): ScriptStep =>
       { node, field: 'status', is: 'normal' },
       { node, field: 'view', atLeast: view },
     ],
-    `${node} does not resume normal operation`,
+    `${node} must resume normal operation${view > 0 ? ` in view ${view} or later` : ''}`,
     vrRules.progress,
   );
 

@@ -35,7 +35,7 @@ export const anyBackup = property({
     return history.row(
       'generated',
       'a generated series of events',
-      'A replica counts a message only if it is for the view that the replica is changing to, or for a later view.',
+      'A replica must handle each event as steps 1 to 4 of the lesson say, and must change and send nothing else.',
     );
   },
 });

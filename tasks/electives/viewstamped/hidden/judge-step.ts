@@ -16,6 +16,8 @@ export interface Step {
   readonly required: readonly Send[];
   /** Messages that the replica may send or resend, because they match its current state. */
   readonly optional: readonly Send[];
+  /** Whether correct designs differ after this call. If so, its messages are checked with those of the next call. */
+  readonly isCheckDeferred?: boolean;
 }
 
 export function formatValue(value: unknown): string {

@@ -108,6 +108,20 @@ export class ReplicaHistory {
     return this.#receive(from, message);
   }
 
+  /**
+   * Delivers a DoViewChange that overtakes its sender's StartViewChange, to a primary with f = 1. A correct design may
+   * start the view at either message.
+   */
+  overtakingDoViewChange(view: number, from: NodeId, shape: LogShape): this {
+    const stepsMax = this.#stepsMax;
+    this.doViewChange(view, from, shape);
+    this.#stepsMax = stepsMax;
+    const step = this.#steps.pop() as Step;
+    this.#steps.push({ ...step, isCheckDeferred: true });
+    this.#requiredSends.push(...step.required);
+    return this.startViewChange(view, from);
+  }
+
   startView(shape: LogShape): this {
     const { view, log, commitNumber } = normalStateWith(shape);
     const lowestAcceptedView = {
@@ -174,7 +188,11 @@ export class ReplicaHistory {
         steps.map((step, i) => ({
           calls: [step.call],
           label: `step ${i + 1}`,
-          check: (outcome) => checkStep(step, outcome),
+          check: ({ history, ...outcome }) => {
+            if (step.isCheckDeferred) return undefined;
+            const checked = history.slice(steps[i - 1]?.isCheckDeferred ? -2 : -1);
+            return checkStep(step, { ...outcome, effects: checked.flatMap(({ effects }) => effects) });
+          },
         })),
       ),
       shown: [`f = ${this.#f}; ${this.#self} ${start}`, ...steps.map(({ text }, i) => `${i + 1}. ${text}`)],

@@ -47,7 +47,7 @@ test('joins a view change and sends its whole log in the DoViewChange', () => {
         .row(
           'late',
           'a message for a view that has started',
-          'The replica has already entered this view, so it ignores the message.',
+          'The StartView must make the replica enter this view. It must then ignore a StartViewChange for the view.',
         ),
     ],
   });
@@ -77,6 +77,14 @@ test('starts the new view with the most recent log', async () => {
         'The primary takes the highest commit number of all DoViewChanges.',
       ),
       primaryWithLogs([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorumReason),
+      ofThree('S2')
+        .timeout()
+        .overtakingDoViewChange(1, 'S3', [0, 3, 1])
+        .row(
+          'own-log-last',
+          'a DoViewChange overtakes its sender’s StartViewChange',
+          'The primary’s own log and S3’s log make f + 1, whichever it counts first. It must start the view by the time both of S3’s messages have arrived.',
+        ),
       primaryWithLogs([0, 3, 1], [0, 3, 1])
         .append()
         .doViewChange(2, 'S2', [0, 5, 1])
@@ -123,7 +131,7 @@ test('replaces its log only when it enters a later view', async () => {
         .row(
           'repeated',
           'a duplicate StartView',
-          'The replica has acknowledged another operation since the first StartView, and that operation may be committed.',
+          'The replica must enter a view only once. An operation that it has acknowledged since the first StartView may be committed.',
         ),
       ofThree('S1')
         .startViewChange(2, 'S2')
@@ -131,7 +139,7 @@ test('replaces its log only when it enters a later view', async () => {
         .row(
           'repeated',
           'a StartView for a view that the replica has left',
-          'By sending its DoViewChange, the replica promised to accept nothing more in view 1.',
+          'The replica must send a DoViewChange for view 2, which promises to accept nothing more in view 1.',
         ),
       ofThree('S3')
         .missedView(1)
@@ -169,7 +177,13 @@ test('ignores view changes and Recovery messages while it is recovering', () => 
   return table({
     rule: vrRules.abstention,
     rows: [
-      recovering('S3').timeout().row('abstains', 'a timeout', because),
+      recovering('S3')
+        .timeout()
+        .row(
+          'abstains',
+          'a timeout',
+          'On a timeout, a recovering replica must broadcast a Recovery message, and must not start a view change.',
+        ),
       recovering('S3').startViewChange(1, 'S2').row('abstains', 'a StartViewChange arrives during recovery', because),
       recovering('S2')
         .doViewChange(1, 'S3', [0, 2, 1])
@@ -241,8 +255,8 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
         .response('S2', 0)
         .row(
           'late',
-          'responses arrive after the recovery has ended',
-          'The log in a late response may be older than the replica’s own log.',
+          'duplicate responses arrive after a complete quorum',
+          'The replica must recover once, and ignore later responses. Their log may be older than its own.',
         ),
     ],
   });
