@@ -2,9 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 /**
  * Whether a test case about voting power failed because the validator voted for or decided the proposed value 'A' too
- * early, or did not vote or decide at all.
+ * early, or did not vote or decide at all. This mistake can't explain a missed quorum of three out of four.
  */
 const miscountsVotingPower = ({ rows }: Evidence): boolean =>
+  rows({ tag: 'own-vote', kind: 'no-vote' }).length === 0 &&
   rows({
     test: 'counts voting power, strictly more than two thirds',
     kind: ['no-vote', 'no-decision', 'wrong-vote', 'wrong-decision'],
