@@ -81,7 +81,7 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
   const { failure } = await gradeCode('task-04-state-machine', code, {
     wanted: (name) => name === 'applies nothing that another leader replaces',
   });
-  expect(failure?.stalledState?.[0]).toContain('own.isParked = true');
+  expect(failure?.stalledState?.at(-1)).toContain('own.isParked = true');
   expect(failure?.frame?.marks.find(({ line }) => line === 2)?.notes).toEqual(['state.own.isParked = true']);
   expect(failure?.keyEvents?.map(({ number }) => number)).toContain(failure?.faultyEvent);
 });

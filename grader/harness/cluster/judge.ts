@@ -10,6 +10,8 @@ export interface RunViolation {
   readonly step: number;
   /** True if a checker found it. False for a failed expectation or a missed deadline. */
   readonly isInvariant: boolean;
+  /** For a script's failed expectation, the path in the node's state that it tests. */
+  readonly field?: string;
   /** Set only when debugging. */
   readonly stopBefore?: Breakpoint;
 }
@@ -34,8 +36,8 @@ export class Judge {
   }
 
   /** Reports a failed expectation or a missed deadline. */
-  miss(rule: Rule, violation: Violation): void {
-    this.#recordViolation({ rule, violation, isInvariant: false });
+  miss(rule: Rule, violation: Violation, field?: string): void {
+    this.#recordViolation({ rule, violation, isInvariant: false, ...(field !== undefined && { field }) });
   }
 
   /** Only the first violation is stored. */

@@ -72,7 +72,7 @@ export class LivenessCheck {
     this.#reportViolation(
       lagging,
       protocol.explainLack(lagging, this.#options.cluster.fleet.states()),
-      'a new command takes effect on every correct server',
+      protocol.progressGoal ?? 'a new command takes effect on every correct server',
     );
   }
 

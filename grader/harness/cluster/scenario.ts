@@ -157,6 +157,8 @@ export interface ProtocolView {
   ) => string | undefined;
   /** Describes, in the protocol's terms, a run that was stopped for sending too many messages. */
   readonly describeStorm?: (events: readonly TraceEvent[]) => string | undefined;
+  /** States what `holds` requires, for a protocol in which that is not the effect of a new command. */
+  readonly progressGoal?: string;
   /** The rule to report if the cluster makes no progress. */
   readonly liveness: Rule;
   /** Required for scenarios that end idle. */

@@ -183,12 +183,13 @@ class Simulation {
   #expect(step: Extract<ScriptStep, { do: 'expect' }>): void {
     const failed = step.all.find((condition) => !conditionHolds(condition, this.#stateOf(condition)));
     if (!failed) return;
-    this.#judge.miss(step.rule, {
+    const violation = {
       summary: step.otherwise,
       got: `${failed.node} ${failed.field} = ${JSON.stringify(valueAt(this.#stateOf(failed), failed.field))}`,
       expected: describeCondition(failed),
       nodes: [failed.node],
-    });
+    };
+    this.#judge.miss(step.rule, violation, failed.field);
   }
 
   #stateOf({ node }: Condition): StateCopy {

@@ -1,30 +1,34 @@
 import type { Run } from '../cluster/simulation.ts';
-import { isRecord } from '../kernel/plain.ts';
 import { withOutputOnOneLine, withoutOutput } from '../transcript/clip-output.ts';
 import { condenseTrace, type CondensedEvent } from '../transcript/scenes.ts';
-import { describeValue } from './lines/describe-values.ts';
+import { explainStall } from './explain-stall.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 
 const KEY_EVENTS_MAX = 4;
+/** Leaves room for the stuck node's last change. */
+const STALL_EVIDENCE_MAX = 3;
 const PRINTED_LENGTH_MAX = 100;
 /** A run that exceeds a limit repeats itself, so only its end is read. */
 const STORM_EVENTS_MAX = 600;
 
 /**
  * Selects the events that explain a failing run: the faulty steps, the violation, and then the latest changes and
- * crashes at the nodes involved. Changes to the fields that the first two touch take priority.
+ * crashes at the nodes involved. Changes to the fields that the first two touch take priority. For a stalled run,
+ * the deliveries that explain the stuck node's situation replace the violation, and only that node is involved.
  */
-export function selectKeyEvents(
-  { trace, broken, error, ceiling }: Run,
-  faultyEvents: readonly number[] = [],
-): readonly CondensedEvent[] {
+export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []): readonly CondensedEvent[] {
+  const { trace, broken, error, ceiling } = run;
+  const stall = explainStall(run);
   const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
   // Prints don't affect the selection.
   const scenes = tryBuildScenes(events.map(withoutOutput), error);
   const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
   // The last event of a stalled run is arbitrary.
   const required = [...faulty, ...(broken?.isInvariant === false ? [] : scenes.slice(-1))];
-  const involved = new Set([...required.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(broken?.violation.nodes ?? [])]);
+  const involved = new Set(
+    stall ? [stall.node] : [...required.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(broken?.violation.nodes ?? [])],
+  );
+  const evidence = scenes.filter(({ number }) => number !== undefined && stall?.evidence.includes(number));
   const fields = required.flatMap(({ changed = [] }) => changed);
   const latestFirst = scenes
     .filter(({ nodes: [node] }) => node !== undefined && (involved.size === 0 || involved.has(node)))
@@ -34,6 +38,7 @@ export function selectKeyEvents(
   const candidates = [...related, ...latestFirst];
   const byPriority = new Set([
     ...required,
+    ...evidence.slice(-STALL_EVIDENCE_MAX).reverse(),
     ...latestFirst.filter(isCrashOrRestart).slice(0, 1),
     ...[...involved].flatMap((node) => candidates.find(({ nodes }) => nodes[0] === node) ?? []),
     ...candidates,
@@ -72,25 +77,4 @@ export function selectEventfulSteps({ trace }: Run): readonly CondensedEvent[] {
   return tryBuildScenes(trace.events.map(withoutOutput))
     .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
     .slice(0, 3 * KEY_EVENTS_MAX);
-}
-
-const PRIVATE_FIELDS_MAX = 6;
-
-/** For a stalled run, describes what the submission has stored in `state.own` at each node that is waiting. */
-export function describeStalledState({ trace, broken }: Run): readonly string[] {
-  if (!broken || broken.isInvariant) return [];
-  const nodesByText = new Map<string, readonly string[]>();
-  for (const node of broken.violation.nodes) {
-    const last = trace.events.findLast((event) => event.kind === 'step' && event.node === node);
-    const own = last?.kind === 'step' ? last.after['own'] : undefined;
-    const text = Object.entries(isRecord(own) ? own : {})
-      .flatMap(([field, value]) => {
-        const shown = describeValue(value, 160);
-        return shown === undefined ? [] : [`own.${field} = ${shown}`];
-      })
-      .slice(0, PRIVATE_FIELDS_MAX)
-      .join(', ');
-    if (text !== '') nodesByText.set(text, [...(nodesByText.get(text) ?? []), node]);
-  }
-  return [...nodesByText].map(([text, nodes]) => `${nodes.join(', ')}: ${text}`);
 }

@@ -8,6 +8,7 @@ import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { ProtocolTypes } from '../trace/typed-events.ts';
 import type { LoadedModule, NodeFactory } from './node-factory.ts';
+import type { StallExplainer } from './stall.ts';
 import type { TraceFormatter } from './trace-formatter.ts';
 
 /** `NodeParts` maps each part to its contract. `Module` is the contract of the module under a table test. */
@@ -17,6 +18,10 @@ export function defineFactory<NodeParts, Module = LoadedModule>(factory: NodeFac
 
 export function defineFormatter<Types extends ProtocolTypes>(formatter: TraceFormatter<Types>): TraceFormatter {
   return formatter;
+}
+
+export function defineStallExplainer<Types extends ProtocolTypes>(explain: StallExplainer<Types>): StallExplainer {
+  return explain as StallExplainer;
 }
 
 type States<Types extends ProtocolTypes> = ReadonlyMap<NodeId, Types['state']>;

@@ -4,6 +4,7 @@ import type { NodeFactory } from './node-factory.ts';
 import type { DiagramAdapter } from './diagram-adapter.ts';
 import type { TraceFormatter } from './trace-formatter.ts';
 import type { ObservationInput } from './observations.ts';
+import type { StallExplainer } from './stall.ts';
 
 /**
  * The interface between the grader and a protocol. Each folder of `grader/protocols` implements it in its `index.ts`.
@@ -30,6 +31,8 @@ export interface Presentation {
   readonly recognizes: (state: StateCopy) => boolean;
   readonly formatter: TraceFormatter;
   readonly diagram: DiagramAdapter;
+  /** Describes the node at which a run is stuck. Without it, reports show the waiting node's last message. */
+  readonly explainStall?: StallExplainer;
   /**
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
    */

@@ -6,7 +6,8 @@ import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
-import { describeStalledState, selectKeyEvents } from '../localize/key-events.ts';
+import { explainStall, type Stall } from '../localize/explain-stall.ts';
+import { selectKeyEvents } from '../localize/key-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';
@@ -90,16 +91,16 @@ type FailureDetails = Partial<Failure> & { readonly during: string; readonly eve
 
 function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolean): FailureDetails {
   const events = run.trace.events.slice(0, run.broken?.step);
-  const stalledState = describeStalledState(run);
+  const stall = explainStall(run);
   return {
     during,
     ...(tags && { tags }),
     servers: run.servers.length,
     events: countEvents(run),
     ...breakpointOf(run),
-    schedule: formatSchedule(run, events, isShort),
+    schedule: formatSchedule(run, events, isShort, stall),
     keyEvents: selectKeyEvents(run),
-    ...(stalledState.length > 0 && { stalledState }),
+    ...(stall && { stalledState: stall.lines }),
     trace: encodeTraceTail(events),
     // A storm's schedule takes megabytes. Its seed still replays it.
     ...(stage && (isShort || !run.ceiling) && { playable: { stage, schedule: run.schedule } }),
@@ -121,8 +122,13 @@ function isUnmetExpectation({ broken }: Run): boolean {
   return broken !== undefined && !broken.isInvariant;
 }
 
-function formatSchedule(run: Run, events: Run['trace']['events'], isShort: boolean): string[] {
-  const nodes = run.broken?.violation.nodes ?? [];
+function formatSchedule(
+  run: Run,
+  events: Run['trace']['events'],
+  isShort: boolean,
+  stall: Stall | undefined,
+): string[] {
+  const nodes = [...new Set([...(run.broken?.violation.nodes ?? []), ...(stall ? [stall.node] : [])])];
   if (isUnmetExpectation(run) && nodes.length > 0) return summarizeStall(events, nodes);
   return isShort ? summarizeRun(events, SHRUNK_LINES) : summarizeRun(events);
 }

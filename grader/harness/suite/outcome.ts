@@ -8,6 +8,7 @@ import type { RunSetup } from '../protocol/stage.ts';
 import type { CondensedEvent } from '../transcript/scenes.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
+import type { Stall } from '../localize/explain-stall.ts';
 
 export type { Cause, CodeFrame, Deviation, LineFindings, MarkedLine, ReportedAction } from '../localize/findings.ts';
 
@@ -61,7 +62,7 @@ export interface Failure extends LineFindings {
   readonly schedule?: readonly string[];
   /** How a cluster run violated the rule: `summary` without the event number or the rule's name. */
   readonly violation?: string;
-  /** For a run that made no progress: the submission's private state at the waiting servers. */
+  /** For a run that made no progress: the stuck server's situation, and then its last changed private fields. */
   readonly stalledState?: readonly string[];
   /** The servers involved in the violation. */
   readonly nodes?: readonly string[];
@@ -163,6 +164,8 @@ export interface RunEnding {
    * event.
    */
   readonly isEvent: boolean;
+  /** For an unmet expectation, where the run is stuck. */
+  readonly stall?: Stall;
 }
 
 /** A run that was discarded because the reference fails it too, which means that the scenario is at fault. */

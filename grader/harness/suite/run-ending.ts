@@ -1,12 +1,14 @@
 import type { Run } from '../cluster/simulation.ts';
+import { explainStall } from '../localize/explain-stall.ts';
 import type { RunEnding } from './outcome.ts';
 
 /** Describes the violation or error that ended a run, or returns undefined if there was neither. */
-export function endingOf({ broken, error }: Pick<Run, 'broken' | 'error'>): RunEnding | undefined {
+export function endingOf({ trace, broken, error }: Pick<Run, 'trace' | 'broken' | 'error'>): RunEnding | undefined {
   if (error) return { summary: error.fault.summary, nodes: [error.node], isEvent: false };
   if (!broken) return undefined;
   const { rule, violation, isInvariant } = broken;
   const { got, expected, nodes } = violation;
+  const stall = explainStall({ trace, broken });
   return {
     summary: `${violation.summary}.`,
     rule,
@@ -14,5 +16,6 @@ export function endingOf({ broken, error }: Pick<Run, 'broken' | 'error'>): RunE
     ...(expected !== undefined && { expected }),
     nodes,
     isEvent: isInvariant,
+    ...(stall && { stall }),
   };
 }

@@ -1,7 +1,9 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { lockCheckers } from './checkers.ts';
 import { lockServiceFactory } from './factory.ts';
 import { lockDiagram, lockFormatter } from './presentation.ts';
+import { explainRaftStall } from '../raft/stall.ts';
 
 /** Leases and fencing tokens on Raft, for the `lock-service` elective. */
 export const lockService = {
@@ -12,5 +14,6 @@ export const lockService = {
     recognizes: (state) => 'fences' in state || 'lockPhase' in state,
     formatter: lockFormatter,
     diagram: lockDiagram,
+    explainStall: defineStallExplainer(explainRaftStall),
   },
 } satisfies Protocol;

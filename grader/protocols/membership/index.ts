@@ -1,7 +1,9 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { membershipCheckers } from './checkers.ts';
 import { membershipFactory } from './factory.ts';
 import { membershipDiagram, membershipFormatter } from './presentation.ts';
+import { explainMembershipStall } from './stall.ts';
 
 /** Raft with single-server membership changes, for the `membership` elective. */
 export const membership = {
@@ -12,5 +14,6 @@ export const membership = {
     recognizes: (state) => 'baseConfiguration' in state,
     formatter: membershipFormatter,
     diagram: membershipDiagram,
+    explainStall: defineStallExplainer(explainMembershipStall),
   },
 } satisfies Protocol;

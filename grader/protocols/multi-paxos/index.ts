@@ -1,9 +1,11 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { multiPaxosCheckers } from './checkers.ts';
 import { multiPaxosFactory } from './factory.ts';
 import { multiPaxosDiagram } from './diagram.ts';
 import { isReplicaState, multiPaxosFormatter } from './formatter.ts';
 import { observeMultiPaxos } from './observations.ts';
+import { explainMultiPaxosStall } from './stall.ts';
 
 /** Multi-Paxos (task 14): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const multiPaxos = {
@@ -14,6 +16,7 @@ export const multiPaxos = {
     recognizes: isReplicaState,
     formatter: multiPaxosFormatter,
     diagram: multiPaxosDiagram,
+    explainStall: defineStallExplainer(explainMultiPaxosStall),
     observe: ({ traces }) => ({ replicas: observeMultiPaxos(traces) }),
   },
 } satisfies Protocol;

@@ -3,6 +3,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Command } from '../raft/state.ts';
+import { commandText } from './formatter.ts';
 import { multiPaxosRules } from './rules.ts';
 import { stepsWithin } from '../raft/script.ts';
 
@@ -46,14 +47,14 @@ export function replicasWithin(withinMs: number) {
     executed: (nodes: readonly NodeId[], slots: number): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })),
-        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not executed ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
+        `${nodes.join(' and ')} must execute ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
         progress,
       ),
     /** Waits until every node has accepted `v` in `slot`. */
     accepted: (nodes: readonly NodeId[], slot: number, v: Command): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })),
-        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not accepted a value in slot ${slot}`,
+        `${nodes.join(' and ')} must accept ${commandText(v)} in slot ${slot}`,
         progress,
       ),
   };

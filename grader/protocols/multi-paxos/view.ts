@@ -2,7 +2,7 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import { multiPaxosConvergence } from './convergence.ts';
 import type { ReplicaState } from './state.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { ballotText, isBelow } from '../paxos/ballots.ts';
+import { isBelow } from '../paxos/ballots.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { ClientCommand } from '../raft/messages.ts';
 import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
@@ -12,7 +12,7 @@ import type { MultiPaxosTypes } from './trace-types.ts';
 type States = ReadonlyMap<NodeId, Readonly<ReplicaState>>;
 
 /** Returns the server in the leader role with the highest ballot. */
-function leaderOf(states: States): NodeId | undefined {
+export function leaderOf(states: States): NodeId | undefined {
   let leader: NodeId | undefined;
   let highest: Ballot | null = null;
   for (const [id, { role, ballot }] of states) {
@@ -29,8 +29,8 @@ function explainLag(node: NodeId, states: States): string {
   const state = states.get(node);
   const leaderState = states.get(leader);
   if (!state || !leaderState) return `${node} is down`;
-  const missing = state.lastApplied + 1;
-  return `${node} has applied ${state.lastApplied} slots, while the leader ${leader} (ballot ${ballotText(leaderState.ballot)}) has applied ${leaderState.lastApplied}; in slot ${missing}, ${node} ${missing in state.accepted ? 'has accepted a value' : 'has accepted nothing'} and has not learned a chosen value`;
+  if (node === leader) return `the leader ${leader} has not executed a new command`;
+  return `${node} has not executed a new command: its lastApplied is ${state.lastApplied}, and that of the leader ${leader} is ${leaderState.lastApplied}`;
 }
 
 function describeRequestProgress(

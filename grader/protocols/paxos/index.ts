@@ -1,9 +1,11 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { paxosCheckers } from './checkers/index.ts';
 import { paxosFactory } from './factory.ts';
 import { paxosDiagram } from './diagram.ts';
 import { isPaxosState, paxosFormatter } from './formatter.ts';
 import { observePaxos } from './observations.ts';
+import { explainPaxosStall } from './stall.ts';
 
 /**
  * Single-decree Paxos (tasks 11 to 13): how the grader builds its nodes, checks its invariants and displays its runs.
@@ -16,6 +18,7 @@ export const paxos = {
     recognizes: isPaxosState,
     formatter: paxosFormatter,
     diagram: paxosDiagram,
+    explainStall: defineStallExplainer(explainPaxosStall),
     observe: ({ traces }) => ({ paxos: observePaxos(traces) }),
   },
 } satisfies Protocol;

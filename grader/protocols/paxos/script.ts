@@ -21,7 +21,7 @@ export const retry = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer
 export const learns = (node: NodeId, v: Plain): ScriptStep =>
   until(
     [{ node, field: 'chosen.v', is: v }],
-    `${node} never learns that ${canonicalText(v)} is chosen`,
+    `${node} must learn that ${canonicalText(v)} is chosen`,
     paxosRules.progress,
   );
 

@@ -5,6 +5,7 @@ import { pbftFactory } from './factory.ts';
 import { pbftDiagram } from './diagram.ts';
 import { isPbftState, pbftFormatter } from './formatter.ts';
 import { observePbft } from './observations.ts';
+import { explainPbftStall } from './stall.ts';
 
 /** PBFT (tasks 17 to 19): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const pbft = {
@@ -15,6 +16,7 @@ export const pbft = {
     recognizes: isPbftState,
     formatter: pbftFormatter,
     diagram: pbftDiagram,
+    explainStall: explainPbftStall,
     observe: ({ traces }) => ({ pbft: observePbft(traces) }),
   },
 } satisfies Protocol;

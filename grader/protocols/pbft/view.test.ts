@@ -15,7 +15,7 @@ const ballot = (type: string, digest = 'd'): object => ({ type, view: 0, seq: 3,
 
 test("describes a request's progress from the messages that replicas sent", () => {
   const events = [sendEvent('C1', request)];
-  expect(pbftView.whereIs({ op }, servers, events)).toBe('no primary has assigned the request a sequence number');
+  expect(pbftView.whereIs({ op }, servers, events)).toBe('no primary has sent a pre-prepare for the request');
   events.push(
     sendEvent('S1', { ...ballot('pre-prepare'), request }),
     ...['S2', 'S3'].map((id) => sendEvent(id, ballot('prepare'))),
@@ -23,9 +23,9 @@ test("describes a request's progress from the messages that replicas sent", () =
     sendEvent('S2', ballot('commit')),
   );
   expect(pbftView.whereIs({ op }, servers, events)).toBe(
-    'the request has sequence number 3 of view 0; prepare sent by S2, S3; commit sent by S2; executed by no server',
+    'the request has sequence number 3 of view 0; prepare sent by S2, S3; commit sent by S2; reply sent by no server',
   );
   events.push(sendEvent('S2', { type: 'reply', view: 0, timestamp: 7, client: 'C1', replica: 'S2', result: null }));
-  expect(pbftView.whereIs({ op }, servers, events)).toMatch(/executed by S2$/);
+  expect(pbftView.whereIs({ op }, servers, events)).toMatch(/reply sent by S2$/);
   expect(pbftView.whereIs({ op: 'never asked' }, servers, events)).toBeUndefined();
 });

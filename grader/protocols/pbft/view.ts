@@ -32,7 +32,7 @@ function describeProgress(
     ({ message }) =>
       message.type === 'pre-prepare' && message.request.client === client && message.request.timestamp === timestamp,
   )?.message;
-  if (proposal?.type !== 'pre-prepare') return 'no primary has assigned the request a sequence number';
+  if (proposal?.type !== 'pre-prepare') return 'no primary has sent a pre-prepare for the request';
   const { view, seq, digest } = proposal;
   const hasSent =
     (type: 'prepare' | 'commit') =>
@@ -48,7 +48,7 @@ function describeProgress(
   return describeStages(`the request has ${formatSlot(proposal)}`, servers, {
     'prepare sent by': hasSent('prepare'),
     'commit sent by': hasSent('commit'),
-    'executed by': ({ id }) =>
+    'reply sent by': ({ id }) =>
       sent.some(
         ({ node, message }) =>
           node === id && message.type === 'reply' && message.client === client && message.timestamp === timestamp,

@@ -1,3 +1,4 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { raftCheckers } from './checkers/index.ts';
 import { raftFactory } from './factory.ts';
@@ -6,6 +7,7 @@ import { raftDiagram } from './diagram.ts';
 import { raftFormatter } from './formatter.ts';
 import { observeRaft } from './observations/index.ts';
 import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
+import { explainRaftStall } from './stall.ts';
 
 /** Raft (tasks 1 to 10): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const raft = {
@@ -18,6 +20,7 @@ export const raft = {
     recognizes: (state) => 'currentTerm' in state,
     formatter: raftFormatter,
     diagram: raftDiagram,
+    explainStall: defineStallExplainer(explainRaftStall),
     observe: observeRaft,
   },
 } satisfies Protocol;

@@ -26,7 +26,7 @@ export function stepsWithin(withinMs: number) {
   const elect = (node: string, term: number): readonly ScriptStep[] => {
     const inTerm = (number: number) => ({ node, field: 'currentTerm', is: number });
     return [
-      until([inTerm(term - 1)], `${node} did not reach term ${term - 1}`),
+      until([inTerm(term - 1)], `${node} is not in term ${term - 1}`),
       { do: 'timeout', node, timer: 'election' },
       until([{ node, field: 'role', is: 'leader' }, inTerm(term)], `${node} did not win the election for term ${term}`),
     ];
@@ -38,7 +38,7 @@ export function stepsWithin(withinMs: number) {
   const keepsTermOfAnswer = (node: string, term: number): readonly ScriptStep[] => [
     until(
       [{ node, field: 'currentTerm', is: term }],
-      `${node} did not adopt the higher term from a reply`,
+      `${node} is not in term ${term}; a server must adopt the higher term of a reply`,
       raftRules.terms,
     ),
     wait(60),
@@ -93,12 +93,8 @@ export function overtakenByTerm(node: string, leaderId: string, term: number): r
     injectVoteRequest(leaderId),
     { do: 'inject', from: leaderId, to: node, message },
     wait(500),
-    expect(
-      'currentTerm',
-      term,
-      `${node} received a message from term ${term}, but its currentTerm is no longer ${term}`,
-    ),
-    expect('role', 'follower', `${node} did not become a follower, although ${leaderId} leads term ${term}`),
+    expect('currentTerm', term, `${node} received a message from term ${term}, but its currentTerm is not ${term}`),
+    expect('role', 'follower', `${node} must be a follower after an AppendEntries of term ${term} from ${leaderId}`),
     ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(injectVoteRequest),
     wait(500),
   ];

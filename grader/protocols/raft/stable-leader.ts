@@ -70,7 +70,7 @@ function commitBurst(node: NodeId, size: number, lastIndex: Index, rule: Rule): 
     {
       do: 'expect',
       all: [{ node, field: 'currentTerm', is: 2 }],
-      otherwise: 'another election was held although the leader had not failed',
+      otherwise: `${node} must stay the leader of term 2, because it can always reach a majority`,
       rule: raftRules.heartbeats,
     },
     ...Array.from({ length: size }, (_, i): ScriptStep => ({

@@ -1,9 +1,11 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { tendermintCheckers } from './checkers/index.ts';
 import { tendermintFactory } from './factory.ts';
 import { tendermintDiagram } from './diagram.ts';
 import { isTendermintState, tendermintFormatter } from './formatter.ts';
 import { observeTendermint } from './observations.ts';
+import { explainTendermintStall } from './stall.ts';
 
 /** Tendermint (task 20): how the grader builds its nodes, checks its invariants and displays its runs. */
 export const tendermint = {
@@ -14,6 +16,7 @@ export const tendermint = {
     recognizes: isTendermintState,
     formatter: tendermintFormatter,
     diagram: tendermintDiagram,
+    explainStall: defineStallExplainer(explainTendermintStall),
     observe: ({ traces }) => ({ tendermint: observeTendermint(traces) }),
   },
 } satisfies Protocol;

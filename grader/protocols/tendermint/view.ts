@@ -16,9 +16,11 @@ export const tendermintView = defineView<TendermintTypes>({
   // Explains why a validator has not finished.
   explainLack: (node: string, states: ReadonlyMap<string, ValidatorState>): string => {
     const state = states.get(node);
-    return state
-      ? `${node} never decides height ${state.height}: it is in round ${state.round}, step ${state.step}`
-      : `${node} is down`;
+    if (!state) return `${node} is down`;
+    let height = 1;
+    while (Object.hasOwn(state.decisions, height)) height++;
+    return `${node} never decides height ${height}`;
   },
+  progressGoal: 'every correct validator decides the last height',
   liveness: { id: 'LIVE', name: 'Progress', source: 'Buchman, Kwon & Milosevic 2018, §2.2 (termination), Lemma 7' },
 });

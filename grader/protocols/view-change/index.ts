@@ -2,6 +2,7 @@ import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { commitKept } from './commit-kept.ts';
 import { viewChangeFactory } from './factory.ts';
 import { viewChangeDiagram, viewChangeFormatter } from './presentation.ts';
+import { explainViewChangeStall } from './stall.ts';
 
 /** PBFT with checkpoints and view changes, for the `view-change` elective. */
 export const viewChange = {
@@ -12,5 +13,6 @@ export const viewChange = {
     recognizes: (state) => 'checkpoint' in state && 'unstable' in state,
     formatter: viewChangeFormatter,
     diagram: viewChangeDiagram,
+    explainStall: explainViewChangeStall,
   },
 } satisfies Protocol;

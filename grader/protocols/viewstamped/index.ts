@@ -1,7 +1,9 @@
+import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { vrCheckers } from './checkers.ts';
 import { viewstampedFactory } from './factory.ts';
 import { vrDiagram, vrFormatter } from './presentation.ts';
+import { explainVrStall } from './stall.ts';
 
 /** Viewstamped Replication without a disk, for the `viewstamped` elective. */
 export const viewstamped = {
@@ -12,5 +14,6 @@ export const viewstamped = {
     recognizes: (state) => 'lastNormalView' in state,
     formatter: vrFormatter,
     diagram: vrDiagram,
+    explainStall: defineStallExplainer(explainVrStall),
   },
 } satisfies Protocol;

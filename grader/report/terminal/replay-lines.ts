@@ -102,11 +102,12 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
     ...runs,
     '',
     ...[...ending, ...fault].map((line) => INDENT + line),
+    ...stuckLines(failed, options),
     ...(mark
       ? indented(`It goes wrong at event ${mark.event}, marked ${markerOf(failed, mark, isFull)} above.`, options).map(
           paint.strong,
         )
-      : stuckLines(told, options)),
+      : []),
   ];
 }
 
@@ -125,22 +126,10 @@ function describeRun(run: RunTranscript, isFull: boolean): string {
   ].join(', ');
 }
 
-/**
- * For a liveness failure, names the last event that changed each stuck server. `story` lists a run's events, and
- * `isQuiet` marks those that changed nothing.
- */
-function stuckLines(transcribed: readonly RunTranscript[], options: ReplayOptions): readonly string[] {
-  return transcribed.flatMap(({ story = [], ending }) => {
-    if (!ending?.rule || ending.isEvent) return [];
-    return ending.nodes.flatMap((node) => {
-      const last = story.findLast(
-        ({ number, nodes, isQuiet }) => number !== undefined && nodes[0] === node && !isQuiet,
-      );
-      return last
-        ? indented(`Nothing changes at ${node} after event ${last.number}.`, options).map(options.paint.strong)
-        : [];
-    });
-  });
+/** For a liveness failure, describes the stuck server. */
+function stuckLines(run: RunTranscript | undefined, options: ReportOptions): readonly string[] {
+  const lines = run?.ending?.stall?.lines;
+  return lines ? indented(`At the end, ${lines.join('\n')}`, options).map(options.paint.strong) : [];
 }
 
 /** Formats a test that has no transcript. */

@@ -123,7 +123,8 @@ function parseEventLines(lines: readonly string[]): readonly EventLine[] {
 
 /**
  * Selects the events to show: those that change state, the last one, and those around the faulty step. Above
- * `maxEvents`, only the latest state changes remain; for a liveness failure, those of the stuck servers.
+ * `maxEvents`, only the latest state changes remain; for a liveness failure, those of the stuck server. The
+ * last deliveries to that server are always shown, even if they changed nothing.
  */
 function selectEvents(
   events: readonly CondensedEvent[],
@@ -133,12 +134,15 @@ function selectEvents(
 ): ReadonlySet<EventLine> {
   const eventful = events.filter(({ isQuiet }) => !isQuiet);
   const at = mark ? events.findIndex(({ number }) => number === mark.event) : -1;
+  const stall = ending?.stall;
+  const deliveries = [...(stall?.evidence ?? []), ...(stall?.lastDeliveries ?? [])];
   const always = [
+    ...events.filter(({ number }) => number !== undefined && deliveries.includes(number)),
     ...(at >= 0 ? events.slice(Math.max(0, at - CONTEXT_EVENTS), at + CONTEXT_EVENTS + 1) : []),
     ...events.slice(-1),
   ];
   if (eventful.length <= maxEvents) return new Set([...eventful, ...always]);
-  const stuckNodes = ending && !isCausedByLastEvent(ending) ? ending.nodes : [];
+  const stuckNodes = ending && !isCausedByLastEvent(ending) ? [...ending.nodes, ...(stall ? [stall.node] : [])] : [];
   const relevant =
     stuckNodes.length === 0
       ? eventful
@@ -152,9 +156,11 @@ function groupByMembership<T>(rows: readonly T[], selected: ReadonlySet<T>): rea
   return starts.map((start, n) => rows.slice(start, starts[n + 1]));
 }
 
-function describeOmitted(group: readonly (EventLine & { readonly isQuiet?: true })[]): string {
+function describeOmitted(group: readonly (EventLine & Pick<CondensedEvent, 'isQuiet' | 'changed'>)[]): string {
   const numbers = group.flatMap(({ number }) => number ?? []);
   const [first, last] = [numbers[0], numbers.at(-1)];
   const which = first === undefined ? 'more' : first === last ? `event ${first}` : `events ${first} to ${last}`;
-  return group.every(({ isQuiet }) => isQuiet) ? `${which}: nothing changes` : which;
+  return group.every(({ isQuiet, changed = [] }) => isQuiet && changed.length === 0)
+    ? `${which}: nothing changes`
+    : which;
 }

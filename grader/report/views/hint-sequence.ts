@@ -98,7 +98,7 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
   if (rows)
     return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
   if (violation !== undefined && step === undefined)
-    return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?${stalledState ? ` Your state at the end: ${stalledState.join('; ')}.` : ''}`;
+    return `${[violation, ...(stalledState ?? [])].map(toSentence).join(' ')} What should happen next, and which condition in ${code} prevents it?`;
   if (event) return `Look at event #${event.number}: ${event.text}. What does the lesson require of ${code} here?`;
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
 }

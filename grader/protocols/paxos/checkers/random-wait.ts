@@ -40,7 +40,7 @@ function recordPrepare(memory: CheckerState, node: NodeId, at: Milliseconds): Ch
   const times = Object.values(retriedAt);
   if (times.length <= EQUAL_WAITS_MAX || times.some((time) => time !== at)) return { ...memory, retriedAt };
   return new Broken({
-    summary: `${times.length} rejected proposers retry at the same moment, so they preempt each other again`,
+    summary: `${times.length} rejected proposers retry at the same moment, so they can preempt each other again`,
     got: 'the same wait at every proposer',
     expected: 'a wait that depends on ctx.random()',
     nodes: Object.keys(retriedAt).slice(-2),

@@ -20,7 +20,7 @@ export const randomTimeouts = defineChecker<
     const nodes = [...(at === latest.at ? latest.nodes : []), node];
     if (nodes.length < SIMULTANEOUS_TIMEOUTS) return { at, nodes };
     return new Broken({
-      summary: `${nodes.length} servers start an election at the same instant, so they split the vote`,
+      summary: `the election timers of ${nodes.length} servers fire at the same instant, which risks a split vote`,
       got: 'the same timeout on each server',
       expected: 'a random timeout, such as the one that resetElectionTimer(ctx) sets',
       nodes,

@@ -1,0 +1,149 @@
+import type { Run } from '../cluster/simulation.ts';
+import { isRecord } from '../kernel/plain.ts';
+import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
+import { presentationOfTrace } from '../protocol/registry.ts';
+import type { Content, Delivery, FinalNode, StalledRun, StuckNode } from '../protocol/stall.ts';
+import type { StepEvent } from '../protocol/trace-formatter.ts';
+import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
+import { describeMessage, describeReply } from '../transcript/describe.ts';
+import { isNumberedEvent } from '../transcript/transcript.ts';
+import { describePrivateFields } from './private-fields.ts';
+
+/** Four lines of the report at 80 columns, or five with many servers. */
+const SITUATION_LENGTH_MAX = 320;
+const EVIDENCE_MAX = 4;
+const LAST_DELIVERIES = 3;
+
+/** Where a run that made no progress is stuck. */
+export interface Stall {
+  readonly node: NodeId;
+  /** The node's situation, and then its most recently changed private fields, if any. */
+  readonly lines: readonly string[];
+  /** The event numbers of the deliveries that the situation refers to, in order. */
+  readonly evidence: readonly number[];
+  /** The event numbers of the last deliveries to the node. */
+  readonly lastDeliveries: readonly number[];
+}
+
+/** Explains a run that missed an expectation or a deadline. Returns undefined for any other run, and never throws. */
+export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): Stall | undefined {
+  if (!broken || broken.isInvariant) return undefined;
+  const events = trace.events.slice(0, broken.step);
+  const { nodes, cut, faulty } = readEnd(events);
+  const waiting = nodes.get(broken.violation.nodes[0] ?? '');
+  if (!waiting) return undefined;
+  if (waiting.isDown) return { node: waiting.id, lines: [`${waiting.id} is down.`], evidence: [], lastDeliveries: [] };
+  const servers = [...nodes.values()].filter(({ id }) => !isClient(id));
+  const isCutOff = (id: NodeId): boolean =>
+    id !== waiting.id && cut.some((link) => link.includes(id) && link.includes(waiting.id));
+  const run: StalledRun = {
+    waiting,
+    field: broken.field?.split('.')[0],
+    reachable: servers.filter(({ id, isDown }) => !isDown && !faulty.includes(id) && !isCutOff(id)),
+    serverCount: servers.length,
+  };
+  const stuck =
+    attempt(() => presentationOfTrace(events).explainStall?.(run)) ??
+    attempt(() => describeInactivity(waiting, events.at(-1)?.at ?? 0));
+  const node = stuck && nodes.get(stuck.node);
+  if (!node) return undefined;
+  const privateFields = attempt(() => describePrivateFields(node.id, node.changes));
+  return {
+    node: node.id,
+    lines: [clip(stuck.situation.join(' ')), ...(privateFields === undefined ? [] : [privateFields])],
+    evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
+    lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
+  };
+}
+
+/** A malformed message or state may be impossible to describe, and that must not change the verdict. */
+function attempt<T>(describe: () => T | undefined): T | undefined {
+  try {
+    return describe();
+  } catch {
+    return undefined;
+  }
+}
+
+function clip(text: string): string {
+  return text.length > SITUATION_LENGTH_MAX ? `${text.slice(0, SITUATION_LENGTH_MAX - 1)}…` : text;
+}
+
+/** A node since its last start. */
+interface NodeHistory extends FinalNode {
+  state: StateCopy;
+  disk: StateCopy | undefined;
+  isDown: boolean;
+  readonly received: Delivery[];
+  readonly sent: Content[];
+  /** The steps that changed its state. */
+  readonly changes: StepEvent[];
+  lastDelivery?: StepEvent;
+}
+
+interface RunEnd {
+  readonly nodes: Map<NodeId, NodeHistory>;
+  cut: readonly Link[];
+  faulty: readonly NodeId[];
+}
+
+function readEnd(events: readonly TraceEvent[]): RunEnd {
+  const end: RunEnd = { nodes: new Map(), cut: [], faulty: [] };
+  const start = (id: NodeId, state: StateCopy, disk: StateCopy | undefined): NodeHistory => {
+    const hasRestarted = end.nodes.has(id);
+    const node = { id, state, disk, hasRestarted, isDown: false, received: [], sent: [], changes: [] };
+    end.nodes.set(id, node);
+    return node;
+  };
+  let number = 0;
+  for (const event of events) {
+    if (isNumberedEvent(event)) number++;
+    const node = 'node' in event ? end.nodes.get(event.node) : undefined;
+    if (event.kind === 'begin') {
+      for (const [id, state] of Object.entries(event.states)) start(id, state, event.disks[id]);
+      end.faulty = Object.keys(event.adversaries ?? {});
+    } else if (event.kind === 'links') end.cut = event.cut;
+    else if (event.kind === 'restart') start(event.node, event.state, node?.disk);
+    else if (event.kind === 'step') recordStep(node ?? start(event.node, event.before, undefined), event, number);
+    else if (node && event.kind === 'written') node.disk = event.disk;
+    else if (node && event.kind === 'crash') Object.assign(node, { isDown: true, disk: event.disk });
+    else if (node && event.kind === 'leave' && event.departure.kind === 'send')
+      node.sent.push(contentOf(event.departure.message));
+  }
+  return end;
+}
+
+function recordStep(node: NodeHistory, step: StepEvent, number: number): void {
+  const { event } = step;
+  node.state = step.after;
+  if (step.changed.length > 0) node.changes.push(step);
+  if (event.kind !== 'message' && event.kind !== 'reply') return;
+  node.lastDelivery = step;
+  node.received.push(
+    event.kind === 'message'
+      ? { number, from: event.from, content: contentOf(event.message) }
+      : { number, from: event.from, content: contentOf(event.reply), request: event.request },
+  );
+}
+
+function contentOf(value: unknown): Content {
+  return isRecord(value) ? value : {};
+}
+
+/** Describes a node of any protocol: the last message that it received, and how long its state has been the same. */
+function describeInactivity(node: NodeHistory, endMs: Milliseconds): StuckNode {
+  const { id, received, changes, lastDelivery, hasRestarted } = node;
+  const event = lastDelivery?.event;
+  if (event?.kind !== 'message' && event?.kind !== 'reply')
+    return { node: id, situation: [`${id} has received no message${hasRestarted ? ' since its restart' : ''}.`] };
+  const text = event.kind === 'message' ? describeMessage(event.message) : describeReply(event.request, event.reply);
+  const idleMs = endMs - (changes.at(-1)?.at ?? endMs);
+  return {
+    node: id,
+    situation: [
+      `${id} last received ${text} from ${event.from}.`,
+      ...(idleMs > 0 ? [`Its state has not changed for ${idleMs} ms.`] : []),
+    ],
+    evidence: received.slice(-2),
+  };
+}

@@ -1,0 +1,98 @@
+import type { Message, NodeId } from '../node/node.ts';
+import type { ProtocolTypes } from '../trace/typed-events.ts';
+
+/** The fields of a message or reply. Submitted code and Byzantine nodes may have put anything in them. */
+export type Content = Readonly<Record<string, unknown>>;
+
+/** A message or reply that a node has handled. */
+export interface Delivery {
+  /** The event's number in reports. */
+  readonly number: number;
+  readonly from: NodeId;
+  readonly content: Content;
+  /** For a reply, the message that it answers. */
+  readonly request?: Message;
+}
+
+/** A node at the end of a run. `received` and `sent` start at its last restart. */
+export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
+  readonly id: NodeId;
+  readonly state: Types['state'];
+  /** Absent if a client has never written to its disk. */
+  readonly disk: Types['disk'] | undefined;
+  readonly hasRestarted: boolean;
+  readonly received: readonly Delivery[];
+  readonly sent: readonly Content[];
+}
+
+/** The end of a run that missed an expectation or a deadline. */
+export interface StalledRun<Types extends ProtocolTypes = ProtocolTypes> {
+  /** The node that missed it. */
+  readonly waiting: FinalNode<Types>;
+  /** The first name in the path that a script's expectation tests, such as `log`. Absent in a run's final phase. */
+  readonly field: string | undefined;
+  /** The correct, running servers that have a link to and from `waiting`. A server counts as linked to itself. */
+  readonly reachable: readonly FinalNode<Types>[];
+  readonly serverCount: number;
+}
+
+/** The node that must act next for the run to make progress. */
+export interface StuckNode {
+  readonly node: NodeId;
+  /** Two or three short sentences. Each states a fact from the run or a requirement, never a guess at the cause. */
+  readonly situation: readonly string[];
+  /** The deliveries to `node` that `situation` refers to. Reports show the last of them. */
+  readonly evidence?: readonly Pick<Delivery, 'number'>[];
+}
+
+/** Returns undefined if the protocol has nothing to say about this node. May throw on a malformed state. */
+export type StallExplainer<Types extends ProtocolTypes = ProtocolTypes> = (
+  run: StalledRun<Types>,
+) => StuckNode | undefined;
+
+/** A message of some kind, such as `prevote nil`, and the node that it counts for. */
+export interface LabelledMessage {
+  readonly label: string;
+  readonly from: NodeId;
+}
+
+/** Lists the senders of each kind of message: `promise from S1, S2; nack from S3`. */
+export function listSenders(messages: readonly LabelledMessage[]): string {
+  const senders = new Map<string, Set<NodeId>>();
+  for (const { label, from } of messages) senders.set(label, (senders.get(label) ?? new Set<NodeId>()).add(from));
+  return [...senders].map(([label, ids]) => `${label} from ${[...ids].sort().join(', ')}`).join('; ');
+}
+
+/** Builds a sentence such as `For view 2, it has received StartView from S3.` */
+export function describeReceived(
+  { hasRestarted }: Pick<FinalNode, 'hasRestarted'>,
+  subject: string,
+  messages: readonly LabelledMessage[],
+): string {
+  return `For ${subject}, it has received ${listSenders(messages) || `nothing${sinceRestart(hasRestarted)}`}.`;
+}
+
+/** Builds a sentence such as `It has sent prepare, but no commit.` `sent` has the messages in question. */
+export function describeSent(
+  { hasRestarted }: Pick<FinalNode, 'hasRestarted'>,
+  types: readonly string[],
+  sent: readonly Content[],
+): string {
+  const present = types.filter((type) => sent.some((message) => message['type'] === type));
+  const absent = types.filter((type) => !present.includes(type));
+  const parts = [
+    ...(present.length > 0 ? [present.join(' and ')] : []),
+    ...(absent.length > 0 ? [`no ${absent.join(' or ')}${sinceRestart(hasRestarted)}`] : []),
+  ];
+  return `It has sent ${parts.join(', but ')}.`;
+}
+
+function sinceRestart(hasRestarted: boolean): string {
+  return hasRestarted ? ' since its restart' : '';
+}
+
+/** Keeps the first delivery of each label and sender, so that retransmissions don't displace the others. */
+export function withoutRepeats<Item extends LabelledMessage>(messages: readonly Item[]): readonly Item[] {
+  const seen = new Set<string>();
+  return messages.filter(({ label, from }) => !seen.has(`${from} ${label}`) && seen.add(`${from} ${label}`));
+}

@@ -1,0 +1,48 @@
+import { isEqual } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import {
+  describeReceived,
+  describeSent,
+  withoutRepeats,
+  type Content,
+  type Delivery,
+  type FinalNode,
+  type LabelledMessage,
+  type StalledRun,
+  type StuckNode,
+} from '../../harness/protocol/stall.ts';
+import { ballotText } from './ballots.ts';
+import type { PaxosTypes } from './trace-types.ts';
+
+/** Describes a proposer's last ballot. Acceptors only respond, so they never wait for anything. */
+export function explainPaxosStall({ waiting, serverCount }: StalledRun<PaxosTypes>): StuckNode | undefined {
+  const { id, state, sent } = waiting;
+  if (!('chosen' in state)) return undefined;
+  const learned = `${id} has learned ${state.chosen ? `the value ${short(state.chosen.v)}` : 'no value'}.`;
+  const prepare = sent.findLast(({ type }) => type === 'prepare');
+  if (!prepare) return { node: id, situation: [learned, describeSent(waiting, ['prepare'], sent)] };
+  const isOfBallot = ({ n }: Content): boolean => isEqual(n, prepare['n']);
+  const replies = repliesTo(waiting, isOfBallot);
+  return {
+    node: id,
+    situation: [
+      learned,
+      describeReceived(waiting, `its last ballot, ${ballotText(prepare['n'])}`, replies),
+      describeSent(waiting, ['prepare', 'accept'], sent.filter(isOfBallot)),
+      `A majority is ${(serverCount >> 1) + 1} acceptors.`,
+    ],
+    evidence: replies,
+  };
+}
+
+/** Returns the replies to the requests that `isWanted` selects, labelled with their types. */
+export function repliesTo(
+  { received }: Pick<FinalNode, 'received'>,
+  isWanted: (request: Content) => boolean,
+): readonly (LabelledMessage & Pick<Delivery, 'number'>)[] {
+  return withoutRepeats(
+    received.flatMap(({ number, from, content: { type }, request }) =>
+      request && isWanted({ ...request }) ? [{ number, from, label: typeof type === 'string' ? type : 'a reply' }] : [],
+    ),
+  );
+}

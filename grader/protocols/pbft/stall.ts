@@ -1,0 +1,145 @@
+import { short } from '../../harness/kernel/short.ts';
+import { isClient, type NodeId } from '../../harness/node/node.ts';
+import {
+  describeReceived,
+  describeSent,
+  withoutRepeats,
+  type Content,
+  type Delivery,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+} from '../../harness/protocol/stall.ts';
+import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { digestText, requestKey } from './accessors.ts';
+import { primaryOf } from './assemble.ts';
+import { isPbftMessage, type PbftRequest } from './messages.ts';
+import type { PbftClientState, PbftState } from './state.ts';
+
+type ReplicaFields = Pick<PbftState, 'config' | 'view' | 'lastExecuted'>;
+
+const BALLOT_TYPES: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
+
+/** Returns the deliveries that have a valid signature, each with its signer as the sender. */
+export function authenticated(node: NodeId, deliveries: readonly Delivery[]): readonly Delivery[] {
+  const signer = simulatedSigner(node);
+  return deliveries
+    .filter(({ content }) => signer.verify(content))
+    .map((delivery) => ({ ...delivery, from: String(delivery.content['signer']) }));
+}
+
+/**
+ * Follows a client's pending request to the first node that has not passed it on: the primary, a replica that has not
+ * replied, or the client itself.
+ */
+export function explainPbftStall({ waiting, reachable }: StalledRun): StuckNode | undefined {
+  if (!isClient(waiting.id)) return describeReplica(waiting);
+  const { request, config } = waiting.state as unknown as PbftClientState;
+  if (!request) return undefined;
+  const isOfRequest = (message: unknown): boolean =>
+    isPbftMessage(message) &&
+    'client' in message &&
+    message.client === request.client &&
+    message.timestamp === request.timestamp;
+  const silent = reachable.filter(({ sent }) => !sent.some((one) => one['type'] === 'reply' && isOfRequest(one)));
+  if (silent.length === 0 || reachable.length - silent.length > config.f)
+    return describeClient(waiting, request, config.f, isOfRequest);
+  const view = Math.max(...reachable.map((replica) => fieldsOf(replica).view));
+  const primary = silent.find(({ id }) => id === primaryOf(view, config.n));
+  const isProposed = ({ sent }: FinalNode): boolean => sent.some((message) => isOfRequest(message['request']));
+  if (primary && !reachable.some(isProposed) && !primary.sent.some(({ type }) => type === 'new-view'))
+    return describePrimary(primary, request, isOfRequest);
+  // A replica that is far behind may only have lost messages. One that has sent its commit waits for the others.
+  const [next] = silent.toSorted(
+    (a, b) =>
+      fieldsOf(b).lastExecuted - fieldsOf(a).lastExecuted || Number(hasSentCommit(a)) - Number(hasSentCommit(b)),
+  );
+  if (!next) return undefined;
+  const stuck = describeReplica(next);
+  return { ...stuck, situation: [...stuck.situation, `It has not replied to ${requestKey(request)}.`] };
+}
+
+function fieldsOf({ state }: FinalNode): ReplicaFields {
+  return state as unknown as ReplicaFields;
+}
+
+function isOfNextSlot(replica: FinalNode, message: Content): boolean {
+  const { view, lastExecuted } = fieldsOf(replica);
+  return BALLOT_TYPES.includes(message['type']) && message['view'] === view && message['seq'] === lastExecuted + 1;
+}
+
+function hasSentCommit(replica: FinalNode): boolean {
+  return replica.sent.some((message) => message['type'] === 'commit' && isOfNextSlot(replica, message));
+}
+
+function isPrimary(replica: FinalNode): boolean {
+  const { view, config } = fieldsOf(replica);
+  return replica.id === primaryOf(view, config.n);
+}
+
+function describeProgress(replica: FinalNode): string {
+  const { view, lastExecuted } = fieldsOf(replica);
+  const standing = isPrimary(replica) ? 'the primary of' : 'a backup in';
+  return `${replica.id}, ${standing} view ${short(view)}, has lastExecuted ${short(lastExecuted)}.`;
+}
+
+function describeReplica(replica: FinalNode): StuckNode {
+  const ballots = authenticated(
+    replica.id,
+    replica.received.filter(({ content }) => isOfNextSlot(replica, content)),
+  );
+  const hasRivals = new Set(ballots.map(({ content }) => content['digest'])).size > 1;
+  const messages = withoutRepeats(
+    ballots.map(({ number, from, content: { type, digest } }) => ({
+      number,
+      from,
+      label: hasRivals ? `${short(type)} ${digestText(short(digest))}` : short(type),
+    })),
+  );
+  const sent = replica.sent.filter((message) => isOfNextSlot(replica, message) && message['signer'] === replica.id);
+  return {
+    node: replica.id,
+    situation: [
+      describeProgress(replica),
+      describeReceived(replica, `sequence number ${fieldsOf(replica).lastExecuted + 1}`, messages),
+      describeSent(replica, [isPrimary(replica) ? 'pre-prepare' : 'prepare', 'commit'], sent),
+    ],
+    evidence: messages,
+  };
+}
+
+function describePrimary(primary: FinalNode, request: PbftRequest, isOfRequest: (one: unknown) => boolean): StuckNode {
+  const arrival = primary.received.find(({ content }) => content['type'] === 'request' && isOfRequest(content));
+  return {
+    node: primary.id,
+    situation: [
+      describeProgress(primary),
+      arrival
+        ? `It has received ${requestKey(request)}, but has sent no pre-prepare for it.`
+        : `It has not received ${requestKey(request)}.`,
+    ],
+    evidence: arrival ? [arrival] : [],
+  };
+}
+
+function describeClient(
+  client: FinalNode,
+  request: PbftRequest,
+  f: number,
+  isOfRequest: (message: unknown) => boolean,
+): StuckNode {
+  const replies = withoutRepeats(
+    authenticated(
+      client.id,
+      client.received.filter(({ content }) => content['type'] === 'reply' && isOfRequest(content)),
+    ).map(({ number, from, content }) => ({ number, from, label: `the result ${short(content['result'])}` })),
+  );
+  return {
+    node: client.id,
+    situation: [
+      `${client.id} needs f + 1 = ${f + 1} matching replies.`,
+      describeReceived(client, `its request ${request.timestamp}`, replies),
+    ],
+    evidence: replies,
+  };
+}

@@ -1,0 +1,124 @@
+import { short } from '../../harness/kernel/short.ts';
+import { isClient } from '../../harness/node/node.ts';
+import {
+  describeReceived,
+  withoutRepeats,
+  type Content,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+} from '../../harness/protocol/stall.ts';
+import { lastIndexOf, termOf } from './accessors.ts';
+import type { RaftTypes } from './trace-types.ts';
+
+type Server = FinalNode<RaftTypes>;
+
+/** The fields of a follower that advance only after the leader has acted. */
+const REPLICATED_FIELDS = ['log', 'commitIndex', 'lastApplied', 'machine'];
+
+/** Describes the leader if the waiting server lacks something that the leader must provide, and otherwise that server. */
+export function explainRaftStall({ waiting, field, reachable }: StalledRun<RaftTypes>): StuckNode | undefined {
+  const { id, state } = waiting;
+  if (isClient(id) || !('currentTerm' in state)) return undefined;
+  if (field === 'votedFor' || field === 'currentTerm') return describeVoter(waiting);
+  if (state.role === 'leader') return describeLeader(waiting);
+  if (state.role === 'candidate') return describeCandidate(waiting);
+  if (field === 'role') return describeVoter(waiting);
+  const [leader] = reachable
+    .filter((server) => server.state.role === 'leader' && server.state.currentTerm >= state.currentTerm)
+    .sort((a, b) => b.state.currentTerm - a.state.currentTerm);
+  const isReplicated = field === undefined || REPLICATED_FIELDS.includes(field);
+  return leader && isReplicated && waitsForLeader(waiting, leader, field)
+    ? describeLeader(leader, waiting)
+    : describeFollower(waiting);
+}
+
+function waitsForLeader({ state }: Server, { state: leader }: Server, field: string | undefined): boolean {
+  if (field !== 'log' && field !== 'commitIndex' && state.lastApplied < state.commitIndex) return false;
+  const last = lastIndexOf(leader);
+  if (lastIndexOf(state) < last || termOf(state, last) !== termOf(leader, last)) return true;
+  return field !== 'log' && leader.commitIndex <= state.commitIndex && leader.commitIndex < last;
+}
+
+/** Mentions the disk and `lastApplied` only if they are behind. */
+function describeProgress({ id, state, disk }: Server): string {
+  const { role, currentTerm, commitIndex, lastApplied } = state;
+  const last = lastIndexOf(state);
+  const onDisk = disk && Array.isArray(disk.log) ? lastIndexOf(disk) : last;
+  const values = [
+    `last log index ${last}${onDisk < last ? ` (only ${onDisk} on its disk)` : ''}`,
+    `commitIndex ${short(commitIndex)}`,
+    ...(lastApplied < commitIndex ? [`lastApplied ${short(lastApplied)}`] : []),
+  ];
+  const standing = role === 'leader' ? 'the leader of' : `a ${short(role)} in`;
+  return `${id}, ${standing} term ${short(currentTerm)}, has ${values.join(', ')}.`;
+}
+
+function describeLeader(leader: Server, follower?: Server): StuckNode {
+  const { matchIndex, nextIndex } = leader.state;
+  const matches = Object.entries(matchIndex).map(([peer, index]) => `${short(index)} for ${peer}`);
+  const next = follower && nextIndex[follower.id];
+  const nextText = follower && next !== undefined ? `; nextIndex is ${short(next)} for ${follower.id}` : '';
+  return {
+    node: leader.id,
+    situation: [
+      describeProgress(leader),
+      ...(matches.length > 0 ? [`Its matchIndex is ${matches.join(', ')}${nextText}.`] : []),
+      ...(follower ? [describeProgress(follower)] : []),
+    ],
+    evidence: leader.received.filter(({ from, request }) => request && from === follower?.id).slice(-1),
+  };
+}
+
+function describeFollower(follower: Server): StuckNode {
+  const last = follower.received.findLast(({ content }) => isFromLeader(content));
+  const lastText = last
+    ? `The last ${short(last.content['type'])} that it received, from ${last.from}, had ${describeOffer(last.content)}.`
+    : `It has received nothing from a leader${follower.hasRestarted ? ' since its restart' : ''}.`;
+  return { node: follower.id, situation: [describeProgress(follower), lastText], evidence: last ? [last] : [] };
+}
+
+function isFromLeader({ type }: Content): boolean {
+  return type === 'AppendEntries' || type === 'InstallSnapshot';
+}
+
+function describeOffer(message: Content): string {
+  const fields = message['type'] === 'AppendEntries' ? ['prevLogIndex', 'leaderCommit'] : ['lastIncludedIndex'];
+  return ['term', ...fields].map((field) => `${field} ${short(message[field])}`).join(', ');
+}
+
+function describeCandidate(candidate: Server): StuckNode {
+  const { currentTerm } = candidate.state;
+  const votes = withoutRepeats(
+    candidate.received.flatMap(({ number, from, content, request }) => {
+      const { type, term, preVote } = (request ?? {}) as Content;
+      if (type !== 'RequestVote' || term !== currentTerm || preVote === true) return [];
+      return [{ number, from, label: content['voteGranted'] === true ? 'a vote' : 'a refusal' }];
+    }),
+  );
+  return {
+    node: candidate.id,
+    situation: [describeProgress(candidate), describeReceived(candidate, 'this election', votes)],
+    evidence: votes,
+  };
+}
+
+/** Describes a server whose role, term or vote is not the expected one. */
+function describeVoter({ id, state, received }: Server): StuckNode {
+  const { role, currentTerm, votedFor } = state;
+  const terms = received.filter(({ content }) => typeof content['term'] === 'number' && content['preVote'] !== true);
+  const highest = terms.reduce<(typeof terms)[number] | undefined>(
+    (best, one) => (best && Number(best.content['term']) >= Number(one.content['term']) ? best : one),
+    undefined,
+  );
+  return {
+    node: id,
+    situation: [
+      `${id} is a ${short(role)} in term ${short(currentTerm)}, with votedFor ${short(votedFor)}.`,
+      ...(highest && Number(highest.content['term']) > currentTerm
+        ? [`It has received term ${short(highest.content['term'])} from ${highest.from}.`]
+        : []),
+    ],
+    evidence: highest ? [highest] : [],
+  };
+}

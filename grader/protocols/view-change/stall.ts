@@ -1,0 +1,57 @@
+import { short } from '../../harness/kernel/short.ts';
+import { isClient } from '../../harness/node/node.ts';
+import {
+  describeReceived,
+  describeSent,
+  withoutRepeats,
+  type Content,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+} from '../../harness/protocol/stall.ts';
+import { primaryOf } from '../pbft/assemble.ts';
+import { configFor } from '../pbft/state.ts';
+import { authenticated, explainPbftStall } from '../pbft/stall.ts';
+import { isViewChangeOrNewView } from './messages.ts';
+import { describeView } from './presentation.ts';
+
+const viewOf = ({ state }: FinalNode): number => Number(state['view']);
+const isChanging = ({ state }: FinalNode): boolean => state['status'] === 'changing';
+
+/** Describes an unfinished view change: at the new primary until it enters the view, and then at the waiting backup. */
+export function explainViewChangeStall(run: StalledRun): StuckNode | undefined {
+  const { waiting, field, reachable, serverCount } = run;
+  const changing = reachable.filter(isChanging);
+  // Up to f replicas may leave a view that the others continue to use.
+  const [replica] = isClient(waiting.id) ? (changing.length > configFor(serverCount).f ? changing : []) : [waiting];
+  if (!replica) return explainPbftStall(run);
+  if (!isChanging(replica))
+    return field === 'view' || field === 'status'
+      ? describeChange(replica, viewOf(replica) + 1, serverCount)
+      : explainPbftStall(run);
+  const view = viewOf(replica);
+  const primary = reachable.find(({ id }) => id === primaryOf(view, serverCount));
+  const isPrimaryBehind = primary && (viewOf(primary) < view || (viewOf(primary) === view && isChanging(primary)));
+  return describeChange(isPrimaryBehind ? primary : replica, view, serverCount);
+}
+
+function describeChange(replica: FinalNode, view: number, serverCount: number): StuckNode {
+  const isOfView = (message: Content): boolean => message['view'] === view && isViewChangeOrNewView(message);
+  const messages = withoutRepeats(
+    authenticated(
+      replica.id,
+      replica.received.filter(({ content }) => isOfView(content)),
+    ).map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
+  );
+  const primary = primaryOf(view, serverCount);
+  const isPrimary = primary === replica.id;
+  return {
+    node: replica.id,
+    situation: [
+      `${replica.id} is ${describeView(replica.state)}, and ${isPrimary ? 'it' : primary} is the primary of view ${view}.`,
+      describeReceived(replica, `view ${view}`, messages),
+      describeSent(replica, ['view-change', ...(isPrimary ? ['new-view'] : [])], replica.sent.filter(isOfView)),
+    ],
+    evidence: messages,
+  };
+}

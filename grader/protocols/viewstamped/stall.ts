@@ -1,0 +1,117 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import {
+  describeReceived,
+  describeSent,
+  withoutRepeats,
+  type Content,
+  type Delivery,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+} from '../../harness/protocol/stall.ts';
+import { primaryOf } from '../pbft/assemble.ts';
+import { isActivePrimary } from './normal-operation.ts';
+import { describeStatus } from './presentation.ts';
+import type { VrTypes } from './trace-types.ts';
+
+type Replica = FinalNode<VrTypes>;
+
+const VIEW_CHANGE_TYPES: readonly unknown[] = ['StartViewChange', 'DoViewChange', 'StartView'];
+
+/** Describes the primary if the waiting replica has done its part of a view change, and otherwise that replica. */
+export function explainVrStall({ waiting, reachable }: StalledRun<VrTypes>): StuckNode {
+  const { status, view, replicas } = waiting.state;
+  if (status === 'recovering') return describeRecovery(waiting);
+  if (status === 'normal') return describeNormalOperation(waiting);
+  const primary = reachable.find(({ id }) => id === primaryOf(view, replicas));
+  const hasReported = waiting.sent.some((message) => message['type'] === 'DoViewChange' && message['view'] === view);
+  if (!primary || !hasReported) return describeViewChange(waiting, view);
+  const { state } = primary;
+  if (state.status === 'recovering') return describeRecovery(primary);
+  const isBehind = state.view < view || (state.view === view && state.status === 'view-change');
+  return describeViewChange(isBehind ? primary : waiting, view);
+}
+
+/** Leaves out the messages that a peer sent before a restart that this replica knows of, because they don't count. */
+function currentDeliveries({ received, state }: Replica): readonly Delivery[] {
+  return received.filter(
+    ({ from, content: { crashVector } }) =>
+      isRecord(crashVector) && Number(crashVector[from] ?? 0) >= (state.crashVector[from] ?? 0),
+  );
+}
+
+function quorumOf({ state }: Replica): string {
+  return `f + 1 = ${(state.replicas >> 1) + 1}`;
+}
+
+function describeViewChange(replica: Replica, view: number): StuckNode {
+  const { id, state, sent } = replica;
+  const isOfView = (message: Content): boolean => message['view'] === view;
+  const messages = withoutRepeats(
+    currentDeliveries(replica)
+      .filter(({ content }) => isOfView(content) && VIEW_CHANGE_TYPES.includes(content['type']))
+      .map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
+  );
+  const primary = primaryOf(view, state.replicas);
+  const received = describeReceived(replica, `view ${view}`, messages);
+  return {
+    node: id,
+    situation:
+      primary === id
+        ? [
+            `${id}, the primary of view ${view}, has not started that view.`,
+            received,
+            `It needs ${quorumOf(replica)} DoViewChange messages, and its own counts.`,
+          ]
+        : [
+            `${id} is still ${describeStatus(state)}, whose primary is ${primary}.`,
+            received,
+            describeSent(replica, ['StartViewChange', 'DoViewChange'], sent.filter(isOfView)),
+          ],
+    evidence: messages,
+  };
+}
+
+function describeRecovery(replica: Replica): StuckNode {
+  const { id, state, sent } = replica;
+  const isCurrent = ({ nonce }: Content): boolean => nonce === state.nonce;
+  const all = currentDeliveries(replica)
+    .filter(({ content }) => content['type'] === 'RecoveryResponse' && isCurrent(content))
+    .map(({ number, from, content: { view, log } }) => ({
+      number,
+      from,
+      label: `a response of view ${short(view)}${log === undefined ? '' : ' with a log'}`,
+    }));
+  const latest = new Map(withoutRepeats(all).map((response) => [response.from, response]));
+  const responses = [...latest.values()];
+  return {
+    node: id,
+    situation: [
+      `${id} is still recovering.`,
+      describeReceived(replica, `its nonce ${short(state.nonce)}`, responses),
+      responses.length === 0
+        ? describeSent(replica, ['Recovery'], sent.filter(isCurrent))
+        : `It needs ${quorumOf(replica)} responses, including one from the primary of the latest view.`,
+    ],
+    evidence: responses,
+  };
+}
+
+function describeNormalOperation({ id, state, received }: Replica): StuckNode {
+  const { view, log, commitNumber } = state;
+  const standing = isActivePrimary(state, id) ? 'the primary of' : 'a backup in';
+  const later = received.findLast(({ content }) => typeof content['view'] === 'number' && content['view'] > view);
+  return {
+    node: id,
+    situation: [
+      `${id}, ${standing} view ${short(view)}, has log length ${log.length} and commitNumber ${short(commitNumber)}.`,
+      ...(later
+        ? [
+            `It has received ${short(later.content['type'])} of view ${short(later.content['view'])} from ${later.from}.`,
+          ]
+        : []),
+    ],
+    evidence: later ? [later] : [],
+  };
+}
