@@ -48,9 +48,13 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
   const node = stuck && nodes.get(stuck.node);
   if (!node) return undefined;
   const privateFields = attempt(() => describePrivateFields(node.id, node.changes));
+  const unreachable = servers
+    .filter(({ id, isDown }) => isDown || cut.some(([from, to]) => from === node.id && to === id))
+    .map(({ id }) => id);
+  const outage = unreachable.length > 0 ? [`${node.id} can’t reach ${unreachable.join(', ')}.`] : [];
   return {
     node: node.id,
-    lines: [clip(stuck.situation.join(' ')), ...(privateFields === undefined ? [] : [privateFields])],
+    lines: [clip([...stuck.situation, ...outage].join(' ')), ...(privateFields === undefined ? [] : [privateFields])],
     evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };

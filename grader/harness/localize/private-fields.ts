@@ -6,19 +6,25 @@ import { describeValue } from './lines/describe-values.ts';
 const FIELDS_MAX = 3;
 /** With its introduction, the list takes at most two lines of the report at 80 columns. */
 const LENGTH_MAX = 90;
+/** The length of a path such as `own.votes.S2`. */
+const DEPTH_MAX = 3;
+
+interface PrivateField {
+  readonly path: readonly string[];
+  readonly text: string;
+}
 
 /** Lists the fields of `state.own` that changed last, with their final values. `steps` changed the node's state. */
 export function describePrivateFields(node: NodeId, steps: readonly StepEvent[]): string | undefined {
-  const own = ownOf(steps.at(-1)?.after);
-  const unchanged = new Set(Object.keys(own));
+  const remaining = new Set(membersOf(['own'], steps.at(-1)?.after['own']));
   const latestFirst: string[] = [];
   for (const { before, after, changed } of steps.toReversed()) {
-    if (latestFirst.length >= FIELDS_MAX || unchanged.size === 0) break;
+    if (latestFirst.length >= FIELDS_MAX) break;
     if (!changed.includes('own')) continue;
-    for (const field of unchanged) {
-      if (isEqual(ownOf(before)[field], ownOf(after)[field])) continue;
-      unchanged.delete(field);
-      latestFirst.push(...describeField(`own.${field}`, own[field]));
+    for (const field of remaining) {
+      if (isEqual(valueAt(before, field.path), valueAt(after, field.path))) continue;
+      remaining.delete(field);
+      latestFirst.push(field.text);
     }
   }
   const shown: string[] = [];
@@ -27,14 +33,16 @@ export function describePrivateFields(node: NodeId, steps: readonly StepEvent[])
   return shown.length === 0 ? undefined : `Changed last at ${node}: ${shown.join(', ')}`;
 }
 
-function ownOf(state: StepEvent['after'] | undefined): Readonly<Record<string, unknown>> {
-  return isRecord(state?.['own']) ? state['own'] : {};
+/** Lists a record's members. One that has no short form is replaced by its own members. */
+function membersOf(parent: readonly string[], record: unknown): readonly PrivateField[] {
+  if (!isRecord(record) || parent.length === DEPTH_MAX) return [];
+  return Object.entries(record).flatMap(([key, value]) => {
+    const path = [...parent, key];
+    const text = describeValue(value);
+    return text === undefined ? membersOf(path, value) : [{ path, text: `${path.join('.')} = ${text}` }];
+  });
 }
 
-/** A record that has no short form is listed by its members. */
-function describeField(path: string, value: unknown, canDescend = true): readonly string[] {
-  const text = describeValue(value);
-  if (text !== undefined) return [`${path} = ${text}`];
-  if (!canDescend || !isRecord(value)) return [];
-  return Object.entries(value).flatMap(([key, member]) => describeField(`${path}.${key}`, member, false));
+function valueAt(state: unknown, path: readonly string[]): unknown {
+  return path.reduce((value, key) => (isRecord(value) ? value[key] : undefined), state);
 }

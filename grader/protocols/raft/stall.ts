@@ -13,28 +13,30 @@ import type { RaftTypes } from './trace-types.ts';
 
 type Server = FinalNode<RaftTypes>;
 
-/** The fields of a follower that advance only after the leader has acted. */
-const REPLICATED_FIELDS = ['log', 'commitIndex', 'lastApplied', 'machine'];
+/** The expectations that need entries to be applied. A run's final phase, which tests no field, is one of them. */
+const APPLIED_FIELDS = [undefined, 'lastApplied', 'machine'];
+/** The expectations that a follower can meet only after the leader has acted. */
+const REPLICATED_FIELDS = [...APPLIED_FIELDS, 'log', 'commitIndex'];
 
 /** Describes the leader if the waiting server lacks something that the leader must provide, and otherwise that server. */
 export function explainRaftStall({ waiting, field, reachable }: StalledRun<RaftTypes>): StuckNode | undefined {
   const { id, state } = waiting;
   if (isClient(id) || !('currentTerm' in state)) return undefined;
   if (field === 'votedFor' || field === 'currentTerm') return describeVoter(waiting);
+  if (APPLIED_FIELDS.includes(field) && state.lastApplied < state.commitIndex)
+    return { node: id, situation: [describeProgress(waiting), `It must apply entry ${state.lastApplied + 1} next.`] };
   if (state.role === 'leader') return describeLeader(waiting);
   if (state.role === 'candidate') return describeCandidate(waiting);
   if (field === 'role') return describeVoter(waiting);
   const [leader] = reachable
     .filter((server) => server.state.role === 'leader' && server.state.currentTerm >= state.currentTerm)
     .sort((a, b) => b.state.currentTerm - a.state.currentTerm);
-  const isReplicated = field === undefined || REPLICATED_FIELDS.includes(field);
-  return leader && isReplicated && waitsForLeader(waiting, leader, field)
+  return leader && REPLICATED_FIELDS.includes(field) && waitsForLeader(waiting, leader, field)
     ? describeLeader(leader, waiting)
     : describeFollower(waiting);
 }
 
 function waitsForLeader({ state }: Server, { state: leader }: Server, field: string | undefined): boolean {
-  if (field !== 'log' && field !== 'commitIndex' && state.lastApplied < state.commitIndex) return false;
   const last = lastIndexOf(leader);
   if (lastIndexOf(state) < last || termOf(state, last) !== termOf(leader, last)) return true;
   return field !== 'log' && leader.commitIndex <= state.commitIndex && leader.commitIndex < last;

@@ -41,7 +41,6 @@ function explainLag(node: NodeId, states: States): string {
   const state = states.get(node);
   const leaderState = states.get(leader);
   if (!state || !leaderState) return `${node} is down`;
-  if (node === leader) return `the leader ${leader} has not committed a new command`;
   if (lastIndexOf(state) !== lastIndexOf(leaderState)) {
     return `${node}'s log ends at entry ${lastIndexOf(state)}, but the log of the leader ${leader} ends at entry ${lastIndexOf(leaderState)}`;
   }

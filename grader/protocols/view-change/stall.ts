@@ -49,7 +49,7 @@ function describeChange(replica: FinalNode, view: number, serverCount: number): 
     node: replica.id,
     situation: [
       `${replica.id} is ${describeView(replica.state)}, and ${isPrimary ? 'it' : primary} is the primary of view ${view}.`,
-      describeReceived(replica, `view ${view}`, messages),
+      describeReceived(replica, `the change to view ${view}`, messages),
       describeSent(replica, ['view-change', ...(isPrimary ? ['new-view'] : [])], replica.sent.filter(isOfView)),
     ],
     evidence: messages,

@@ -17,8 +17,6 @@ import type { VrTypes } from './trace-types.ts';
 
 type Replica = FinalNode<VrTypes>;
 
-const VIEW_CHANGE_TYPES: readonly unknown[] = ['StartViewChange', 'DoViewChange', 'StartView'];
-
 /** Describes the primary if the waiting replica has done its part of a view change, and otherwise that replica. */
 export function explainVrStall({ waiting, reachable }: StalledRun<VrTypes>): StuckNode {
   const { status, view, replicas } = waiting.state;
@@ -50,7 +48,7 @@ function describeViewChange(replica: Replica, view: number): StuckNode {
   const isOfView = (message: Content): boolean => message['view'] === view;
   const messages = withoutRepeats(
     currentDeliveries(replica)
-      .filter(({ content }) => isOfView(content) && VIEW_CHANGE_TYPES.includes(content['type']))
+      .filter(({ content }) => isOfView(content))
       .map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
   );
   const primary = primaryOf(view, state.replicas);

@@ -72,6 +72,19 @@ test("shows the stuck server's last events for a liveness failure", () => {
   ]);
 });
 
+test('keeps the last deliveries to the stuck server, although they change nothing', () => {
+  const events = range(1, 30).map((n) => event(n, 'S3', true));
+  const stall = { node: 'S3', lines: [], evidence: [7], lastDeliveries: [15, 16] };
+  const rule = { id: 'LIVE', name: 'Progress', source: 'a paper' };
+  const ending = { summary: 'S1 waits.', rule, nodes: ['S1'], isEvent: false, stall };
+  expect(numbersIn(linesOf(runOf(events, ending)))).toEqual([7, 15, 16, 30]);
+});
+
+test('does not claim that nothing changes if private state does', () => {
+  const events = [...range(1, 9).map((n) => ({ ...event(n, 'S1', true), changed: ['own'] })), event(10)];
+  expect(linesOf(runOf(events))[0]?.trim()).toBe('… events 1 to 9');
+});
+
 test('indents wrapped text past the number and time columns', () => {
   expect(transcriptLine('    #7    12 ms  S1 sends a message that is long', 40)).toEqual([
     '    #7    12 ms  S1 sends a message that',
