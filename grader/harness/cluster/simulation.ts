@@ -184,12 +184,13 @@ class Simulation {
   #expect(step: Extract<ScriptStep, { do: 'expect' }>): void {
     const failed = step.all.find((condition) => !conditionHolds(condition, this.#stateOf(condition)));
     if (!failed) return;
-    this.#judge.miss(step.rule, {
+    const violation = {
       summary: step.otherwise,
       got: this.#describeUnmet(failed),
       expected: describeCondition(failed),
       nodes: [failed.node],
-    });
+    };
+    this.#judge.miss(step.rule, violation, failed.field);
   }
 
   #describeUnmet(condition: Condition): string {

@@ -3,6 +3,7 @@ import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Command } from '../raft/state.ts';
+import { commandText } from './formatter.ts';
 import { multiPaxosRules } from './rules.ts';
 import { stepsWithin } from '../raft/script.ts';
 
@@ -57,7 +58,7 @@ export function replicasWithin(withinMs: number) {
     accepted: (nodes: readonly NodeId[], slot: number, v: Command): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })),
-        `${nodes.join(' and ')} must accept the leader’s proposal in slot ${slot}`,
+        `${nodes.join(' and ')} must accept ${commandText(v)} in slot ${slot}`,
         progress,
       ),
   };

@@ -1,0 +1,48 @@
+import { isEqual, isRecord } from '../kernel/plain.ts';
+import type { NodeId } from '../node/node.ts';
+import type { StepEvent } from '../protocol/trace-formatter.ts';
+import { describeValue } from './lines/describe-values.ts';
+
+const FIELDS_MAX = 3;
+/** With its introduction, the list takes at most two lines of the report at 80 columns. */
+const LENGTH_MAX = 90;
+/** The length of a path such as `own.votes.S2`. */
+const DEPTH_MAX = 3;
+
+interface PrivateField {
+  readonly path: readonly string[];
+  readonly text: string;
+}
+
+/** Lists the fields of `state.own` that changed last, with their final values. `steps` changed the node's state. */
+export function describePrivateFields(node: NodeId, steps: readonly StepEvent[]): string | undefined {
+  const remaining = new Set(membersOf(['own'], steps.at(-1)?.after['own']));
+  const latestFirst: string[] = [];
+  for (const { before, after, changed } of steps.toReversed()) {
+    if (latestFirst.length >= FIELDS_MAX) break;
+    if (!changed.includes('own')) continue;
+    for (const field of remaining) {
+      if (isEqual(valueAt(before, field.path), valueAt(after, field.path))) continue;
+      remaining.delete(field);
+      latestFirst.push(field.text);
+    }
+  }
+  const shown: string[] = [];
+  for (const text of latestFirst)
+    if (shown.length < FIELDS_MAX && [...shown, text].join(', ').length <= LENGTH_MAX) shown.push(text);
+  return shown.length === 0 ? undefined : `Changed last at ${node}: ${shown.join(', ')}`;
+}
+
+/** Lists a record's members. One that has no short form is replaced by its own members. */
+function membersOf(parent: readonly string[], record: unknown): readonly PrivateField[] {
+  if (!isRecord(record) || parent.length === DEPTH_MAX) return [];
+  return Object.entries(record).flatMap(([key, value]) => {
+    const path = [...parent, key];
+    const text = describeValue(value);
+    return text === undefined ? membersOf(path, value) : [{ path, text: `${path.join('.')} = ${text}` }];
+  });
+}
+
+function valueAt(state: unknown, path: readonly string[]): unknown {
+  return path.reduce((value, key) => (isRecord(value) ? value[key] : undefined), state);
+}
