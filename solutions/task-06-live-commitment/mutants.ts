@@ -1060,4 +1060,16 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'lets a command share the last entry if that entry has an equal command and a waiter',
+    edits: [
+      {
+        find: 'const commandHandled = parts.leader.onClientCommand(state, message, ctx);',
+        replace: `const isRepeated =
+    state.waiting.at(-1)?.index === ctx.log.lastIndex(state) &&
+    JSON.stringify(state.log.at(-1)?.command) === JSON.stringify(message.command);
+  const commandHandled = isRepeated ? undefined : parts.leader.onClientCommand(state, message, ctx);`,
+      },
+    ],
+  },
 ];

@@ -19,6 +19,7 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import type { RaftState } from '#tasks/task-06-live-commitment';
 import { noEarlyReply, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
@@ -691,10 +692,33 @@ const retryWhileWaiting: Scenario = {
   mustAnswer: true,
 };
 
+const equalCommands: Row<RaftState> = {
+  name: 'two clients send equal commands, and a third client sends another command',
+  tags: ['equal-commands'],
+  servers: ['S1', 'S2', 'S3'],
+  state: { role: 'leader', currentTerm: 2, log: logOf(1), nextIndex: { S2: 2, S3: 2 }, matchIndex: { S2: 0, S3: 0 } },
+  calls: [
+    { call: 'replicate', mayWait: true },
+    ...['x', 'x', 'y'].map((key) => ({ call: 'propose', with: put(key), mayWait: true as const })),
+  ],
+  check: (outcomes) => {
+    const appended = outcomes.at(-1)?.state.log.slice(1) ?? [];
+    const entriesFor = (key: string): number =>
+      appended.filter(({ command }) => 'key' in command && command.key === key).length;
+    // Until the last command is in the log, the earlier commands may still be queued.
+    return entriesFor('y') > 0 && entriesFor('x') === 1
+      ? 'it appended one entry for the two commands that put x; expected two entries'
+      : undefined;
+  },
+  because:
+    'propose must append every command. Equal commands from two clients are separate requests, so each needs its own entry.',
+};
+
 test('replies to every client across leader changes and retries', async () => {
   for (const scenario of [indexReused, leaderRestarts, deposedByReply])
     await simulate({ scenario, checkers: safetyCheckers, seeds: 4 });
   await simulate({ scenario: retryWhileWaiting, checkers: safetyCheckers, seeds: 1 });
+  await table({ rule: raftRules.answers, rows: [equalCommands] });
 });
 
 test('makes progress despite partitions, crashes, pauses and slow disks', async () => {
