@@ -454,4 +454,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'treats a difference below 0.004 as a tie',
+    edits: [
+      {
+        find: 'raftSamples.map((sample, i) => sample - (paxosSamples[i] ?? NaN));',
+        replace:
+          'raftSamples.map((sample, i) => sample - (paxosSamples[i] ?? NaN)).map((gap) => (Math.abs(gap) < 0.004 ? 0 : gap));',
+      },
+    ],
+  },
 ];

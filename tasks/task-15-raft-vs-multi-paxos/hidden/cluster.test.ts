@@ -101,6 +101,19 @@ test('claims a difference only if it holds for every seed', async () => {
     uncommitted: [0, 0],
     seeds: 2,
   });
+  // With the reference stacks and seed 1, roundTripsToCommit differs by less than 0.003, once in each direction.
+  for (const everyMs of [30, 47])
+    await compare({
+      name: `one run with 30 entries, one every ${everyMs} ms`,
+      rule: comparisonRules.claims,
+      looksAt: ['claims'],
+      n: [3],
+      workload: { entries: 30, everyMs },
+      loss: 0,
+      uncommitted: [0, 0],
+      seeds: 1,
+      seedOffsets: [0],
+    });
 });
 
 test('reports the complexity proxies and labels them as proxies', () =>

@@ -352,7 +352,9 @@ function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
         },
       },
       `'${correct.relation}': ${correct.data}`,
-      'A claim must be based on all runs.',
+      claim.raftIs === 'same'
+        ? "Claim 'same' only if the two samples are equal in every run. Even a small difference counts."
+        : 'A claim must be based on all runs.',
     );
   }
   return problems;
