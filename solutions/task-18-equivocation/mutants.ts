@@ -599,4 +599,9 @@ export const mutants = [
       { find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && accepted.signer === 'S1' ?" },
     ],
   },
+  {
+    about: 'stops reading a message at the first ballot of an accused replica',
+    design: 'shunning',
+    edits: [{ find: 'if (ballot.signer in culprits) continue;', replace: 'if (ballot.signer in culprits) break;' }],
+  },
 ];

@@ -122,6 +122,20 @@ test('detects two digests signed for the same view and sequence number', () =>
         ['S6', 'S7'],
         'Two of the seven replicas equivocated, so the report needs evidence against both.',
       ),
+      tagged(
+        'embedded-by-accused',
+        reportRow(
+          'S7 equivocates, and then embeds the primary’s conflicting pre-prepare in a commit',
+          [
+            a.prePrepare(),
+            a.prepare('S7'),
+            b.prepare('S7'),
+            signedBy('S7', { ...b.commit('S7'), embeds: [b.prePrepare()] }),
+          ],
+          ['S7', 'S1'],
+          'onMessage must observe every ballot in a message, including the embedded ballots. S1 signed both pre-prepares, so it doesn’t matter which replica delivers them.',
+        ),
+      ),
       {
         ...row(
           'another replica verifies the evidence',
