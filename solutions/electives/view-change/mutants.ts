@@ -136,4 +136,15 @@ export const mutants = [
     about: 'restarts a running timer',
     edits: [{ find: 'ctx.startTimer();', replace: '{ ctx.stopTimer(); ctx.startTimer(); }' }],
   },
+  {
+    about: 'skips the prepares of a certificate if it has accepted one with the same view, number and digest',
+    edits: [
+      {
+        find: 'return isValidPrePrepare(prePrepare, ctx) && countSigners(votes) >= 2 * state.config.f;',
+        replace: `const key = ['prepared', view, seq, digest].join(' ');
+  if (countSigners(votes) >= 2 * state.config.f) state.own[key] = true;
+  return isValidPrePrepare(prePrepare, ctx) && state.own[key] === true;`,
+      },
+    ],
+  },
 ];

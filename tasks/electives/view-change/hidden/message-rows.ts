@@ -108,3 +108,25 @@ export function validityRow<T extends ViewChange | NewView>(
       : 'A correct replica can send this message.',
   };
 }
+
+/** Builds a row in which the replica checks a valid VIEW-CHANGE, and then a copy of it with a defect. */
+export function defectAfterValidRow(
+  cluster: Cluster,
+  valid: Signed<ViewChange>,
+  [, description, apply]: Defect<ViewChange>,
+): Row<ViewChangeState> {
+  return {
+    name: `a valid VIEW-CHANGE, and then a copy in which ${description}`,
+    tags: ['defect-after-valid'],
+    servers: cluster.servers,
+    state: {},
+    calls: [valid, apply(valid, cluster)].map((message) => ({ call: 'isValidViewChange', with: message })),
+    shown: [
+      `1. isValidViewChange with the message of ${formatViewChange(valid)}`,
+      `2. isValidViewChange with a copy in which ${description}`,
+    ],
+    returns: false,
+    because:
+      'Each VIEW-CHANGE must pass every check itself, even if this replica has accepted a similar message before.',
+  };
+}

@@ -2,7 +2,7 @@ import { sample, table, test, viewChangeRules } from '#harness/suite';
 import type { NodeId, PreparedCertificate } from '#tasks/electives/view-change';
 import { newViewDefects, viewChangeDefects } from './defects.ts';
 import { anyEvents, anyNewView, anyPlan, anyViewChange } from './fuzz.ts';
-import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
+import { defectAfterValidRow, planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { A, B, C, four, seven } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
 
@@ -53,6 +53,7 @@ test('accepts a VIEW-CHANGE only with valid signatures and certificates', async 
       validityRow(seven, validInSeven),
       ...viewChangeDefects.map((defect) => validityRow(four, valid, defect)),
       ...viewChangeDefects.filter(([tag]) => tag === 'count').map((defect) => validityRow(seven, validInSeven, defect)),
+      ...viewChangeDefects.map((defect) => defectAfterValidRow(four, valid, defect)),
     ],
   });
   await sample(anyViewChange, 8);
