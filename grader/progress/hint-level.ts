@@ -6,7 +6,7 @@ export const HINT_LEVELS = 3;
 
 /** A task's entry in `.grade/hints.json`. */
 interface HintRecord {
-  /** The id of a catalogued mistake, or of a failure that matches none. */
+  /** The id of the hint sequence. */
   readonly mistake: string;
   /** The level shown last, from 1. It is `HINT_LEVELS + 1` once the learner asks for more after the last hint. */
   readonly step: number;

@@ -120,7 +120,7 @@ function simulationFailure(): Failure {
     step: 11,
     shrunkFrom: 212,
     schedule: [
-      '    0 ms  — Fig. 8(a): S1 leads term 2',
+      '    0 ms  — plan: Fig. 8(a): S1 leads term 2',
       '   15 ms  S2 ──vote(term 2)──▶ S1',
       '            S1 leads term 2',
       '            S1 commitIndex 0 → 2',

@@ -6,7 +6,12 @@ import type { Task, TaskResult } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
-import { hintsForCounterexample, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
+import {
+  hintsForCounterexample,
+  hintsForMistake,
+  hintsForTypeError,
+  type HintSequence,
+} from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
@@ -75,9 +80,10 @@ async function nextHintForRun(
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample')
     return (options) => adviceLines(result, advice, options);
   const hints =
-    advice.kind === 'counterexample'
+    hintsForTypeError(result) ??
+    (advice.kind === 'counterexample'
       ? hintsForCounterexample(advice, result)
-      : await loadMistakeHints(root, advice, result);
+      : await loadMistakeHints(root, advice, result));
   if (typeof hints === 'string') return () => [hints];
   if (all) return (options) => allHintLines(result, hints, options);
   const { step, saveWarning } = await advanceHintLevel(root, task.id, hints.id);
@@ -91,12 +97,12 @@ async function nextHintForRun(
 async function loadMistakeHints(
   root: string,
   advice: Extract<Advice, { kind: 'mistake' }>,
-  { task, cause }: TaskResult,
+  result: TaskResult,
 ): Promise<HintSequence | string> {
   const { mistake } = advice.diagnosis;
   const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
   const definition = (await loadMistakes(root)).find((one) => one.id === mistake);
   return definition
-    ? hintsForMistake(definition, advice, cause)
-    : `The last diagnosis, ${mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(task)}`;
+    ? hintsForMistake(definition, advice, result)
+    : `The last diagnosis, ${mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`;
 }

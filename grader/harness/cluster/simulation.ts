@@ -5,6 +5,7 @@ import { canonicalText } from '../kernel/plain.ts';
 import { calmNetwork } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
+import { CLIENTS_STOP_NOTE } from '../trace/notes.ts';
 import type { Link, StateCopy } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
 import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
@@ -261,7 +262,7 @@ class Simulation {
   /** Pauses the client nodes, whose retries would be new commands, and lets the faults last for `quietMs`. */
   async #stopClients(quietMs: Milliseconds): Promise<void> {
     const cluster = this.#cluster;
-    cluster.fleet.note('the clients stop: no more requests are made');
+    cluster.fleet.note(CLIENTS_STOP_NOTE);
     for (const node of clientsOf(this.#options.scenario)) cluster.strike({ do: 'pause', node });
     await cluster.run(cluster.time + quietMs);
   }

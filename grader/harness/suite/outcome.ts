@@ -50,6 +50,8 @@ export interface Failure extends LineFindings {
   readonly rows?: readonly FailedRow[];
   /** For a table row: `schedule` in the shorter form that the main report shows. */
   readonly example?: readonly ExampleLine[];
+  /** The `because` of a table row that failed before its outcome could be checked, for example with an error. */
+  readonly purpose?: string;
   /** Seed of the failing run; absent for tables and scripted schedules. */
   readonly seed?: number;
   readonly servers?: number;

@@ -3,6 +3,7 @@ import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
 // Protocol-independent builders for the steps of a script: the fixed actions with which a simulated scenario starts.
 
+/** Says what the next steps intend. Reports show it as `plan: …`, because faulty code may do something else. */
 export const note = (text: string): ScriptStep => ({ do: 'note', text });
 
 export const wait = (ms: Milliseconds): ScriptStep => ({ do: 'wait', ms });

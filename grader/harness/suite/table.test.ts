@@ -192,6 +192,12 @@ describe('rows of pure functions', () => {
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-ALIAS']);
   });
 
+  test('record what a row tests if the code throws in it, but not if the code is unwritten', async () => {
+    const purposeWith = async (add: () => unknown) => (await runTable(withAdd(add), [sum])).failure?.purpose;
+    expect(await purposeWith(() => JSON.parse(''))).toBe(sum.because);
+    expect(await purposeWith(() => notWritten('add'))).toBeUndefined();
+  });
+
   test('reject a result that is not plain data', async () => {
     const { verdict, failure } = await runTable(
       withAdd(() => Symbol('3')),

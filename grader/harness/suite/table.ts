@@ -47,7 +47,12 @@ export function defineTable(session: Session) {
     const withExample = (failed: TestFailure): Failure => {
       const row = rows[first.indexOf(failed)] as Row;
       const wrongStep = failed instanceof RowFailure ? failed.wrongStep : undefined;
-      return { ...failed.failure, example: exampleOf(row, outcomes.get(row) ?? [], wrongStep) };
+      const isUnchecked = !(failed instanceof RowFailure) && failed.failure.finding !== 'NOT-WRITTEN';
+      return {
+        ...failed.failure,
+        example: exampleOf(row, outcomes.get(row) ?? [], wrongStep),
+        ...(isUnchecked && { purpose: row.because }),
+      };
     };
     const { pace } = session.paceChooser;
     const reproducerOf = (row: Row): Reproducer =>

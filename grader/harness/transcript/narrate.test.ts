@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { CLIENTS_STOP_NOTE } from '../trace/notes.ts';
 import type { NodeEvent } from '../node/node.ts';
 import type { AppendEntries, InstallSnapshot } from '../../protocols/raft/messages.ts';
 import { freshRaftState, type RaftState } from '../../protocols/raft/state.ts';
@@ -257,7 +258,8 @@ describe('describes cluster events in at most one line', () => {
       ),
       ['only these links are up: S2→S3'],
     ],
-    ['a note', { kind: 'note', at: 0, text: 'Fig. 8(a)' }, ['— Fig. 8(a)']],
+    ['a scenario’s note', { kind: 'note', at: 0, text: 'S3 wins' }, ['— plan: S3 wins']],
+    ['the simulator’s note', { kind: 'note', at: 0, text: CLIENTS_STOP_NOTE }, [`— ${CLIENTS_STOP_NOTE}`]],
   ])('%s', (_name, event, lines) => {
     expect(narrate(event)).toEqual(lines);
   });

@@ -1,6 +1,7 @@
 import { canonicalText } from '../kernel/plain.ts';
 import { isClient, type NodeEvent } from '../node/node.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../trace/events.ts';
+import { describeNote } from '../trace/notes.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
 import { short } from '../kernel/short.ts';
 import { type StepEvent } from '../protocol/trace-formatter.ts';
@@ -42,7 +43,7 @@ export function narrate(event: TraceEvent): string[] {
     case 'links':
       return [narrateLinks(event.cut, event.up)];
     case 'note':
-      return [`— ${event.text}`];
+      return [`— ${describeNote(event.text)}`];
     case 'leave':
       return narrateEffect(event.node, event.departure);
     case 'begin':

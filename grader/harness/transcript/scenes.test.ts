@@ -70,5 +70,5 @@ test('repeats a delayed reply at the end if it is the last event', () => {
   const reply = events.findIndex(isReply);
   const heartbeat: TraceEvent = { kind: 'note', at: 9, text: 'meanwhile' };
   const scenes = condenseTrace([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
-  expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— meanwhile', 'S2 replies vote(term 1) to S1']);
+  expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— plan: meanwhile', 'S2 replies vote(term 1) to S1']);
 });

@@ -108,3 +108,12 @@ test('shows a malformed state as raw data', () => {
     state: '{currentTerm:x,log:7}',
   });
 });
+
+test('labels a scenario’s note as a plan, but not the status of a stopped server', () => {
+  const begin = { ...run[0], after: { events: 9, stopped: { S2: 'crash' } } } as TraceEvent;
+  const { moments } = drawRun([begin, { kind: 'note', at: 5, text: 'S1 wins' }]);
+  expect(moments.slice(1)).toMatchObject([
+    { mark: 'crash', node: 1, label: 'is down', lines: ['— S2 is down'] },
+    { label: 'plan: S1 wins', lines: ['— plan: S1 wins'] },
+  ]);
+});

@@ -1,6 +1,7 @@
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import { isClient } from '../../harness/node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import { describeNote } from '../../harness/trace/notes.ts';
 import {
   describeClientReply,
   describeApplied,
@@ -102,7 +103,7 @@ class DiagramBuilder {
       case 'links':
         return this.#onLinks(event);
       case 'note':
-        this.#startRow(event, 'note', event.text);
+        this.#startRow(event, 'note', describeNote(event.text));
         return;
       case 'crash':
         this.#startRow(event, 'crash', 'crashes');
@@ -151,7 +152,8 @@ class DiagramBuilder {
     }
     for (const [node, mark] of Object.entries(after?.stopped ?? {})) {
       const status = mark === 'crash' ? 'is down' : 'is paused';
-      this.#startRow({ kind: 'note', at: event.at, text: `${node} ${status}` }, mark, status).node = this.#column(node);
+      const lines = [`— ${node} ${status}`];
+      this.#rows.push({ at: event.at, mark, label: status, lines, rawLines: [], node: this.#column(node) });
     }
     this.#eventNumber = after?.events ?? 0;
   }

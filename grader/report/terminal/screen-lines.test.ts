@@ -5,6 +5,7 @@ import { everyOutcome } from '../../testing/every-outcome.ts';
 import { pagesOf } from './pages.ts';
 import { plain } from './paint.ts';
 import { screenBlocks, screenLines } from './screen-lines.ts';
+import { taskViewLines } from './task-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
 import { widthOf } from './wrap.ts';
@@ -172,11 +173,13 @@ describe('in a short window', () => {
   });
 });
 
-test('labels a mistake that only another test shows as a separate finding', () => {
+test('leaves a mistake that only another test shows to the detailed report', () => {
   const diagnoses = [{ mistake: 'X', title: 'it forgets', signs: [], foundIn: 'run' }];
-  const text = linesOf({ ...taskOf(failing('run', run), failing('row', row)), diagnoses }).join('\n');
-  expect(text).toContain('Separate finding, in “run”: it forgets');
-  expect(text).not.toContain('Most likely');
+  const task = { ...taskOf(failing('run', run), failing('row', row)), diagnoses };
+  expect(linesOf(task).join('\n')).not.toContain('it forgets');
+  expect(taskViewLines(taskView(task, options.root), options).join('\n')).toContain(
+    'Separate finding, in “run”: it forgets',
+  );
 });
 
 test('shows the start and end of a long input trace, with no replay command', () => {
@@ -214,4 +217,11 @@ test('falls back to the detailed report for a task that could not be judged', ()
     .slice(1)
     .filter(({ tests, problem }) => problem || tests.some(({ verdict }) => verdict === 'not-run')))
     expect(linesOf(task)).toEqual(taskLines(task, options));
+});
+
+test('shows what an example tests if the code throws in it, and does not call that the reason', () => {
+  const failure = { summary: 'The code threw.', rows: [{ name: 'a tie' }], purpose: 'A tie elects nobody.' };
+  const text = linesOf(taskOf({ ...failing('row', failure), verdict: 'learner-error' })).join(' ');
+  expect(text).toMatch(/purpose +The example tests this, but the failure may be unrelated: A tie\s+elects\s+nobody\./);
+  expect(text).not.toContain('why');
 });

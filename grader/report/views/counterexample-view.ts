@@ -137,7 +137,7 @@ function withoutMiddle(lines: readonly ExampleLine[], shownBy: string): readonly
 /** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
 function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['facts'] {
   const { failure } = test;
-  const { rows, summary, stalledState = [], culprits, output = [] } = failure;
+  const { rows, summary, purpose, stalledState = [], culprits, output = [] } = failure;
   const { got, expected } = describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
   const moreOutput = output.length - OUTPUT_LINES_MAX;
   const printed = [
@@ -148,6 +148,7 @@ function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['f
     expected,
     got,
     why: isWrongRow(test) ? summary : undefined,
+    purpose: purpose && `The example tests this, but the failure may be unrelated: ${purpose}`,
     'at the end': stalledState.join('\n'),
     cause: culprits && describeCulprits(culprits),
     printed: printed.join('\n'),

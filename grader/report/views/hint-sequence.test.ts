@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import type { Mistake } from '../../diagnosis/mistake.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { TaskResult } from '../../results/model.ts';
-import { hintsForCounterexample } from './hint-sequence.ts';
+import { hintsForCounterexample, hintsForMistake, hintsForTypeError } from './hint-sequence.ts';
 
 const failing = (name: string, title: string): FailedTestResult => ({
   name,
@@ -52,6 +53,7 @@ function hintsFor(
 
 const rule = { id: 'VOTE', name: 'One vote', source: 'Raft §5.2' };
 const rowNamed = (name: string) => ({ during: name, rows: [{ name }] });
+const typeErrorIn = (name: string) => ({ line: 4, message: 'No such field.', functions: [name] });
 const markAt = (line: number) => ({ marks: [{ line, function: 'tally', notes: [] }], source: [] });
 
 test('another bug in the same function restarts the hints', () => {
@@ -79,7 +81,8 @@ test.each([
     'what to change',
     /^Make onVote write log to disk\.$/,
   ],
-  [{}, { typeSlips: [{ line: 4, message: 'No such field.' }] }, 'what to change', /type error on line 4.*field\.$/],
+  [{}, { typeSlips: [typeErrorIn('onVote')] }, 'what to change', /type error on line 4.*field\.$/],
+  [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'where to look', /^The grader has no specific fix/],
   [{ frame: { ...markAt(7), passesIf: '`n` on line 7 is one higher' } }, {}, 'a change to try', /if `n` on line 7/],
   [{ frame: markAt(7) }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
   [{}, {}, 'where to look', /failure\. Print the state before and after onVote .* npx grade debug task-05$/],
@@ -99,4 +102,47 @@ test('no hint repeats a thrown error or says the failure twice', () => {
   expect(thrown.hints.join(' ')).not.toMatch(/votes is undefined|returns nothing/);
   const { hints } = hintsFor({ rule, summary: 'It proves nothing: nobody wins.', got: 'nobody wins' });
   expect(hints.join(' ').match(/nobody wins/g)).toHaveLength(1);
+});
+
+const lostVote = { mistake: 'X', title: 'the vote is lost', signs: [] };
+const twoFailures: TaskResult = {
+  task: 'task-05-a',
+  title: '',
+  file: 'a.ts',
+  tests: [failing('first', 'votes once'), failing('second', 'persists its vote')],
+  points: 0,
+  maxPoints: 2,
+};
+
+function hintsForLostVote(counterexample: string, others: TaskResult['diagnoses'] = []) {
+  const mistake = { id: 'X', hints: ['Why?', 'The rule.', 'Do it.'], fix: 'Persist.' } as unknown as Mistake;
+  return hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others }, { ...twoFailures, counterexample });
+}
+
+test('the hints for a catalogued mistake restart when another test shows it', () => {
+  expect(hintsForLostVote('first').id).not.toBe(hintsForLostVote('second').id);
+});
+
+test('a separate finding is not offered as an alternative to the named mistake', () => {
+  const other = { mistake: 'Y', title: 'it never resets', signs: [], foundIn: 'second' };
+  expect(hintsForLostVote('first', [other]).afterLastHint).toEqual([
+    'In short: Persist.',
+    'Separate finding, in “persists its vote”: it never resets.',
+  ]);
+});
+
+test('a type error gets all three hints only if it is the cause', () => {
+  const error = { line: 4, message: 'your reply has no term.', kind: 'missing-field' } as const;
+  const hintsAt = (line: number) =>
+    hintsForTypeError({ ...twoFailures, diagnoses: [lostVote], typeSlips: [{ ...error, line, isCause: true }] });
+  expect(hintsAt(4)).toMatchObject({
+    id: hintsAt(9)?.id,
+    hints: [
+      expect.stringMatching(/line 4\. Which fields/),
+      expect.stringContaining('every required field'),
+      expect.stringContaining('On line 4, your reply has no term.'),
+    ],
+    afterLastHint: ["If it isn't that, it may be: the vote is lost (X)."],
+  });
+  expect(hintsForTypeError({ ...twoFailures, typeSlips: [error] })).toBeUndefined();
 });

@@ -2,9 +2,9 @@ import type { Advice } from '../../diagnosis/advice.ts';
 import type { Mistake } from '../../diagnosis/mistake.ts';
 import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
-import type { FailedTestResult } from '../../results/counterexample.ts';
+import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
-import type { Cause, TaskResult } from '../../results/model.ts';
+import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
 import { stepOfFailure } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { isWrongRow } from './counterexample-view.ts';
@@ -30,12 +30,33 @@ export interface HintSequence {
 type MistakeAdvice = Extract<Advice, { kind: 'mistake' }>;
 type CounterexampleAdvice = Extract<Advice, { kind: 'counterexample' }>;
 
+const TYPE_ERROR_HINTS: Readonly<
+  Record<NonNullable<TypeDiagnostic['kind']>, Readonly<Record<'question' | 'rule' | 'change', string>>>
+> = {
+  'missing-field': {
+    question: 'Which fields does the type of that object declare, and does your object have each of them?',
+    rule: 'A message or result needs every required field of its type, with exactly that name. Code that reads a missing field gets undefined.',
+    change: 'Give the object every required field of its type.',
+  },
+  'missing-await': {
+    question: 'What does the call on that line return, and what does your code use it as?',
+    rule: 'An async function returns a promise, not its result. The result is available only after `await`.',
+    change: 'Await the call, or make the called function synchronous if it waits for nothing.',
+  },
+  'async-function': {
+    question: 'What does that function return to its caller, and what does contract.ts declare?',
+    rule: 'A function that contract.ts declares synchronous must finish before it returns. An async function returns a promise, and its caller does not wait for it.',
+    change: 'Remove `async` from the function, and every `await` in it.',
+  },
+};
+
 /** Builds the hints for a catalogued mistake. The first hint names the function at fault, if known. */
 export function hintsForMistake(
   mistake: Omit<Mistake, 'signals'>,
   { diagnosis, others }: MistakeAdvice,
-  cause?: Cause,
+  result: TaskResult,
 ): HintSequence {
+  const { cause } = result;
   const {
     id,
     title,
@@ -44,12 +65,9 @@ export function hintsForMistake(
     why,
     source,
   } = mistake;
-  const alternatives =
-    others.length === 0
-      ? []
-      : [`If it isn't that, it may be: ${others.map((other) => `${other.title} (${other.mistake})`).join('; ')}.`];
+  const alternatives = describeOtherMistakes(others, result);
   return {
-    id,
+    id: JSON.stringify([id, counterexampleOf(result)?.name]),
     hints: [cause ? `${describeLocation(cause)} ${question}` : question, rule, fix],
     lastTitle: 'the fix',
     afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
@@ -69,12 +87,9 @@ export function hintsForMistake(
 
 /** Builds the hints for a counterexample that matches no catalogued mistake. */
 export function hintsForCounterexample({ test, others }: CounterexampleAdvice, result: TaskResult): HintSequence {
-  const { tests, cause } = result;
+  const { cause } = result;
   const last = lastHintFor(test, result);
-  const separate = others.map(
-    ({ title, foundIn }) =>
-      `Separate finding${foundIn === undefined ? '' : `, in “${titleNamed(foundIn, tests)}”`}: ${title}.`,
-  );
+  const separate = describeOtherMistakes(others, result);
   return {
     id: identifyFailure(test, cause),
     hints: [questionFor(test, cause), ruleFor(test, result), last.text],
@@ -83,6 +98,36 @@ export function hintsForCounterexample({ test, others }: CounterexampleAdvice, r
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
     below: separate,
   };
+}
+
+/** Builds the hints for the type error that causes the counterexample, if there is one. */
+export function hintsForTypeError(result: TaskResult): HintSequence | undefined {
+  const { typeSlips: [error] = [], diagnoses = [] } = result;
+  if (!error?.isCause || error.kind === undefined) return undefined;
+  const { kind, line, message, functions } = error;
+  const { question, rule, change } = TYPE_ERROR_HINTS[kind];
+  const alternatives = describeOtherMistakes(diagnoses, result);
+  return {
+    id: JSON.stringify([kind, functions, message.replaceAll(/\bline \d+/g, '')]),
+    hints: [`Look at line ${line}. ${question}`, rule, `On line ${line}, ${toSentence(message)} ${change}`],
+    lastTitle: 'what to change',
+    afterLastHint: alternatives,
+    above: ['A type error fits this failure.'],
+    below: alternatives,
+  };
+}
+
+/** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */
+function describeOtherMistakes(diagnoses: readonly Diagnosis[], { tests }: TaskResult): readonly string[] {
+  const fitting = diagnoses
+    .filter(({ foundIn }) => foundIn === undefined)
+    .map(({ title, mistake }) => `${title} (${mistake})`);
+  return [
+    ...(fitting.length === 0 ? [] : [`If it isn't that, it may be: ${fitting.join('; ')}.`]),
+    ...diagnoses.flatMap(({ title, foundIn }) =>
+      foundIn === undefined ? [] : [`Separate finding, in “${titleNamed(foundIn, tests)}”: ${title}.`],
+    ),
+  ];
 }
 
 /** Tells one bug from the next. Lines, seeds and event numbers are left out, because an unrelated edit changes them. */
@@ -141,9 +186,10 @@ function ruleFor(test: FailedTestResult, { task, steps = [] }: TaskResult): stri
 /** Says what to change if the grader has observed that, and otherwise admits that it hasn't. */
 function lastHintFor(
   { suite, failure }: FailedTestResult,
-  { task, cause, typeSlips: [typeError] = [] }: TaskResult,
+  { task, cause, typeSlips = [] }: TaskResult,
 ): { readonly title: HintSequence['lastTitle']; readonly text: string } {
   const { frame } = failure;
+  const typeError = cause && typeSlips.find(({ functions }) => functions?.includes(cause.function));
   if (cause?.missing !== undefined)
     return { title: 'what to change', text: toSentence(`Make ${cause.function} ${cause.missing.replaceAll('`', '')}`) };
   if (typeError)

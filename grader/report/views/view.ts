@@ -97,6 +97,8 @@ export interface TestView {
 export interface DiagnosisView {
   /** `Most likely`, `Or`, or for a mistake that the counterexample doesn't show, the test that does. */
   readonly lead: string;
+  /** Whether only another test than the counterexample shows the mistake. */
+  readonly isSeparate: boolean;
   readonly title: string;
   /** Descriptions of the evidence for this mistake. */
   readonly signs: readonly string[];
@@ -296,6 +298,7 @@ function describeOtherFinding(foundIn: string, result: TaskResult): string {
 function diagnosisView({ title, signs, foundIn }: Diagnosis, index: number, result: TaskResult): DiagnosisView {
   return {
     lead: foundIn === undefined ? (index === 0 ? 'Most likely' : 'Or') : describeOtherFinding(foundIn, result),
+    isSeparate: foundIn !== undefined,
     title: escapeText(title),
     signs: signs.map(({ says, line }) => escapeText(withLine(says, line))),
   };

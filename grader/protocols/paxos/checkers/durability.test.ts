@@ -39,8 +39,19 @@ describe('Promises and acceptances are on disk before the reply is sent (Paxos M
       paxosTraceBuilder()
         .stepAndPersist('S1', acceptedState(ballot2, 'b'))
         .reply('S1', 'C1', accept(ballot2), accepted(ballot2))
-        .violation(paxosDurability),
-    ).toBeDefined();
+        .violation(paxosDurability)?.got,
+    ).toBe(`S1's disk holds acceptedN 2.C1, acceptedV "b"`);
+  });
+
+  test('states the required order if the write came before the change', () => {
+    const trace = paxosTraceBuilder()
+      .stepAndPersist('S1', { promised: ballot2 })
+      .step('S1', acceptedState(ballot2))
+      .reply('S1', 'C1', accept(ballot2), accepted(ballot2));
+    expect(trace.violation(paxosDurability)).toMatchObject({
+      got: "S1's disk holds no acceptance",
+      expected: 'first the change, then ctx.persist(), then the reply',
+    });
   });
 
   test('allows replies at or below the ballot on disk, nacks and empty replies', () => {

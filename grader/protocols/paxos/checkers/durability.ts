@@ -6,7 +6,10 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { PaxosTypes, AcceptorDisk } from '../trace-types.ts';
 
-/** Checks that an acceptor persists a promise or an acceptance before it sends the reply. */
+/**
+ * Checks that an acceptor persists a promise or an acceptance before it sends the reply. It reads only disks and
+ * replies, so that the model checker can merge states.
+ */
 export const paxosDurability = defineChecker<PaxosTypes, Readonly<Record<NodeId, AcceptorDisk>>>({
   id: 'DUR',
   name: 'An acceptor persists a promise or an accepted value before it replies',
@@ -45,7 +48,9 @@ function checkPersisted(
           node,
           to,
           `its acceptance of ${canonicalText(request.v)} under ballot ${ballotText(n)}`,
-          `accepted ${ballotText(acceptedN)}`,
+          acceptedN === null
+            ? 'no acceptance'
+            : `acceptedN ${ballotText(acceptedN)}, acceptedV ${canonicalText(acceptedV)}`,
         );
   }
   return undefined;
@@ -55,7 +60,7 @@ function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: st
   return new Broken({
     summary: `${node} replied to ${to} before it had persisted ${claim}; a crash now would lose that state`,
     got: `${node}'s disk holds ${onDisk}`,
-    expected: 'ctx.persist() before the reply',
+    expected: 'first the change, then ctx.persist(), then the reply',
     nodes: [node, to],
   });
 }
