@@ -1,56 +1,40 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
-import { referenceIn, referencesIn } from '../workbook/reference-in.ts';
+import { expect, test } from 'vitest';
+import { designsIn } from '../workbook/designs-in.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import type { CodeSignal } from './mistake.ts';
 import { readCode } from './syntax/read-code.ts';
-import { solutionFolder } from '../workbook/task-folders.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const mistakes = await loadMistakes(root);
-const patterns = mistakes.flatMap(({ id, task, signals = [] }) =>
-  signals.filter((signal): signal is CodeSignal => signal.kind === 'code').map((signal) => ({ id, task, signal })),
-);
 
-const parsed = new Map<string, ReturnType<typeof readCode>>();
-
-/** Many patterns are tried on each design, so it is parsed once. */
-function parseDesign(path: string) {
-  const code = parsed.get(path) ?? readCode(readFileSync(join(root, path), 'utf8'));
-  parsed.set(path, code);
-  return code;
-}
-
-afterAll(() => parsed.clear());
-
-describe.each(patterns)('the code pattern of $id: $signal.says', ({ task, signal }) => {
-  test.each(signal.examples.wrong)('matches %s', (source) => {
-    expect(signal.find(readCode(source))?.line).toBeDefined();
-  });
-
-  test.each(signal.examples.right)('does not match %s', (source) => {
-    expect(signal.find(readCode(source))?.line).toBeUndefined();
-  });
-
+/** Checks a signal against its examples, and against the correct designs of a task, or of all tasks for null. */
+function problemsOf({ find, examples, weight }: CodeSignal, task: string | null) {
+  const matches = (source: string) => find(readCode(source)) !== undefined;
+  const tasks = task === null ? [...referencesIn(root).keys()] : [task];
   // A signal against a mistake may well be found in correct code.
-  test.each(signal.weight > 0 ? designPaths(task) : [])('matches nothing in the correct design %s', (path) => {
-    expect(signal.find(parseDesign(path))?.line).toBeUndefined();
-  });
-});
-
-/** Returns the paths of a task's reference and accepted designs, or those of all tasks for null. */
-function designPaths(task: string | null): readonly string[] {
-  const folders = task === null ? [...referencesIn(root).keys()] : [task];
-  return folders.flatMap((folder) => {
-    const path = solutionFolder(folder);
-    const accepted = `${path}/accepted`;
-    const others = readdirSync(join(root, path)).includes('accepted') ? readdirSync(join(root, accepted)) : [];
-    const reference = referenceIn(root, folder);
-    return [
-      ...(reference === null ? [] : [reference.slice(root.length)]),
-      ...others.map((name) => `${accepted}/${name}`),
-    ];
-  });
+  const designs = weight > 0 ? tasks.flatMap((id) => [...(designsIn(root, id) ?? [])]) : [];
+  return [
+    ...examples.wrong.filter((source) => !matches(source)).map((source) => `misses ${source}`),
+    ...examples.right.filter(matches).map((source) => `matches ${source}`),
+    ...designs.filter(([, path]) => matches(readFileSync(path, 'utf8'))).map(([name]) => `matches the design ${name}`),
+  ];
 }
+
+test('every code signal fits its examples and matches no correct design', async () => {
+  const tooBroad: CodeSignal = {
+    kind: 'code',
+    weight: 1,
+    says: 'a comparison',
+    find: (code) => code.comparisons[0],
+    examples: { wrong: ['f()'], right: ['a < b'] },
+  };
+  expect(problemsOf(tooBroad, 'task-03-commitment')).toEqual(
+    expect.arrayContaining(['misses f()', 'matches a < b', 'matches the design reference']),
+  );
+  const problems = (await loadMistakes(root)).flatMap(({ id, task, signals = [] }) =>
+    signals.flatMap((signal) => (signal.kind === 'code' ? problemsOf(signal, task).map((one) => `${id} ${one}`) : [])),
+  );
+  expect(problems).toEqual([]);
+});

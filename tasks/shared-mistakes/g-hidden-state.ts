@@ -20,21 +20,5 @@ export const mistake: Mistake = {
       says: 'the same call or the same seed gave different results in separately loaded copies of the code',
       seen: ({ found }) => found('G-HIDDEN-STATE'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'this variable is outside all functions, and a function changes it',
-      find: (code) => code.changedGlobals[0],
-      examples: {
-        wrong: [
-          'let calls = 0;\nexport function f() { calls++; return calls; }',
-          'const seen = new Map();\nexport function f(s, from) { seen.set(from, s.currentTerm); }',
-          'const cache = { last: 0 };\nexport const f = (s) => { cache.last = s.commitIndex; };',
-        ],
-        right: [
-          'const MOST = 2;\nconst names = ["a", "b"];\nexport function f(s) { let n = 0; n += MOST; s.own.names = names.slice(n); }',
-        ],
-      },
-    },
   ],
 };

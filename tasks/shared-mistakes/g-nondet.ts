@@ -20,32 +20,5 @@ export const mistake: Mistake = {
       says: 'the code used a clock, random numbers or a timer that the seed doesn’t control',
       seen: ({ found }) => found('G-NONDET'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the non-deterministic call is here',
-      find: (code) =>
-        code.calls(
-          'Date.now',
-          'Date',
-          'Math.random',
-          'performance.now',
-          'setTimeout',
-          'setInterval',
-          'setImmediate',
-          'process.hrtime',
-          'crypto.randomUUID',
-        )[0],
-      examples: {
-        wrong: [
-          'export function f(s) { s.own.at = Date.now(); }',
-          'export function f() { return new Date().getTime(); }',
-          'export const f = () => (Math.random() < 0.5 ? 1 : 2);',
-        ],
-        right: [
-          'export function f(s, ctx) { s.own.at = ctx.now(); if (ctx.random() < 0.5) ctx.setTimer("again", 10); }',
-        ],
-      },
-    },
   ],
 };

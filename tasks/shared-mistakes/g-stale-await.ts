@@ -1,14 +1,4 @@
-import type { Call, Code, Mistake, Write } from '#mistake';
-
-/** Finds a leader's sends and index updates that follow an `await` without a new check of the term or role. */
-function findUncheckedActions(code: Code): readonly (Write | Call)[] {
-  const actions = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
-    ({ afterAwait }) => afterAwait,
-  );
-  return actions.filter(
-    (action) => !action.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'G-STALE-AWAIT',
@@ -41,41 +31,6 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'unit tests fail too, so interleaving is probably not the cause',
       seen: ({ rows }) => rows().length > 0,
-    },
-    {
-      kind: 'code',
-      weight: -4,
-      says: 'the code has no await',
-      find: (code) => (code.awaits.length === 0 ? code : undefined),
-      examples: {
-        wrong: ['export function f(s, m, ctx) { void ctx.persist(); return { success: true }; }'],
-        right: [
-          'export async function f(s, m, ctx) { await ctx.persist(); return { success: true }; }',
-          'export function f(s, m, ctx) { return ctx.persist().then(() => ({ success: true })); }',
-        ],
-      },
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'a leader acts after an await without comparing the term again',
-      find: (code) =>
-        findUncheckedActions(code.in('onClientCommand'))[0] ?? findUncheckedActions(code.in('onAppendEntriesReply'))[0],
-      examples: {
-        wrong: [
-          'export async function onClientCommand(s, m, ctx) { s.log.push(m); await ctx.persist(); for (const p of ctx.peers) ctx.send(p, { term: s.currentTerm }); }',
-          'export async function onClientCommand(s, m, ctx) { for (const p of ctx.peers) void ask(s, p, ctx); }\nasync function ask(s, p, ctx) { const reply = await ctx.rpc(p, {}); if (reply.success) s.matchIndex[p] = 1; }',
-        ],
-        right: [
-          `export async function onClientCommand(s, m, ctx) {
-            const term = s.currentTerm;
-            await ctx.persist();
-            if (s.currentTerm !== term || s.role !== 'leader') return;
-            for (const p of ctx.peers) ctx.send(p, { term });
-          }`,
-          'export async function onClientCommand(s, m, ctx) { for (const p of ctx.peers) ctx.send(p, {}); await ctx.persist(); }',
-        ],
-      },
     },
   ],
 };

@@ -45,32 +45,5 @@ export const mistake: Mistake = {
           return isNew && (entry.term === message.term || entry.term === before.log.at(-1)?.term);
         }),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code appends the message itself, or does not take the term from currentTerm',
-      find: (code) => {
-        const appended = code
-          .in('onClientCommand')
-          .calls('log.append', 'log.push')
-          .flatMap(({ args }) => args);
-        return (
-          appended.find((arg) => arg.means('$1')) ??
-          appended.flatMap((arg) => [...arg.fields('...')]).find((spread) => spread.means('$1')) ??
-          appended.flatMap((arg) => [...arg.fields('term')]).find((term) => !term.means('currentTerm'))
-        );
-      },
-      examples: {
-        wrong: [
-          'export function onClientCommand(s, message, ctx) { ctx.log.append(s, message); }',
-          'export function onClientCommand(s, message) { s.log.push({ term: s.currentTerm, ...message }); }',
-          'export function onClientCommand(s, { command, term }) { s.log.push({ command, term: term ?? s.currentTerm + 0 }); }',
-        ],
-        right: [
-          'export function onClientCommand(s, { command }, ctx) { ctx.log.append(s, { command, term: s.currentTerm }); }',
-          'export function onClientCommand(s, message) { const { currentTerm: term } = s; s.log.push({ term, command: message.command }); }',
-        ],
-      },
-    },
   ],
 };

@@ -44,29 +44,5 @@ export const mistake: Mistake = {
             after > before && after > request.prevLogIndex + request.entries.length,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code computes matchIndex from the log’s last index or from nextIndex',
-      find: (code) =>
-        code
-          .in('onAppendEntriesReply')
-          .writes('matchIndex', 'matchIndex[]')
-          .find(({ value }) => value?.reads('log.length', 'lastIndex', 'entriesFrom', 'nextIndex[]')),
-      examples: {
-        wrong: [
-          'export function onAppendEntriesReply(s, { from, reply }, ctx) { if (reply.success) s.matchIndex[from] = ctx.log.lastIndex(s); }',
-          'export function onAppendEntriesReply({ log, matchIndex: m }, { from, reply }) { const end = log.length; if (reply.success) m[from] = end; }',
-          'export function onAppendEntriesReply(s, a, ctx) { s.matchIndex[a.from] = s.nextIndex[a.from] - 1 + a.request.entries.length; }',
-        ],
-        right: [
-          `export function onAppendEntriesReply(s, { from, request }, ctx) {
-            const lastIndex = request.prevLogIndex + request.entries.length;
-            s.matchIndex[from] = Math.max(s.matchIndex[from], lastIndex);
-            s.nextIndex[from] = Math.min(s.matchIndex[from] + 1, s.log.length + 1);
-          }`,
-        ],
-      },
-    },
   ],
 };

@@ -31,26 +31,5 @@ export const mistake: Mistake = {
       seen: ({ elections }) =>
         elections.some(({ after }) => Object.values(after.matchIndex).some((index) => index > 0)),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'becomeLeader initialises matchIndex to something other than 0',
-      find: (code) =>
-        code
-          .in('becomeLeader')
-          .writes('matchIndex', 'matchIndex[]')
-          .find(({ value }) => value?.reads('lastIndex', 'log.length', 'nextIndex', 'commitIndex', 'matchIndex')),
-      examples: {
-        wrong: [
-          'export function becomeLeader(s, ctx) { const end = ctx.log.lastIndex(s); for (const p of ctx.peers) s.matchIndex[p] = end; }',
-          'export function becomeLeader(s, ctx) { s.matchIndex = Object.fromEntries(ctx.peers.map((p) => [p, s.commitIndex])); }',
-          'export function becomeLeader(s, ctx) { for (const p of ctx.peers) { s.nextIndex[p] = s.log.length + 1; s.matchIndex[p] = s.nextIndex[p] - 1; } }',
-        ],
-        right: [
-          'export function becomeLeader(s, ctx) { const last = s.log.length; for (const p of ctx.peers) { s.nextIndex[p] = last + 1; s.matchIndex[p] = 0; } }',
-          'export function becomeLeader(s, ctx) { s.matchIndex = {}; s.nextIndex = {}; for (const p of ctx.peers) s.nextIndex[p] = ctx.log.lastIndex(s) + 1; }',
-        ],
-      },
-    },
   ],
 };

@@ -44,35 +44,5 @@ export const mistake: Mistake = {
             request.term < before.currentTerm && after.currentTerm === before.currentTerm && match[1] > match[0],
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the request’s term is never compared with currentTerm',
-      find: (code) => {
-        const handler = code.in('onAppendEntriesReply');
-        const requests = handler.compares(['request.term'], ['currentTerm', 'reply.term']);
-        const replies = handler.compares(['reply.term'], ['currentTerm']).filter(({ operator }) => operator !== '>');
-        return requests.length + replies.length === 0 ? handler : undefined;
-      },
-      examples: {
-        wrong: [
-          `export function onAppendEntriesReply(s, { from, request, reply }) {
-            if (reply.term > s.currentTerm) { s.currentTerm = reply.term; return; }
-            if (s.role === 'leader' && reply.success) s.matchIndex[from] = request.prevLogIndex;
-          }`,
-        ],
-        right: [
-          `export function onAppendEntriesReply(s, { from, request, reply }) {
-            if (reply.term > s.currentTerm) { s.currentTerm = reply.term; return; }
-            if (request.term === s.currentTerm && reply.success) s.matchIndex[from] = request.prevLogIndex;
-          }`,
-          `export function onAppendEntriesReply(s, answer) {
-            const { term } = answer.request;
-            if (s.currentTerm > term) return;
-            s.matchIndex[answer.from] = answer.request.prevLogIndex;
-          }`,
-        ],
-      },
-    },
   ],
 };

@@ -1,4 +1,4 @@
-import type { Mistake, Write, WrongRow } from '#mistake';
+import type { Mistake, WrongRow } from '#mistake';
 
 const lateReplyTest = 'lets no late reply undo progress';
 
@@ -10,14 +10,6 @@ function isNextIndexTooLow({ kind, details: { next, match } }: WrongRow): boolea
 /** Whether a failed test case left matchIndex too low, because it decreased or never increased. */
 function isMatchIndexTooLow({ kind, details: { actual, expected } }: WrongRow): boolean {
   return kind === 'match-index' && Number(actual) >= 0 && Number(actual) < Number(expected);
-}
-
-/** Whether an assignment decrements nextIndex or resets it to the rejected position, without using matchIndex. */
-function lowersNextIndex({ operator, value }: Write): boolean {
-  if (operator === '--' || operator === '-=') return true;
-  return (
-    value !== undefined && value.reads('nextIndex[]', 'prevLogIndex') && !value.reads('entries.length', 'matchIndex[]')
-  );
 }
 
 export const mistake: Mistake = {
@@ -87,35 +79,6 @@ export const mistake: Mistake = {
             match[0] > 0 &&
             (next[1] < next[0] || match[1] < match[0]),
         ),
-    },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code lowers nextIndex without checking matchIndex',
-      find: (code) =>
-        code
-          .in('onAppendEntriesReply')
-          .writes('nextIndex[]')
-          .filter(lowersNextIndex)
-          .find(({ guards }) => !guards.some((guard) => guard.reads('matchIndex[]'))),
-      examples: {
-        wrong: [
-          'export function onAppendEntriesReply(s, { from, reply }) { if (reply.success) return; if (s.nextIndex[from] > 1) s.nextIndex[from]--; }',
-          'export function onAppendEntriesReply(s, { from, request, reply }) { if (!reply.success) s.nextIndex[from] = request.prevLogIndex; }',
-        ],
-        right: [
-          `export function onAppendEntriesReply(s, { from, request, reply }) {
-            const known = s.matchIndex[from] ?? 0;
-            if (reply.success) s.nextIndex[from] = Math.max(s.nextIndex[from], request.prevLogIndex + request.entries.length + 1);
-            else if (request.prevLogIndex > known) s.nextIndex[from]--;
-          }`,
-          `export function onAppendEntriesReply(s, { from, request, reply }) {
-            const { matchIndex: m, nextIndex: n } = s;
-            if (reply.success || request.prevLogIndex <= m[from]) return;
-            n[from] = request.prevLogIndex;
-          }`,
-        ],
-      },
     },
   ],
 };

@@ -1,15 +1,7 @@
-import type { Mistake, Write, WrongRow } from '#mistake';
+import type { Mistake, WrongRow } from '#mistake';
 
 const isBelowOne = ({ kind, details: { next } }: WrongRow): boolean =>
   kind === 'next-not-above-match' && Number(next) < 1;
-
-/** Whether an assignment decrements nextIndex, also as a fallback such as `conflictIndex ?? nextIndex - 1`. */
-function decrementsNextIndex({ operator, value }: Write): boolean {
-  const assigned = value?.operation?.operator === '??' ? value.operation.right : value;
-  return (
-    operator === '--' || operator === '-=' || (assigned?.operation?.operator === '-' && assigned.reads('nextIndex[]'))
-  );
-}
 
 export const mistake: Mistake = {
   id: 'L1-UNDERFLOW',
@@ -46,36 +38,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a rejection lowered nextIndex below 1',
       seen: ({ answers }) => answers.some(({ reply, next }) => !reply.success && next[0] >= 1 && next[1] < 1),
-    },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code decrements nextIndex with no lower limit, or with a limit of 0',
-      find: (code) => {
-        const writes = code.in('onAppendEntriesReply').writes('nextIndex[]');
-        const unguarded = writes
-          .filter(decrementsNextIndex)
-          .find(({ guards }) => !guards.some((guard) => guard.reads('nextIndex[]', 'matchIndex[]', 'prevLogIndex')));
-        return (
-          unguarded ??
-          writes
-            .flatMap(({ value }) => value?.calls('Math.max') ?? [])
-            .find(({ args }) => args.some((arg) => arg.is(0)))
-        );
-      },
-      examples: {
-        wrong: [
-          'export function onAppendEntriesReply(s, { from, reply }) { if (!reply.success) s.nextIndex[from]--; }',
-          'export function onAppendEntriesReply(s, { from, reply }) { const n = s.nextIndex[from]; if (!reply.success) s.nextIndex[from] = n - 1; }',
-          'export function onAppendEntriesReply(s, { from, reply }) { if (!reply.success) s.nextIndex[from] = Math.max(0, s.nextIndex[from] - 1); }',
-          'export function onAppendEntriesReply(s, { from, reply }) { if (!reply.success) s.nextIndex[from] = reply.conflictIndex ?? s.nextIndex[from] - 1; }',
-        ],
-        right: [
-          'export function onAppendEntriesReply(s, { from, reply }) { if (!reply.success) s.nextIndex[from] = Math.max(1, s.nextIndex[from] - 1); }',
-          'export function onAppendEntriesReply(s, { from, reply }) { if (!reply.success && s.nextIndex[from] > 1) s.nextIndex[from] -= 1; }',
-          'export function onAppendEntriesReply(s, { from, request }) { if (request.prevLogIndex > (s.matchIndex[from] ?? 0)) s.nextIndex[from]--; }',
-        ],
-      },
     },
   ],
 };

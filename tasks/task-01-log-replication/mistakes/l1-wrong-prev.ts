@@ -76,41 +76,5 @@ export const mistake: Mistake = {
       says: 'a leader sent entries with a prevLogIndex or prevLogTerm that does not match its own log',
       seen: ({ sent }) => sent.some(({ fitsLog }) => !fitsLog),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'prevLogIndex is not computed from nextIndex, or prevLogTerm is not the term at prevLogIndex',
-      find: (code) => {
-        const message = code.in('makeAppendEntries');
-        const [index] = message.fields('prevLogIndex');
-        const [term] = message.fields('prevLogTerm');
-        if (index && !index.reads('nextIndex[]')) return index;
-        return term?.reads('currentTerm') ||
-          term?.calls('termAt').some(({ args }) => args[1] && !args[1].reads('nextIndex[]'))
-          ? term
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          `export function makeAppendEntries(s, peer, ctx) {
-            const prevLogIndex = ctx.log.lastIndex(s);
-            return { prevLogIndex, prevLogTerm: ctx.log.termAt(s, prevLogIndex), entries: ctx.log.entriesFrom(s, s.nextIndex[peer]) };
-          }`,
-          'export function makeAppendEntries(s, peer) { const n = s.nextIndex[peer]; return { prevLogIndex: n - 1, prevLogTerm: s.currentTerm }; }',
-          'export function makeAppendEntries(s, p, ctx) { return { prevLogIndex: s.nextIndex[p] - 1, prevLogTerm: ctx.log.termAt(s, ctx.log.lastIndex(s)) }; }',
-        ],
-        right: [
-          `export function makeAppendEntries(s, peer, ctx) {
-            const first = s.nextIndex[peer] ?? ctx.log.lastIndex(s) + 1;
-            const prevLogIndex = first - 1;
-            return { term: s.currentTerm, prevLogIndex, prevLogTerm: ctx.log.termAt(s, prevLogIndex) ?? 0 };
-          }`,
-          `export function makeAppendEntries({ log, nextIndex, currentTerm }, peer) {
-            const prev = nextIndex[peer] - 1;
-            return { term: currentTerm, prevLogIndex: prev, prevLogTerm: prev === 0 ? 0 : log[prev - 1].term, entries: log.slice(prev) };
-          }`,
-        ],
-      },
-    },
   ],
 };

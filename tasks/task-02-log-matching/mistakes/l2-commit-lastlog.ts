@@ -53,30 +53,5 @@ export const mistake: Mistake = {
             after.commitIndex <= message.leaderCommit,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code limits commitIndex to the log’s last index, or does not limit it',
-      find: (code) =>
-        code
-          .in('onAppendEntries')
-          .writes('commitIndex')
-          .find(({ value }) => value && (value.reads('log.length', 'lastIndex') || !value.reads('prevLogIndex'))),
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m, ctx) { s.commitIndex = Math.max(s.commitIndex, Math.min(m.leaderCommit, ctx.log.lastIndex(s))); }',
-          'export function onAppendEntries(s, { leaderCommit }) { const end = s.log.length; if (leaderCommit > s.commitIndex) s.commitIndex = Math.min(leaderCommit, end); }',
-          'export function onAppendEntries(s, m) { s.commitIndex = Math.max(s.commitIndex, m.leaderCommit); }',
-        ],
-        right: [
-          'export function onAppendEntries(s, m) { const end = m.prevLogIndex + m.entries.length; s.commitIndex = Math.max(s.commitIndex, Math.min(m.leaderCommit, end)); }',
-          `export function onAppendEntries(s, { prevLogIndex, entries, leaderCommit }) {
-            let last = prevLogIndex;
-            for (const _ of entries) last++;
-            if (leaderCommit > s.commitIndex && last > s.commitIndex) s.commitIndex = Math.min(leaderCommit, last);
-          }`,
-        ],
-      },
-    },
   ],
 };

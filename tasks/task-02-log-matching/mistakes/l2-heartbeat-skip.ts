@@ -41,24 +41,5 @@ export const mistake: Mistake = {
             reply?.success === true && message.entries.length === 0 && previous !== message.prevLogTerm,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code compares prevLogTerm only for certain values of entries.length',
-      find: (code) =>
-        code
-          .in('onAppendEntries')
-          .comparisons.filter(({ left, right }) => left.reads('prevLogTerm') || right.reads('prevLogTerm'))
-          .find(({ guards }) => guards.some((guard) => guard.reads('entries.length'))),
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m, ctx) { if (m.entries.length === 0) return { success: true }; if (ctx.log.termAt(s, m.prevLogIndex) !== m.prevLogTerm) return { success: false }; }',
-          'export function onAppendEntries(s, { entries, prevLogIndex, prevLogTerm }, ctx) { if (entries.length > 0 && ctx.log.termAt(s, prevLogIndex) !== prevLogTerm) return { success: false }; }',
-        ],
-        right: [
-          'export function onAppendEntries(s, m, ctx) { if (ctx.log.termAt(s, m.prevLogIndex) !== m.prevLogTerm) return { success: false }; if (m.entries.length === 0) return { success: true }; }',
-        ],
-      },
-    },
   ],
 };

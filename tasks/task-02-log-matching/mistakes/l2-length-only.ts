@@ -58,29 +58,5 @@ export const mistake: Mistake = {
             previous !== message.prevLogTerm,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'prevLogTerm is never compared for equality',
-      find: (code) => {
-        const handler = code.in('onAppendEntries');
-        return handler.comparisons.some(
-          ({ operator, left, right }) =>
-            /==/.test(operator) && (left.reads('prevLogTerm') || right.reads('prevLogTerm')),
-        )
-          ? undefined
-          : handler;
-      },
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m, ctx) { if (ctx.log.lastIndex(s) < m.prevLogIndex) return { success: false }; return { success: true }; }',
-          'export function onAppendEntries(s, { prevLogIndex, prevLogTerm }, ctx) { if (ctx.log.termAt(s, prevLogIndex) < prevLogTerm) return { success: false }; }',
-        ],
-        right: [
-          'export function onAppendEntries(s, m, ctx) { return { success: ctx.log.termAt(s, m.prevLogIndex) === m.prevLogTerm }; }',
-          'export function onAppendEntries({ log }, { prevLogIndex: i, prevLogTerm: t }) { const agrees = i === 0 || log[i - 1]?.term === t; return { success: agrees }; }',
-        ],
-      },
-    },
   ],
 };

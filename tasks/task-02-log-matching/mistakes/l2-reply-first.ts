@@ -58,31 +58,5 @@ export const mistake: Mistake = {
       says: 'a server sent a message before the state that it confirms was on disk',
       seen: ({ broke }) => broke('DUR'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code replies before it calls ctx.persist(), or never calls it',
-      find: (code) => {
-        const handler = code.in('onAppendEntries');
-        const earlyReply = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        return earlyReply ?? (handler.calls('persist').length === 0 ? handler : undefined);
-      },
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m, ctx) { ctx.log.append(s, ...m.entries); ctx.reply({ term: s.currentTerm, success: true }); void ctx.persist(); }',
-          'export function onAppendEntries(s, m, ctx) { ctx.log.append(s, ...m.entries); return { term: s.currentTerm, success: true }; }',
-          'export function onAppendEntries(s, m, { reply, persist }) { if (m.term > s.currentTerm) { s.currentTerm = m.term; reply({ success: false }); persist(); return; } }',
-        ],
-        right: [
-          `export function onAppendEntries(s, m, ctx) {
-            const answer = (success) => { ctx.reply({ term: s.currentTerm, success }); };
-            if (m.term < s.currentTerm) { answer(false); return; }
-            void ctx.persist();
-            answer(true);
-          }`,
-          'export async function onAppendEntries(s, m, ctx) { if (m.term < s.currentTerm) { ctx.reply({ success: false }); return; } await ctx.persist(); return { success: true }; }',
-        ],
-      },
-    },
   ],
 };

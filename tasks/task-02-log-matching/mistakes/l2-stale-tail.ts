@@ -50,36 +50,5 @@ export const mistake: Mistake = {
       says: 'a server accepted new entries but kept old entries that come after a conflict',
       seen: ({ appends }) => appends.some(({ keptConflict }) => keptConflict),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code writes entries without truncating the log',
-      find: (code) => {
-        const handler = code.in('onAppendEntries');
-        const partialSplice = handler.calls('log.splice').find(({ args }) => args[1]?.reads('entries.length'));
-        const truncations = [
-          ...handler.calls('log.truncateFrom', 'log.splice', 'log.slice', 'log.pop'),
-          ...handler.writes('log.length'),
-        ];
-        return (
-          partialSplice ??
-          (truncations.length === 0
-            ? (handler.writes('log[]')[0] ?? handler.calls('log.append', 'log.push')[0])
-            : undefined)
-        );
-      },
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m) { m.entries.forEach((e, i) => { s.log[m.prevLogIndex + i] = e; }); }',
-          'export function onAppendEntries({ log }, { prevLogIndex, entries }) { log.splice(prevLogIndex, entries.length, ...entries); }',
-          'export function onAppendEntries(s, { prevLogIndex, entries }, ctx) { ctx.log.append(s, ...entries.slice(ctx.log.lastIndex(s) - prevLogIndex)); }',
-        ],
-        right: [
-          'export function onAppendEntries(s, { prevLogIndex, entries }) { s.log.splice(prevLogIndex, s.log.length - prevLogIndex, ...entries); }',
-          'export function onAppendEntries(s, { prevLogIndex, entries }) { s.log.length = prevLogIndex; entries.forEach((e, i) => { s.log[prevLogIndex + i] = e; }); }',
-          'export function onAppendEntries(s, m) { s.log = [...s.log.slice(0, m.prevLogIndex), ...m.entries]; }',
-        ],
-      },
-    },
   ],
 };

@@ -1,4 +1,4 @@
-import type { Code, Expression, Mistake, WrongRow } from '#mistake';
+import type { Mistake, WrongRow } from '#mistake';
 
 type Entry = { readonly term: number };
 
@@ -9,13 +9,6 @@ function lacksEntries({ kind, field, value, should }: WrongRow): boolean {
   let matched = 0;
   for (const { term } of expected) if (actual[matched]?.term === term) matched++;
   return actual.length < expected.length && matched === actual.length;
-}
-
-/** Finds the code that truncates the log: with `truncateFrom`, in place, or by assigning a slice. */
-function findTruncations(code: Code): readonly Expression[] {
-  const handler = code.in('onAppendEntries');
-  const rebuilt = handler.writes('log').filter(({ value }) => (value?.calls('log.slice').length ?? 0) > 0);
-  return [...handler.calls('log.truncateFrom', 'log.splice'), ...handler.writes('log.length'), ...rebuilt];
 }
 
 export const mistake: Mistake = {
@@ -53,37 +46,6 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'a server deleted entries that don’t conflict with the message',
       seen: ({ appends }) => appends.some(({ lostEntries }) => lostEntries),
-    },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code truncates the log here without comparing entry terms',
-      find: (code) =>
-        findTruncations(code).find(
-          (truncation) =>
-            !truncation.reads('entries[].term') && !truncation.guards.some((guard) => guard.reads('entries[].term')),
-        ),
-      examples: {
-        wrong: [
-          'export function onAppendEntries(s, m, ctx) { ctx.log.truncateFrom(s, m.prevLogIndex + 1); ctx.log.append(s, ...m.entries); }',
-          'export function onAppendEntries(s, { prevLogIndex, entries }) { s.log = [...s.log.slice(0, prevLogIndex), ...entries]; }',
-          'export function onAppendEntries(s, { prevLogIndex: at, prevLogTerm, entries }) { if (s.log[at - 1]?.term !== prevLogTerm) return; s.log.length = at; s.log.push(...entries); }',
-        ],
-        right: [
-          `export function onAppendEntries(s, { prevLogIndex, entries }, ctx) {
-            const at = entries.findIndex((e, i) => ctx.log.termAt(s, prevLogIndex + 1 + i) !== e.term);
-            if (at >= 0) { ctx.log.truncateFrom(s, prevLogIndex + 1 + at); ctx.log.append(s, ...entries.slice(at)); }
-          }`,
-          `export function onAppendEntries(s, m) {
-            for (const [i, entry] of m.entries.entries()) {
-              const index = m.prevLogIndex + i;
-              if (s.log[index]?.term === entry.term) continue;
-              s.log.splice(index);
-              s.log.push(entry);
-            }
-          }`,
-        ],
-      },
     },
   ],
 };

@@ -40,42 +40,5 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ tag: 'current-term-only' }).some(({ value, should }) => Number(value) < Number(should)),
     },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'a forward loop stops at the first entry from a different term',
-      find: (code) =>
-        code
-          .in('nextCommitIndex')
-          .loops.find(
-            ({ counts, ends }) =>
-              counts === 'up' && ends.some((end) => end.compares(['termAt'], ['currentTerm']).length > 0),
-          ),
-      examples: {
-        wrong: [
-          `export function nextCommitIndex(view) {
-            let n = view.commitIndex;
-            while (view.termAt(n + 1) === view.currentTerm) n++;
-            return n;
-          }`,
-          `export function nextCommitIndex({ commitIndex, termAt, currentTerm, lastDurableSelf }) {
-            let committed = commitIndex;
-            for (let i = commitIndex + 1; i <= lastDurableSelf; i += 1) { const t = termAt(i); if (t !== currentTerm) break; committed = i; }
-            return committed;
-          }`,
-        ],
-        right: [
-          `export function nextCommitIndex({ commitIndex, termAt, currentTerm, lastDurableSelf }) {
-            let committed = commitIndex;
-            for (let i = commitIndex + 1; i <= lastDurableSelf; i++) { if (termAt(i) === currentTerm) committed = i; }
-            return committed;
-          }`,
-          `export function nextCommitIndex({ commitIndex, termAt, currentTerm, lastDurableSelf }) {
-            for (let i = lastDurableSelf; i > commitIndex; i--) { if (termAt(i) === currentTerm) return i; }
-            return commitIndex;
-          }`,
-        ],
-      },
-    },
   ],
 };

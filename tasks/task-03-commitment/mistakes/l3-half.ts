@@ -1,4 +1,4 @@
-import type { Code, Evidence, Expression, Mistake, Place, WrongRow } from '#mistake';
+import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** Returns the last log index stored on each server in a failed test case. */
 const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
@@ -12,24 +12,6 @@ function treatsHalfAsMajority({ rows }: Evidence): boolean {
 function indexStoredOnHalf(lastIndices: readonly number[]): number | undefined {
   if (lastIndices.length % 2 === 1) return undefined;
   return [...lastIndices].sort((a, b) => b - a)[lastIndices.length / 2 - 1];
-}
-
-const isClusterSize = (expression: Expression): boolean => expression.means('voters.length', 'voters.size');
-const isHalf = (expression: Expression): boolean => {
-  const { operation } = expression;
-  return operation?.operator === '/' && isClusterSize(operation.left) && operation.right.is(2);
-};
-const isDoubled = ({ operation }: Expression): boolean =>
-  operation?.operator === '*' && (operation.left.is(2) || operation.right.is(2));
-
-/** Finds a majority check that accepts exactly half: `count >= n / 2`, `2 * count >= n`, or n / 2 rounded up. */
-function findHalfThreshold(code: Code): Place | undefined {
-  const comparison = code.comparisons.find(
-    ({ operator, left, right }) =>
-      (['>=', '<'].includes(operator) && (isHalf(right) || (isDoubled(left) && isClusterSize(right)))) ||
-      (['<=', '>'].includes(operator) && (isHalf(left) || (isDoubled(right) && isClusterSize(left)))),
-  );
-  return comparison ?? code.calls('Math.ceil', 'Math.round').find(({ args }) => args[0] && isHalf(args[0]));
 }
 
 export const mistake: Mistake = {
@@ -58,24 +40,6 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'a leader committed an entry that exactly half of the servers held',
       seen: ({ commits }) => commits.some(({ copies, servers }) => 2 * copies === servers),
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'the majority check accepts exactly half of the voters',
-      find: findHalfThreshold,
-      examples: {
-        wrong: [
-          'export function quorumMatch({ voters, matchIndex }) { const needed = Math.ceil(voters.length / 2); return Object.values(matchIndex)[needed - 1]; }',
-          'export function quorumMatch(view) { const n = view.voters.length; const count = 2; return count >= n / 2 ? 1 : 0; }',
-          'export function quorumMatch({ voters: all }, count) { if (2 * count < all.length) return 0; return 1; }',
-        ],
-        right: [
-          'export function quorumMatch({ voters }, count) { return count > voters.length / 2 ? 1 : 0; }',
-          'export function quorumMatch({ voters }, count) { return count >= Math.floor(voters.length / 2) + 1 ? 1 : 0; }',
-          'export function quorumMatch({ voters }, count) { return count >= Math.ceil((voters.length + 1) / 2) && 2 * count > voters.length ? 1 : 0; }',
-        ],
-      },
     },
   ],
 };

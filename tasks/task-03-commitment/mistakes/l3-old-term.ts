@@ -56,27 +56,5 @@ export const mistake: Mistake = {
             term !== undefined && term !== after.currentTerm && 2 * copies > servers,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code does not check that the entry’s term equals currentTerm',
-      find: (code) => {
-        const commitRule = code.in('nextCommitIndex');
-        const termChecks = commitRule.compares(['termAt'], ['currentTerm']);
-        return termChecks.some(({ operator }) => ['===', '!==', '==', '!=', '>=', '<'].includes(operator))
-          ? undefined
-          : commitRule;
-      },
-      examples: {
-        wrong: [
-          'export function nextCommitIndex(view) { return Math.max(view.commitIndex, quorumMatch(view)); }\nfunction quorumMatch(view) { return view.lastDurableSelf; }',
-          'export function nextCommitIndex({ termAt, currentTerm, commitIndex, lastDurableSelf: n }) { return termAt(n) <= currentTerm ? n : commitIndex; }',
-        ],
-        right: [
-          'export function nextCommitIndex(view) { const n = view.lastDurableSelf; const { termAt: t } = view; return t(n) === view.currentTerm ? n : view.commitIndex; }',
-          'export function nextCommitIndex({ termAt, currentTerm, commitIndex, lastDurableSelf: n }) { const term = termAt(n); if (currentTerm > term) return commitIndex; return n; }',
-        ],
-      },
-    },
   ],
 };

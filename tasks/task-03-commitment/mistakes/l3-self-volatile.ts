@@ -62,22 +62,5 @@ export const mistake: Mistake = {
           ({ hasOwnCopy, copies, servers }) => !hasOwnCopy && 2 * copies <= servers && 2 * (copies + 1) > servers,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code overrides lastDurableSelf, or never reads it',
-      find: (code) =>
-        code.fields('lastDurableSelf').find((value) => !value.reads('lastDurableSelf')) ??
-        (code.reads('lastDurableSelf') ? undefined : code),
-      examples: {
-        wrong: [
-          'export function nextCommitIndex(view) { let last = 0; while (view.termAt(last + 1) !== undefined) last++; return quorumMatch({ ...view, lastDurableSelf: last }); }\nexport function quorumMatch(view) { return view.lastDurableSelf; }',
-          'export function quorumMatch({ voters, self, matchIndex }) { return voters.map((v) => (v === self ? Infinity : matchIndex[v])).length; }',
-        ],
-        right: [
-          'export function nextCommitIndex(view) { const { lastDurableSelf } = view; return quorumMatch({ ...view, lastDurableSelf }); }\nexport function quorumMatch(view) { return view.lastDurableSelf; }',
-        ],
-      },
-    },
   ],
 };

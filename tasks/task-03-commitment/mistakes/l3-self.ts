@@ -75,23 +75,5 @@ export const mistake: Mistake = {
           evidence,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'quorumMatch does not read lastDurableSelf',
-      find: (code) => {
-        const quorumMatch = code.in('quorumMatch');
-        return quorumMatch.reads('lastDurableSelf') ? undefined : quorumMatch;
-      },
-      examples: {
-        wrong: [
-          'export function quorumMatch({ voters, matchIndex }) { return voters.map((v) => matchIndex[v] ?? 0).sort((a, b) => b - a)[0]; }',
-        ],
-        right: [
-          'export function quorumMatch(view) { return tails(view)[0]; }\nfunction tails(view) { return [view.lastDurableSelf, ...Object.values(view.matchIndex)]; }',
-          'export function quorumMatch({ lastDurableSelf: own, matchIndex }) { const all = Object.values(matchIndex); all.push(own); return all[0]; }',
-        ],
-      },
-    },
   ],
 };

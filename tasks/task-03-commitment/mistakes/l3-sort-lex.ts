@@ -52,20 +52,5 @@ export const mistake: Mistake = {
         passed('finds the highest index that a majority holds') &&
         passed('needs more than half, in clusters of any size'),
     },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'the code sorts numbers without a comparator',
-      find: (code) => code.calls('sort', 'toSorted').find(({ args }) => args.length === 0),
-      examples: {
-        wrong: [
-          'export function quorumMatch({ matchIndex }) { const all = Object.values(matchIndex); all.sort(); return all[0]; }',
-          'export function quorumMatch(view) { return [view.lastDurableSelf, ...Object.values(view.matchIndex)].toSorted().reverse()[1]; }',
-        ],
-        right: [
-          'export function quorumMatch(view) { return Object.values(view.matchIndex).sort((a, b) => a - b)[0]; }',
-        ],
-      },
-    },
   ],
 };

@@ -44,26 +44,5 @@ export const mistake: Mistake = {
       says: 'the code tried to mutate a frozen command, or a value inside it',
       seen: ({ found }) => found('G-ALIAS'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code mutates the command or a stored value in place',
-      find: (code) => {
-        const handler = code.in('applyCommand');
-        return (
-          handler.writes('command.value', 'command.expected', 'command.key')[0] ??
-          handler.calls('assign').find(({ args: [target] }) => target?.reads('command') ?? false)
-        );
-      },
-      examples: {
-        wrong: [
-          'export function applyCommand(m, { index, command }) { command.value = JSON.stringify(command.value); m.set(command.key, command.value); }',
-          'export function applyCommand(m, { index, command }) { Object.assign(command, { index }); m.set(command.key, command); }',
-        ],
-        right: [
-          'export function applyCommand(m, { index, command }) { m.set(command.key, structuredClone(command.value)); return { ok: true, value: null }; }',
-        ],
-      },
-    },
   ],
 };

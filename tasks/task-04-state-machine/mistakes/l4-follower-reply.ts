@@ -27,18 +27,5 @@ export const mistake: Mistake = {
       says: 'the code sends replies while it applies entries',
       seen: ({ rows }) => rows({ kind: 'replied-while-applying' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'applyCommitted calls ctx.reply',
-      find: (code) => code.in('applyCommitted').calls('reply')[0],
-      examples: {
-        wrong: [
-          'export function applyCommitted(s, ctx) { const result = { ok: true }; ctx.apply(1, s.log[0], result); ctx.reply(result); }',
-          'export function applyCommitted(s, { reply, apply }) { apply(1, {}, null); reply(null, 3); }',
-        ],
-        right: ['export function applyCommitted(s, ctx) { ctx.apply(1, s.log[0], { ok: true, value: null }); }'],
-      },
-    },
   ],
 };

@@ -82,30 +82,5 @@ export const mistake: Mistake = {
       says: 'the code mutated the log, or an object from the log',
       seen: ({ found, rows }) => found('G-ALIAS') || rows({ kind: 'state', field: 'log' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'applying or digesting depends on the clock, randomness or the locale',
-      find: (code) => {
-        return (
-          code.in('applyCommitted').calls('now', 'random')[0] ??
-          code
-            .in('digest')
-            .calls('localeCompare', 'Intl.Collator', 'toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase')[0] ??
-          code.in('applyCommand').calls('localeCompare', 'toLocaleString', 'now', 'random')[0]
-        );
-      },
-      examples: {
-        wrong: [
-          'export function applyCommitted(s, ctx) { const at = ctx.now(); ctx.apply(1, { ...s.log[0], at }, null); }',
-          'export function digest(m) { return [...m.keys()].sort((a, b) => a.localeCompare(b)).join(); }',
-          'export function digest(m) { return [...m.keys()].sort(new Intl.Collator().compare).join(); }',
-        ],
-        right: [
-          'export function digest(m) { return JSON.stringify([...m].sort(([a], [b]) => (a < b ? -1 : 1))); }',
-          'export function applyCommitted(s, ctx) { ctx.apply(1, s.log[0], null); }',
-        ],
-      },
-    },
   ],
 };

@@ -1,4 +1,4 @@
-import type { Code, Evidence, Mistake, Place } from '#mistake';
+import type { Evidence, Mistake } from '#mistake';
 
 /** Whether the code is correct as long as calls don't overlap. `rows` returns the failed unit test cases. */
 const isCorrectWithoutOverlap = ({ rows, applies, broke, found }: Evidence): boolean =>
@@ -10,16 +10,6 @@ const isCorrectWithoutOverlap = ({ rows, applies, broke, found }: Evidence): boo
  */
 const hasOverlappingCalls = (evidence: Evidence): boolean =>
   isCorrectWithoutOverlap(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
-
-/**
- * Finds an `await` in `applyCommitted` if neither `runExclusive` nor a flag in `state.own` prevents concurrent calls.
- */
-function findUnguardedAwait(code: Code): Place | undefined {
-  const applyLoop = code.in('applyCommitted');
-  if (applyLoop.awaits.length === 0 || applyLoop.calls('runExclusive').length > 0 || applyLoop.reads('own'))
-    return undefined;
-  return applyLoop.awaits[0];
-}
 
 export const mistake: Mistake = {
   id: 'L4-REENTRANT',
@@ -54,38 +44,6 @@ export const mistake: Mistake = {
       says: 'the failing call of applyCommitted had paused at an await',
       seen: ({ cause }) =>
         cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ kind }) => kind === 'wait'),
-    },
-    {
-      kind: 'code',
-      weight: -4,
-      says: 'the code contains no await',
-      find: (code) => (code.awaits.length === 0 ? code : undefined),
-      examples: {
-        wrong: [
-          'export function applyCommitted(s, ctx) { while (s.lastApplied < s.commitIndex) ctx.apply(++s.lastApplied, {}, null); }',
-        ],
-        right: [
-          'export async function applyCommitted(s, ctx) { await ctx.persist(); ctx.apply(++s.lastApplied, {}, null); }',
-          'export function applyCommitted(s, ctx) { return ctx.execute(s.machine, {}).then((result) => ctx.apply(++s.lastApplied, {}, result)); }',
-        ],
-      },
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'a second call can start while the first call is paused at this await',
-      find: findUnguardedAwait,
-      examples: {
-        wrong: [
-          'export async function applyCommitted(s, ctx) { while (s.lastApplied < s.commitIndex) { const r = await ctx.execute(s.machine, {}); ctx.apply(++s.lastApplied, {}, r); } }',
-          'export async function applyCommitted(s, ctx) { await drain(s, ctx); }\nasync function drain(s, ctx) { await ctx.persist(); ctx.apply(++s.lastApplied, {}, null); }',
-        ],
-        right: [
-          'export async function applyCommitted(s, ctx) { if (s.own.busy) return; s.own.busy = true; ctx.apply(1, {}, await ctx.execute(s.machine, {})); s.own.busy = false; }',
-          'export function applyCommitted(s, ctx) { return ctx.runExclusive(async () => { ctx.apply(1, {}, await ctx.execute(s.machine, {})); }); }',
-          'export function applyCommitted(s, ctx) { ctx.apply(++s.lastApplied, {}, null); }',
-        ],
-      },
     },
   ],
 };

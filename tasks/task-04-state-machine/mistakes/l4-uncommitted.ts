@@ -43,28 +43,5 @@ export const mistake: Mistake = {
       says: 'a server applied an entry beyond its commitIndex',
       seen: ({ applies }) => applies.some(({ isCommitted }) => !isCommitted),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the loop runs to the end of the log, or never reads commitIndex',
-      find: (code) => {
-        const applyLoop = code.in('applyCommitted');
-        const logEndComparison = applyLoop.compares(['lastApplied'], ['log.length', 'log.lastIndex', 'lastIndex'])[0];
-        return (
-          logEndComparison ??
-          (applyLoop.calls('apply').length > 0 && !applyLoop.reads('commitIndex') ? applyLoop : undefined)
-        );
-      },
-      examples: {
-        wrong: [
-          'export function applyCommitted(s, ctx) { while (s.lastApplied < s.log.length) { s.lastApplied++; ctx.apply(s.lastApplied, s.log[s.lastApplied - 1], null); } }',
-          'export function applyCommitted(s, ctx) { for (const entry of ctx.log.entriesFrom(s, s.lastApplied + 1)) ctx.apply(++s.lastApplied, entry, null); }',
-        ],
-        right: [
-          'export function applyCommitted(s, ctx) { const { commitIndex } = s; for (let i = s.lastApplied + 1; i <= commitIndex; i++) { ctx.apply(i, s.log[i - 1], null); s.lastApplied = i; } }',
-          'export function applyCommitted(s, ctx) { while (s.commitIndex > s.lastApplied) { if (s.lastApplied === 99) return; ctx.apply(++s.lastApplied, {}, null); } }',
-        ],
-      },
-    },
   ],
 };

@@ -45,21 +45,5 @@ export const mistake: Mistake = {
       says: 'no leader is elected even when all logs are equal',
       seen: ({ failed }) => failed('elects a leader where all logs are equal'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code increments a counter for each reply',
-      find: (code) =>
-        code
-          .in('onVoteReply')
-          .writes('votes', 'votesGranted.length')
-          .find(({ operator }) => operator === '++' || operator === '+='),
-      examples: {
-        wrong: ['export function onVoteReply(s, { reply }, ctx) { if (reply.voteGranted) s.own.votes++; }'],
-        right: [
-          'export function onVoteReply(s, { from, reply }, ctx) { if (!s.votesGranted.includes(from)) s.votesGranted.push(from); }',
-        ],
-      },
-    },
   ],
 };

@@ -1,15 +1,6 @@
-import type { Expression, Mistake } from '#mistake';
+import type { Mistake } from '#mistake';
 
 const voteCountTest = 'counts servers, not answers';
-
-const isPeerCount = (expression: Expression): boolean => expression.means('peers.length');
-
-/**
- * Matches `peers.length / 2`. The peers exclude this server, so the threshold is one vote too low in an even-sized
- * cluster.
- */
-const isHalfOfPeers = ({ operation }: Expression): boolean =>
-  operation?.operator === '/' && isPeerCount(operation.left) && operation.right.is(2);
 
 export const mistake: Mistake = {
   id: 'L5-HALF',
@@ -39,21 +30,6 @@ export const mistake: Mistake = {
       says: 'a server became leader with votes from exactly half of the servers',
       seen: ({ votes }) =>
         votes.wins.some(({ votes: count, answers, servers }) => 2 * count === servers && answers < count),
-    },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code compares the votes with ctx.peers.length / 2, which excludes this server',
-      find: (code) => code.comparisons.find(({ left, right }) => isHalfOfPeers(left) || isHalfOfPeers(right)),
-      examples: {
-        wrong: [
-          "export function onVoteReply(s, { from }, ctx) { if (s.votesGranted.length > ctx.peers.length / 2) s.role = 'leader'; }",
-          "export function onVoteReply(s, { from }, { peers }) { if (peers.length / 2 < s.votesGranted.length) s.role = 'leader'; }",
-        ],
-        right: [
-          "export function onVoteReply(s, { from }, ctx) { if (s.votesGranted.length > (ctx.peers.length + 1) / 2) s.role = 'leader'; }",
-        ],
-      },
     },
   ],
 };

@@ -28,27 +28,5 @@ export const mistake: Mistake = {
       says: 'the voter accepts longer logs with a lower last term, and rejects shorter logs with a higher last term',
       seen: lengthDecides,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code compares lastLogIndex but never lastLogTerm',
-      find: (code) => {
-        const lengths = code.comparisons.filter(
-          ({ left, right }) => left.reads('lastLogIndex') && right.reads('lastLogIndex'),
-        );
-        const hasTerms = code.comparisons.some(
-          ({ left, right }) => left.reads('lastLogTerm') && right.reads('lastLogTerm'),
-        );
-        return hasTerms ? undefined : lengths[0];
-      },
-      examples: {
-        wrong: [
-          'export function isUpToDate(candidate, voter) { return candidate.lastLogIndex >= voter.lastLogIndex; }',
-        ],
-        right: [
-          'export function isUpToDate(candidate, voter) { return candidate.lastLogTerm === voter.lastLogTerm ? candidate.lastLogIndex >= voter.lastLogIndex : candidate.lastLogTerm > voter.lastLogTerm; }',
-        ],
-      },
-    },
   ],
 };

@@ -30,25 +30,5 @@ export const mistake: Mistake = {
       says: 'a server keeps its old term after it sees a higher term in a request or reply',
       seen: (evidence) => staleTermFailures(evidence).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the reply’s term is not compared with currentTerm',
-      find: (code) => {
-        const handler = code.in('onVoteReply');
-        // If `onVoteReply` never changes the role, it is unused: the solution awaits the replies with `ctx.rpc`
-        // instead.
-        if (handler.writes('role').length === 0) return undefined;
-        return handler.reads('reply.term') || handler.writes('currentTerm').length > 0 ? undefined : handler;
-      },
-      examples: {
-        wrong: [
-          "export function onVoteReply(s, { from, request, reply }, ctx) { if (request.term !== s.currentTerm || !reply.voteGranted) return; s.role = 'leader'; }",
-        ],
-        right: [
-          'export function onVoteReply(s, { reply }, ctx) { if (reply.term > s.currentTerm) { s.currentTerm = reply.term; } }',
-        ],
-      },
-    },
   ],
 };

@@ -31,23 +31,5 @@ export const mistake: Mistake = {
       says: 'the only wrong results reject a candidate whose last index and term equal the voter’s',
       seen: rejectsTies,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code compares lastLogIndex with > instead of >=',
-      find: (code) =>
-        code
-          .in('isUpToDate')
-          .compares(['$0.lastLogIndex'], ['$1.lastLogIndex'])
-          .find(({ operator }) => operator === '>'),
-      examples: {
-        wrong: [
-          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex > b.lastLogIndex); }',
-        ],
-        right: [
-          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }',
-        ],
-      },
-    },
   ],
 };

@@ -58,20 +58,5 @@ export const mistake: Mistake = {
       says: 'a log with a lower last term gets the vote, as if the code used the request’s term instead of lastLogTerm',
       seen: usesRequestTerm,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'isUpToDate does not read lastLogIndex',
-      find: (code) => {
-        const logComparison = code.in('isUpToDate');
-        return logComparison.reads('lastLogIndex') ? undefined : logComparison.comparisons[0];
-      },
-      examples: {
-        wrong: ['export function isUpToDate(candidate, voter) { return candidate.lastLogTerm >= voter.lastLogTerm; }'],
-        right: [
-          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }',
-        ],
-      },
-    },
   ],
 };

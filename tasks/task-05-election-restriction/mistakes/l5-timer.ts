@@ -41,21 +41,5 @@ export const mistake: Mistake = {
       says: 'elections also fail when no server keeps requesting votes',
       seen: ({ failed }) => otherElectionTests.some(failed),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code resets the election timer whether or not it grants the vote',
-      find: (code) =>
-        code
-          .in('onRequestVote')
-          .calls('resetElectionTimer', 'setTimer')
-          .find(({ guards }) => guards.length === 0),
-      examples: {
-        wrong: ['export function onRequestVote(s, m, ctx) { resetElectionTimer(ctx); return { voteGranted: false }; }'],
-        right: [
-          'export function onRequestVote(s, m, ctx) { const voteGranted = s.votedFor === null; if (voteGranted) resetElectionTimer(ctx); return { voteGranted }; }',
-        ],
-      },
-    },
   ],
 };

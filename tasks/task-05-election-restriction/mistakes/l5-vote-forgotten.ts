@@ -63,27 +63,5 @@ export const mistake: Mistake = {
             kind === 'result' && field === 'voteGranted' && value === false && should === true,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the check for a higher term uses >= instead of >',
-      find: (code) =>
-        [
-          ...code.in('onRequestVote').compares(['term'], ['currentTerm']),
-          ...code.in('onVoteReply').compares(['term'], ['currentTerm']),
-        ].find(
-          (comparison) =>
-            comparison.operator === '>=' &&
-            code.writes('votedFor').some(({ guards }) => guards.some(({ line }) => line === comparison.line)),
-        ),
-      examples: {
-        wrong: [
-          'export function onRequestVote(s, m, ctx) { if (m.term >= s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }',
-        ],
-        right: [
-          'export function onRequestVote(s, m, ctx) { if (m.term > s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }',
-        ],
-      },
-    },
   ],
 };

@@ -67,27 +67,5 @@ export const mistake: Mistake = {
       says: 'a server sent a message before the state that it confirms was on disk',
       seen: ({ broke }) => broke('DUR'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code replies before it calls ctx.persist(), or never calls it',
-      find: (code) => {
-        const handler = code.in('onRequestVote');
-        const earlyReply = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        const withoutPersist = [handler, code.in('startElection')].find(
-          (body) => body.calls('persist').length === 0 && body.writes('votedFor').length > 0,
-        );
-        return earlyReply ?? withoutPersist;
-      },
-      examples: {
-        wrong: [
-          'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; return { voteGranted: true }; }',
-          'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; ctx.reply({ voteGranted: true }); void ctx.persist(); }',
-        ],
-        right: [
-          'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; void ctx.persist(); ctx.reply({ voteGranted: true }); }',
-        ],
-      },
-    },
   ],
 };

@@ -33,29 +33,5 @@ export const mistake: Mistake = {
       says: 'an election started although the leader had not failed',
       seen: ({ broke }) => broke('HEARTBEATS'),
     },
-    {
-      kind: 'code',
-      weight: -4,
-      says: 'the code never calls ctx.rpc',
-      find: (code) => (code.calls('rpc').length === 0 ? code : undefined),
-      examples: {
-        wrong: ['export function replicate(s, ctx) { for (const p of ctx.peers) ctx.send(p, {}); }'],
-        right: ['export async function replicate(s, ctx) { await ctx.runExclusive(() => ctx.rpc("S2", {})); }'],
-      },
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'the code calls ctx.rpc inside runExclusive',
-      find: (code) => code.calls('runExclusive').find(({ args }) => args.some((arg) => arg.calls('rpc').length > 0)),
-      examples: {
-        wrong: [
-          'export function replicate(s, ctx) { for (const p of ctx.peers) void ctx.runExclusive(async () => { take(s, await ctx.rpc(p, {})); }); }',
-        ],
-        right: [
-          'export async function replicate(s, ctx) { const m = await ctx.runExclusive(() => make(s)); const reply = await ctx.rpc("S2", m); await ctx.runExclusive(() => take(s, reply)); }\nfunction make(s) { return { term: s.currentTerm }; }\nfunction take(s, reply) { s.own.reply = reply; }',
-        ],
-      },
-    },
   ],
 };

@@ -35,24 +35,5 @@ export const mistake: Mistake = {
       says: 'a client got a result that its command did not produce',
       seen: ({ broke }) => broke('ANSWER'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onApplied does not read the term',
-      find: (code) => {
-        const applied = code.in('onApplied');
-        return applied.calls('reply').length > 0 && !applied.reads('term', 'entry.term', '$1.entry.term')
-          ? applied.calls('reply')[0]
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onApplied(s, { index, result }, ctx) { for (const w of s.waiting) if (w.index === index) ctx.reply(result, w.request); }',
-        ],
-        right: [
-          'export function onApplied(s, { index, entry, result }, ctx) { for (const w of s.waiting) if (w.index === index && w.term === entry.term) ctx.reply(result, w.request); }',
-        ],
-      },
-    },
   ],
 };

@@ -34,23 +34,5 @@ export const mistake: Mistake = {
       says: 'with two of five servers unreachable or slow, commits miss their deadline',
       seen: ({ broke }) => broke('MAJORITY-IS-ENOUGH'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code updates commitIndex only after Promise.all or Promise.allSettled',
-      find: (code) =>
-        code
-          .calls('Promise.all', 'Promise.allSettled')
-          .find(({ after }) => after.reads('nextCommitIndex') || after.writes('commitIndex').length > 0),
-      examples: {
-        wrong: [
-          'export async function replicate(s, ctx, parts) { const replies = await Promise.allSettled(ctx.peers.map((p) => ctx.rpc(p, {}))); count(s, replies); s.commitIndex = parts.commitment.nextCommitIndex({}); }',
-          'export async function replicate(s, ctx, parts) { await Promise.all(ctx.peers.map((p) => one(s, p, ctx))); advance(s, parts); }\nfunction advance(s, parts) { s.commitIndex = parts.commitment.nextCommitIndex({}); }',
-        ],
-        right: [
-          'export async function replicate(s, ctx, parts) { await Promise.all(ctx.peers.map((p) => one(s, p, ctx, parts))); }\nasync function one(s, p, ctx, parts) { take(s, await ctx.rpc(p, {})); s.commitIndex = parts.commitment.nextCommitIndex({}); }',
-        ],
-      },
-    },
   ],
 };

@@ -33,40 +33,5 @@ export const mistake: Mistake = {
       says: 'followers that are slow or can’t be reached delay the healthy ones',
       seen: ({ broke }) => broke('MAJORITY-IS-ENOUGH') || broke('HEARTBEATS'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code awaits an RPC in a loop instead of starting all RPCs at once',
-      find: (code) => {
-        const together = code.calls(
-          'Promise.all',
-          'Promise.allSettled',
-          'Promise.any',
-          'Promise.race',
-          'runExclusive',
-          'map',
-          'forEach',
-        );
-        const [loop] = code.in('replicate').loops;
-        const [rpc] = code.in('replicate').calls('rpc');
-        return together.length === 0 &&
-          rpc !== undefined &&
-          code
-            .in('replicate')
-            .calls('rpc')
-            .some(({ afterAwait }) => afterAwait)
-          ? loop
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          'export async function replicate(s, ctx, parts) { await ctx.persist(); for (const peer of ctx.peers) { const reply = await ctx.rpc(peer, {}); take(s, reply); } }',
-        ],
-        right: [
-          'export function replicate(s, ctx, parts) { for (const peer of ctx.peers) ctx.send(peer, {}); }',
-          'export async function replicate(s, ctx, parts) { await Promise.all(ctx.peers.map((peer) => ctx.rpc(peer, {}).then((reply) => take(s, reply)))); }',
-        ],
-      },
-    },
   ],
 };

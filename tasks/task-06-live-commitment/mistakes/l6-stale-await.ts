@@ -1,14 +1,4 @@
-import type { Call, Code, Mistake, Write } from '#mistake';
-
-/** Finds a leader's sends and index updates that follow an `await` without a new check of the term or role. */
-function findUncheckedActions(code: Code): readonly (Write | Call)[] {
-  const actions = [...code.writes('matchIndex[]', 'nextIndex[]', 'commitIndex'), ...code.calls('send')].filter(
-    ({ afterAwait }) => afterAwait,
-  );
-  return actions.filter(
-    (action) => !action.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')),
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L6-STALE-AWAIT',
@@ -51,22 +41,6 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'a run broke a safety rule for matchIndex, commits, logs or leadership',
       seen: ({ broke }) => ['MATCH-SOUND', 'MAJORITY', 'LM', 'LC', 'SMS', 'LAO', 'ES'].some(broke),
-    },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code acts as leader after an await without rechecking the term or role',
-      find: (code) =>
-        (['propose', 'replicate'] as const).flatMap((name) => [...findUncheckedActions(code.in(name))])[0],
-      examples: {
-        wrong: [
-          'export async function propose(s, m, ctx) { await ctx.persist(); for (const p of ctx.peers) ctx.send(p, { term: s.currentTerm }); }',
-          'export async function replicate(s, ctx) { for (const p of ctx.peers) void one(s, p, ctx); }\nasync function one(s, p, ctx) { const reply = await ctx.rpc(p, {}); if (reply.success) s.matchIndex[p] = 1; }',
-        ],
-        right: [
-          'export async function replicate(s, ctx) { for (const p of ctx.peers) void one(s, p, ctx); }\nasync function one(s, p, ctx) { const term = s.currentTerm; const reply = await ctx.rpc(p, {}); if (s.currentTerm !== term || s.role !== "leader") return; if (reply.success) s.matchIndex[p] = 1; }',
-        ],
-      },
     },
   ],
 };

@@ -33,23 +33,5 @@ export const mistake: Mistake = {
       says: 'a run broke the rule that entries are applied once and in order',
       seen: ({ broke }) => broke('APPLY-ORDER'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code raises lastApplied here, before it awaits the state machine',
-      find: (code) =>
-        code
-          .in('onCommitAdvanced')
-          .writes('lastApplied')
-          .find(({ after, afterAwait }) => !afterAwait && after.calls('execute').length > 0),
-      examples: {
-        wrong: [
-          'export async function onCommitAdvanced(s, ctx) { s.lastApplied = s.commitIndex; ctx.apply(1, {}, await ctx.execute(s.machine, {})); }',
-        ],
-        right: [
-          'export async function onCommitAdvanced(s, ctx) { const r = await ctx.execute(s.machine, {}); s.lastApplied++; ctx.apply(1, {}, r); }',
-        ],
-      },
-    },
   ],
 };

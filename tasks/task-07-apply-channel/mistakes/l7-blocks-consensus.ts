@@ -39,27 +39,5 @@ export const mistake: Mistake = {
       says: 'a slow state machine delayed commits or caused an election',
       seen: ({ broke }) => broke('OFF-PATH'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'this call delays messages that other servers are waiting for',
-      find: (code) => {
-        const channel = code.in('onCommitAdvanced');
-        const timer = channel
-          .calls('cancelTimer', 'setTimer')
-          .find(({ line }) => line > 0 && code.calls('cancelTimer').some((call) => call.line === line));
-        return channel.calls('persist')[0] ?? timer;
-      },
-      examples: {
-        wrong: [
-          'export function onCommitAdvanced(s, ctx) { for (;;) { void ctx.persist(); ctx.apply(1, {}, null); } }',
-          'export function onCommitAdvanced(s, ctx) { ctx.cancelTimer("heartbeat"); void drain(s, ctx); }\nasync function drain(s, ctx) { await ctx.execute(s.machine, {}); }',
-        ],
-        right: [
-          'export function onCommitAdvanced(s, ctx) { if (s.own.busy) return; s.own.busy = true; void drain(s, ctx); }\nasync function drain(s, ctx) { await ctx.execute(s.machine, {}); s.own.busy = false; }',
-          'export function onCommitAdvanced(s, ctx) { ctx.setTimer("apply", 5); }',
-        ],
-      },
-    },
   ],
 };

@@ -44,26 +44,5 @@ export const mistake: Mistake = {
       says: 'a server got a wrong result, as if it had executed a request twice',
       seen: ({ broke }) => broke('RESULT'),
     },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'the code checks the sessions in onRequest, but not when it applies an entry',
-      find: (code) => {
-        const [requestHandler] = code.in('onRequest').reads('sessions', 'sessions[]') ? [code.in('onRequest')] : [];
-        const applyComparisons = ['onCommitAdvanced', 'onTimer'].flatMap((name) => code.in(name).comparisons);
-        return requestHandler && !applyComparisons.some((comparison) => comparison.reads('seq', 'sessions[].seq'))
-          ? requestHandler
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onRequest(s, { command }) { const known = s.sessions[command.clientId]; return known && known.seq === command.seq ? known.result : undefined; }\nexport function onCommitAdvanced(s, ctx, parts) { const { command } = s.log[s.lastApplied]; const result = parts.machine.applyCommand(s.machine, { command }); s.sessions[command.clientId] = { seq: command.seq, result }; }',
-        ],
-        right: [
-          'export function onRequest(s, { command }) { const known = s.sessions[command.clientId]; return known && known.seq === command.seq ? known.result : undefined; }\nexport function onCommitAdvanced(s, ctx, parts) { const { command } = s.log[s.lastApplied]; if (s.sessions[command.clientId].seq >= command.seq) return; s.sessions[command.clientId] = { seq: command.seq, result: parts.machine.applyCommand(s.machine, { command }) }; }',
-          'export function onRequest(s, { command }) { const known = s.sessions[command.clientId]; return known && known.seq === command.seq ? known.result : undefined; }\nexport function onCommitAdvanced(s, ctx) { ctx.setTimer("apply", 0); }\nexport function onTimer(s, name, ctx, parts) { const { command } = s.log[s.lastApplied]; if (s.sessions[command.clientId].seq >= command.seq) return; s.sessions[command.clientId] = { seq: command.seq, result: parts.machine.applyCommand(s.machine, { command }) }; }',
-        ],
-      },
-    },
   ],
 };

@@ -59,22 +59,5 @@ export const mistake: Mistake = {
       says: 'servers that had applied the same entries had different sessions, or executed a request again',
       seen: ({ broke }) => broke('REPLICAS') || broke('RESULT'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'updating the sessions depends on the role or on state.waiting',
-      find: (code) =>
-        code
-          .writes('sessions[]', 'sessions')
-          .find(({ guards }) => guards.some((guard) => guard.reads('role', 'waiting'))),
-      examples: {
-        wrong: [
-          'export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (s.role === "leader") s.sessions[clientId] = { seq }; }',
-        ],
-        right: [
-          'export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (clientId !== undefined) s.sessions[clientId] = { seq }; }',
-        ],
-      },
-    },
   ],
 };

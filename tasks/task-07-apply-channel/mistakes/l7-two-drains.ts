@@ -1,4 +1,4 @@
-import type { Code, Evidence, Mistake, Place } from '#mistake';
+import type { Evidence, Mistake } from '#mistake';
 
 /** The error that task 4's state machine throws for an entry that is not the next one. */
 const OUT_OF_ORDER = 'RangeError';
@@ -28,16 +28,6 @@ const hasOverlappingLoops = (evidence: Evidence): boolean =>
   isCorrectWithoutOverlap(evidence) &&
   evidence.errors.some(({ name }) => name === OUT_OF_ORDER) &&
   slowStateMachineTests.some(evidence.failed);
-
-/**
- * Finds an `await` in `onCommitAdvanced` if neither `runExclusive` nor a flag in `state.own` prevents concurrent calls.
- */
-function findUnguardedAwait(code: Code): Place | undefined {
-  const applyLoop = code.in('onCommitAdvanced');
-  if (applyLoop.awaits.length === 0 || applyLoop.calls('runExclusive').length > 0 || applyLoop.reads('own'))
-    return undefined;
-  return applyLoop.awaits[0];
-}
 
 export const mistake: Mistake = {
   id: 'L7-TWO-DRAINS',
@@ -71,22 +61,6 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'a server applied an entry twice without a restart',
       seen: ({ applies }) => applies.some(({ isAgain }) => isAgain),
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'a second apply loop can start while the first is paused at this await',
-      find: findUnguardedAwait,
-      examples: {
-        wrong: [
-          'export function onCommitAdvanced(s, ctx) { void drain(s, ctx); }\nasync function drain(s, ctx) { while (s.lastApplied < s.commitIndex) { const r = await ctx.execute(s.machine, {}); ctx.apply(++s.lastApplied, {}, r); } }',
-        ],
-        right: [
-          'export function onCommitAdvanced(s, ctx) { if (s.own.busy) return; s.own.busy = true; void drain(s, ctx); }\nasync function drain(s, ctx) { ctx.apply(1, {}, await ctx.execute(s.machine, {})); s.own.busy = false; }',
-          'export function onCommitAdvanced(s, ctx) { void ctx.runExclusive(async () => { ctx.apply(1, {}, await ctx.execute(s.machine, {})); }); }',
-          'export function onCommitAdvanced(s, ctx, parts) { ctx.apply(++s.lastApplied, {}, parts.machine.applyCommand(s.machine, {})); }',
-        ],
-      },
     },
   ],
 };

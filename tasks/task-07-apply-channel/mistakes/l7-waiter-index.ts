@@ -46,22 +46,5 @@ export const mistake: Mistake = {
       says: 'a client got no reply, or a wrong result',
       seen: ({ broke }) => broke('ANSWER') || broke('LIVE'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code replies to waiting clients here without checking the term',
-      find: (code) => {
-        const channel = code.in('onCommitAdvanced');
-        return channel.reads('term', 'waiting[].term', 'entry.term') ? undefined : channel.calls('reply')[0];
-      },
-      examples: {
-        wrong: [
-          'export function onCommitAdvanced(s, ctx) { for (const w of s.waiting) if (w.index === s.lastApplied) ctx.reply({ ok: true }, w.request); }',
-        ],
-        right: [
-          'export function onCommitAdvanced(s, ctx) { const entry = s.log[s.lastApplied - 1]; for (const w of s.waiting) if (w.index === s.lastApplied && w.term === entry.term) ctx.reply({ ok: true }, w.request); }',
-        ],
-      },
-    },
   ],
 };

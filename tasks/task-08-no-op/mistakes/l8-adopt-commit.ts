@@ -31,20 +31,5 @@ export const mistake: Mistake = {
       says: 'a leader committed an entry that no majority held',
       seen: ({ commits }) => commits.some(({ copies, servers }) => 2 * copies <= servers),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onElected assigns to commitIndex',
-      find: (code) => code.in('onElected').writes('commitIndex')[0],
-      examples: {
-        wrong: [
-          'export function onElected(s, ctx) { s.commitIndex = ctx.log.lastIndex(s); }',
-          'export function onElected(s) { begin(s); }\nfunction begin(state) { state.commitIndex = Math.max(state.commitIndex, state.log.length); }',
-        ],
-        right: [
-          'export function onElected(s, ctx) { const { commitIndex } = s; s.own.from = commitIndex; ctx.log.append(s, {}); }',
-        ],
-      },
-    },
   ],
 };

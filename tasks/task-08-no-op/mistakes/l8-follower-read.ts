@@ -24,21 +24,5 @@ export const mistake: Mistake = {
           ({ value }) => value === true,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'canServeRead does not check the role',
-      find: (code) => {
-        const readCheck = code.in('canServeRead');
-        return readCheck.reads('role', 'leaderId') ? undefined : readCheck;
-      },
-      examples: {
-        wrong: ['export function canServeRead(s, ctx) { return ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }'],
-        right: [
-          'export function canServeRead(s, ctx) { return s.role === "leader" && ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }',
-          'export function canServeRead(s, ctx) { if (s.leaderId !== ctx.id) return false; return ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }',
-        ],
-      },
-    },
   ],
 };

@@ -35,26 +35,5 @@ export const mistake: Mistake = {
       says: 'a new leader committed nothing while no client sent commands',
       seen: ({ broke }) => broke('FIRST-ENTRY'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onElected never appends to the log',
-      find: (code) => {
-        const handler = code.in('onElected');
-        const appendCount = handler.calls('append', 'log.push').length + handler.writes('log').length;
-        return appendCount === 0 ? handler : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onElected(s, ctx) { void ctx.persist(); }',
-          'export function onElected(s) { s.own.noop = { term: s.currentTerm, command: { op: "noop" } }; }',
-        ],
-        right: [
-          'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
-          'export function onElected(s) { s.log = [...s.log, { term: s.currentTerm, command: { op: "noop" } }]; }',
-          'export function onElected(s) { add(s.log, s.currentTerm); }\nfunction add(log, term) { log.push({ term, command: { op: "noop" } }); }',
-        ],
-      },
-    },
   ],
 };

@@ -43,29 +43,5 @@ export const mistake: Mistake = {
       says: 'a client was given a read index that misses a committed entry',
       seen: ({ broke }) => broke('READ-INDEX'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'canServeRead does not check both commitIndex and the current term',
-      find: (code) => {
-        const readCheck = code.in('canServeRead');
-        // Storing the index of this term's no-op in `state.own` is as good as comparing terms.
-        return readCheck.reads('commitIndex', 'lastApplied') && readCheck.reads('currentTerm', 'own')
-          ? undefined
-          : readCheck;
-      },
-      examples: {
-        wrong: [
-          'export function canServeRead(s) { return s.role === "leader"; }',
-          'export function canServeRead(s) { return s.role === "leader" && s.commitIndex > 0; }',
-          'export function canServeRead({ role, currentTerm }, ctx) { return role === "leader" && ctx.log.termAt(s, ctx.log.lastIndex(s)) === currentTerm; }',
-        ],
-        right: [
-          'export function canServeRead(s) { return s.role === "leader" && s.commitIndex >= s.own.noopIndex; }',
-          'export function canServeRead(s, ctx) { return s.role === "leader" && ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }',
-          'export function canServeRead({ role, log, commitIndex: n, currentTerm }) { return role === "leader" && log.slice(0, n).some((e) => e.term === currentTerm); }',
-        ],
-      },
-    },
   ],
 };

@@ -47,27 +47,5 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code appends the no-op without checking whether this term already has one',
-      find: (code) =>
-        code
-          .in('onElected')
-          .calls('append', 'log.push')
-          .find(
-            ({ guards }) => !guards.some((guard) => guard.reads('termAt', 'log', 'log[].term', 'own', 'entriesFrom')),
-          ),
-      examples: {
-        wrong: [
-          'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
-          'export function onElected(s, ctx) { if (s.role !== "leader") return; ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
-        ],
-        right: [
-          'export function onElected(s, ctx) { if (ctx.log.termAt(s, ctx.log.lastIndex(s)) === s.currentTerm) return; ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
-          'export function onElected(s, ctx) { if (s.own.noopTerm === s.currentTerm) return; s.own.noopTerm = s.currentTerm; ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
-        ],
-      },
-    },
   ],
 };

@@ -22,29 +22,5 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code takes the entry’s term from the log, or computes it with + or -',
-      find: (code) =>
-        code
-          .in('onElected')
-          .fields('term')
-          .find(
-            (term) =>
-              term.reads('termAt', 'log', 'log[].term') ||
-              term.operation?.operator === '-' ||
-              term.operation?.operator === '+',
-          ),
-      examples: {
-        wrong: [
-          'export function onElected(s, ctx) { ctx.log.append(s, { term: ctx.log.termAt(s, ctx.log.lastIndex(s)), command: { op: "noop" } }); }',
-          'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm + 1, command: { op: "noop" } }); }',
-        ],
-        right: [
-          'export function onElected(s, ctx) { const { currentTerm: term } = s; ctx.log.append(s, { term, command: { op: "noop" } }); }',
-        ],
-      },
-    },
   ],
 };

@@ -61,23 +61,5 @@ export const mistake: Mistake = {
       says: 'two servers with the same lastApplied had different state machines',
       seen: ({ broke }) => broke('REPLICAS'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'takeSnapshot sets lastIncludedIndex from commitIndex',
-      find: (code) =>
-        code
-          .in('takeSnapshot')
-          .fields('lastIncludedIndex')
-          .find((value) => value.reads('commitIndex')),
-      examples: {
-        wrong: [
-          'export function takeSnapshot({ commitIndex: index, machine }) { return { lastIncludedIndex: index, data: structuredClone(machine) }; }',
-        ],
-        right: [
-          'export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }',
-        ],
-      },
-    },
   ],
 };

@@ -50,23 +50,5 @@ export const mistake: Mistake = {
           ({ value }) => value === undefined,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'restore does not set lastApplied',
-      find: (code) => {
-        const restore = code.in('restore');
-        return [...restore.writes('lastApplied'), ...restore.fields('lastApplied')].length === 0 ? restore : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function restore(s) { s.machine = structuredClone(s.snapshot.data); s.commitIndex = s.snapshot.lastIncludedIndex; }',
-        ],
-        right: [
-          'export function restore(s) { s.machine = structuredClone(s.snapshot.data); s.lastApplied = s.commitIndex = s.snapshot.lastIncludedIndex; }',
-          'export function restore(s) { const index = s.snapshot.lastIncludedIndex; Object.assign(s, { lastApplied: index, commitIndex: index }); }',
-        ],
-      },
-    },
   ],
 };

@@ -34,24 +34,5 @@ export const mistake: Mistake = {
       says: 'a server applied many entries but did not shorten its log',
       seen: ({ broke }) => broke('COMPACTION'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'compact never sets lastDiscardedIndex',
-      find: (code) => {
-        const compact = code.in('compact');
-        const updates = [...compact.writes('lastDiscardedIndex'), ...compact.fields('lastDiscardedIndex')];
-        return updates.length === 0 ? compact : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function compact(state, ctx) { state.snapshot = { lastIncludedIndex: state.lastApplied }; void ctx.persist(); }',
-        ],
-        right: [
-          'export function compact(state, ctx) { cut(state); void ctx.persist(); }\nfunction cut(state) { state.log = state.log.slice(5); state.lastDiscardedIndex += 5; }',
-          'export function compact(state) { Object.assign(state, { log: [], lastDiscardedIndex: state.lastApplied }); }',
-        ],
-      },
-    },
   ],
 };

@@ -25,23 +25,5 @@ export const mistake: Mistake = {
       says: 'after a restore, the state machine is correct but the sessions are wrong',
       seen: ({ rows }) => rows({ kind: 'wrong-sessions' }).length > 0 && rows({ kind: 'wrong-machine' }).length === 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'takeSnapshot never reads state.sessions',
-      find: (code) => {
-        const takeSnapshot = code.in('takeSnapshot');
-        return takeSnapshot.reads('sessions') ? undefined : takeSnapshot;
-      },
-      examples: {
-        wrong: [
-          'export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }',
-        ],
-        right: [
-          'export function takeSnapshot({ lastApplied, machine, sessions: who }) { return { lastIncludedIndex: lastApplied, data: copy({ machine, who }) }; }',
-          'export function takeSnapshot(s) { return contentsOf(s); }\nfunction contentsOf(s) { return [s.machine, s.sessions]; }',
-        ],
-      },
-    },
   ],
 };

@@ -49,24 +49,5 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'takes over the snapshot of the current leader', kind: 'wrong-snapshot' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onInstallSnapshot does not compare lastIncludedIndex with commitIndex or lastApplied',
-      find: (code) => {
-        const handler = code.in('onInstallSnapshot');
-        return handler.compares(['lastIncludedIndex'], ['commitIndex', 'lastApplied']).length === 0
-          ? handler
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onInstallSnapshot(s, m) { if (m.term < s.currentTerm) return; s.snapshot = m; s.lastApplied = m.lastIncludedIndex; }',
-        ],
-        right: [
-          'export function onInstallSnapshot(s, { lastIncludedIndex: to }) { if (s.commitIndex >= to) return; s.lastApplied = to; }',
-        ],
-      },
-    },
   ],
 };

@@ -51,23 +51,5 @@ export const mistake: Mistake = {
       says: 'a server served a read immediately, although no majority had recently confirmed it as leader',
       seen: servesReadLocally,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onRequest calls ctx.query but contacts no other server',
-      find: (code) => {
-        const handler = code.in('onRequest');
-        return handler.calls('rpc', 'send').length === 0 ? handler.calls('query')[0] : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onRequest(s, r, ctx) { if (r.type === "read") return toReply(r, ctx.query(s, { op: "get", key: r.key })); ctx.propose(r, c); }',
-        ],
-        right: [
-          'export async function onRequest(s, r, ctx) { await ctx.propose(r, { op: "get", key: r.key }); }',
-          'export async function onRequest(s, r, ctx) { await Promise.any(ctx.peers.map((p) => ctx.rpc(p, m))); return toReply(r, ctx.query(s, { op: "get", key: r.key })); }',
-        ],
-      },
-    },
   ],
 };

@@ -62,22 +62,5 @@ export const mistake: Mistake = {
       says: 'compareBallots already orders ballots incorrectly',
       seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'startPrepare sends prepares but never calls ctx.persist',
-      find: (code) => {
-        const handler = code.in('startPrepare');
-        return handler.calls('persist').length === 0 && handler.calls('send', 'rpc').length > 0 ? handler : undefined;
-      },
-      examples: {
-        wrong: [
-          "export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }",
-        ],
-        right: [
-          "export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); void ctx.persist(); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }",
-        ],
-      },
-    },
   ],
 };

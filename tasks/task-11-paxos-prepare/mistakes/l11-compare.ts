@@ -27,23 +27,5 @@ export const mistake: Mistake = {
         rows({ test: 'can tell which of two ballots is higher', kind: 'wrong-order', details: { areEqual: false } })
           .length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'compareBallots applies < or > to whole ballots',
-      find: (code) =>
-        code
-          .in('compareBallots')
-          .comparisons.find(
-            ({ operator, left, right }) => /^[<>]/.test(operator) && left.means('$0') && right.means('$1'),
-          ),
-      examples: {
-        wrong: ['export function compareBallots(a, b) { return a > b ? 1 : a < b ? -1 : 0; }'],
-        right: [
-          'export function compareBallots(a, b) { return a.round - b.round || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0); }',
-          'export const compareBallots = (a, b) => a - b;',
-        ],
-      },
-    },
   ],
 };

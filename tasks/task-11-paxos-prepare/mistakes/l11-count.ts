@@ -43,23 +43,5 @@ export const mistake: Mistake = {
       says: 'compareBallots already orders ballots incorrectly',
       seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onPromise counts replies instead of distinct acceptors',
-      find: (code) =>
-        code
-          .in('onPromise')
-          .writes('promises', 'votes', 'own.promises', 'own.count', 'own.votes')
-          .find(({ operator }) => operator === '++' || operator === '+='),
-      examples: {
-        wrong: [
-          'export function onPromise(s, { from }, ctx) { s.own.count++; return s.own.count > ctx.peers.length / 2 ? [] : undefined; }',
-        ],
-        right: [
-          'export function onPromise(s, { from, reply }, ctx) { s.promises[from] = { from, ...reply }; return Object.keys(s.promises).length > ctx.peers.length / 2 ? Object.values(s.promises) : undefined; }',
-        ],
-      },
-    },
   ],
 };

@@ -48,23 +48,5 @@ export const mistake: Mistake = {
       says: 'a promise did not report the acceptor’s accepted ballot and value',
       seen: ({ paxos }) => paxos.promises.some(({ hides }) => hides),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the promise lacks acceptedN or acceptedV',
-      find: (code) => {
-        const handler = code.in('onPrepare');
-        return handler.reads('acceptedN') && handler.reads('acceptedV') ? undefined : handler;
-      },
-      examples: {
-        wrong: [
-          'export function onPrepare(s, { n }) { s.promised = n; return { type: "promise", n, acceptedV: s.acceptedV }; }',
-        ],
-        right: [
-          'export function onPrepare(s, { n }) { return { type: "promise", n, acceptedN: s.acceptedN, acceptedV: s.acceptedV }; }',
-          'export function onPrepare(s, { n }) { const { acceptedN, acceptedV } = s; return { type: "promise", n, acceptedN, acceptedV }; }',
-        ],
-      },
-    },
   ],
 };

@@ -52,23 +52,5 @@ export const mistake: Mistake = {
       says: 'compareBallots already orders ballots incorrectly',
       seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'promised is set after an await',
-      find: (code) =>
-        code
-          .in('onPrepare')
-          .writes('promised')
-          .find(({ afterAwait }) => afterAwait),
-      examples: {
-        wrong: [
-          'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; await ctx.persist(); s.promised = n; return { type: "promise", n }; }',
-        ],
-        right: [
-          'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; s.promised = n; await ctx.persist(); return { type: "promise", n }; }',
-        ],
-      },
-    },
   ],
 };

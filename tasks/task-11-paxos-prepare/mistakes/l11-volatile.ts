@@ -53,27 +53,5 @@ export const mistake: Mistake = {
         return write >= 0 && order.slice(write).some(({ field }) => field === 'promised');
       },
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onPrepare calls ctx.reply before ctx.persist, or never calls ctx.persist',
-      find: (code) => {
-        const handler = code.in('onPrepare');
-        const early = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        return (
-          early ??
-          (handler.calls('persist').length === 0 && handler.writes('promised').length > 0 ? handler : undefined)
-        );
-      },
-      examples: {
-        wrong: [
-          'export function onPrepare(s, { n }, ctx) { s.promised = n; return { type: "promise", n }; }',
-          'export function onPrepare(s, { n }, ctx) { s.promised = n; ctx.reply({ type: "promise", n }); void ctx.persist(); }',
-        ],
-        right: [
-          'export function onPrepare(s, { n }, ctx) { s.promised = n; void ctx.persist(); ctx.reply({ type: "promise", n }); }',
-        ],
-      },
-    },
   ],
 };

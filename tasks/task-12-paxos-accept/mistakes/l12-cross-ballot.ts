@@ -55,22 +55,5 @@ export const mistake: Mistake = {
         broke('AGREE') &&
         paxos.learned.some(({ votes, votesOfAll, servers }) => 2 * votes <= servers && 2 * votesOfAll > servers),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onAccepted never reads the ballot n',
-      find: (code) => {
-        const learner = code.in('onAccepted');
-        return learner.reads('$1.n') ? undefined : learner;
-      },
-      examples: {
-        wrong: [
-          'export function onAccepted(s, { from, v }, ctx) { s.votes[from] = v; if (Object.values(s.votes).filter((one) => one === v).length > ctx.peers.length / 2) s.chosen = { v }; }',
-        ],
-        right: [
-          'export function onAccepted(s, { from, n, v }, ctx) { s.votes[from] = n; if (Object.values(s.votes).filter((one) => ctx.compare(one, n) === 0).length > ctx.peers.length / 2) s.chosen = { v }; }',
-        ],
-      },
-    },
   ],
 };

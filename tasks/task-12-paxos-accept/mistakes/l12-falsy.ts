@@ -31,28 +31,5 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   affects: ['chooseValue'],
-  signals: [
-    { kind: 'test', weight: 4, says: 'only the test cases with a falsy value fail', seen: losesFalsyValues },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'chooseValue tests acceptedV instead of acceptedN',
-      find: (code) => {
-        const chooseValue = code.in('chooseValue');
-        return chooseValue.comparisons.find(
-          ({ left, right }) =>
-            left.means('promises[].acceptedV', '$1[].acceptedV') ||
-            right.means('promises[].acceptedV', '$1[].acceptedV'),
-        );
-      },
-      examples: {
-        wrong: [
-          'export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedV !== null) return p.acceptedV; return s.proposal.v; }',
-        ],
-        right: [
-          'export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedN !== null) return p.acceptedV; return s.proposal.v; }',
-        ],
-      },
-    },
-  ],
+  signals: [{ kind: 'test', weight: 4, says: 'only the test cases with a falsy value fail', seen: losesFalsyValues }],
 };

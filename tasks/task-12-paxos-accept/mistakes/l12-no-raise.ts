@@ -41,26 +41,5 @@ export const mistake: Mistake = {
       says: 'an acceptor overwrote its accepted ballot with a lower one, which its promise did not forbid',
       seen: ({ paxos }) => paxos.accepts.some(({ overwrites, order }) => overwrites && order !== 'below'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onAccept sets acceptedN but not promised',
-      find: (code) => {
-        const handler = code.in('onAccept');
-        return handler.writes('promised').length === 0 &&
-          handler.fields('promised').length < 2 &&
-          handler.writes('acceptedN').length > 0
-          ? handler
-          : undefined;
-      },
-      examples: {
-        wrong: [
-          "export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return { type: 'nack', n, promised: s.promised }; s.acceptedN = n; s.acceptedV = v; }",
-        ],
-        right: [
-          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.promised = n; s.acceptedN = n; s.acceptedV = v; }',
-        ],
-      },
-    },
   ],
 };

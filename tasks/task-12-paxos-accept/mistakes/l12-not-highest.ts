@@ -43,25 +43,5 @@ export const mistake: Mistake = {
         (broke('P2C') || broke('AGREE')) &&
         paxos.proposals.some(({ wasToldThis, isHighest }) => wasToldThis && !isHighest),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'chooseValue does not compare the ballots in the promises',
-      find: (code) => {
-        const chooseValue = code.in('chooseValue');
-        return chooseValue.calls('compare').length > 0 || chooseValue.reads('round') || !chooseValue.reads('acceptedV')
-          ? undefined
-          : chooseValue;
-      },
-      examples: {
-        wrong: [
-          'export function chooseValue(s, promises, ctx) { return promises.find((p) => p.acceptedN !== null)?.acceptedV ?? s.proposal.v; }',
-        ],
-        right: [
-          'export function chooseValue(s, promises, ctx) { const [top] = promises.filter((p) => p.acceptedN).sort((a, b) => ctx.compare(b.acceptedN, a.acceptedN)); return top ? top.acceptedV : s.proposal.v; }',
-          'export function chooseValue(s, promises) { return s.proposal.v; }',
-        ],
-      },
-    },
   ],
 };

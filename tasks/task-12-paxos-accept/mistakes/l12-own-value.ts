@@ -51,20 +51,5 @@ export const mistake: Mistake = {
         (broke('P2C') || broke('AGREE')) &&
         paxos.proposals.some(({ isOwn, wasTold, wasToldThis }) => isOwn && wasTold && !wasToldThis),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'chooseValue never reads acceptedV',
-      find: (code) => {
-        const chooseValue = code.in('chooseValue');
-        return chooseValue.reads('acceptedV') ? undefined : chooseValue;
-      },
-      examples: {
-        wrong: ['export function chooseValue(s, promises) { return s.proposal.v; }'],
-        right: [
-          'export function chooseValue(s, promises) { for (const { acceptedN, acceptedV } of promises) if (acceptedN !== null) return acceptedV; return s.proposal.v; }',
-        ],
-      },
-    },
   ],
 };

@@ -38,27 +38,5 @@ export const mistake: Mistake = {
       says: 'an acceptor did not accept the ballot that it had promised',
       seen: ({ paxos }) => paxos.accepts.some(({ order, isAccepted }) => order === 'equal' && !isAccepted),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the comparison with promised uses <= instead of <, so it rejects an equal ballot',
-      find: (code) =>
-        code
-          .in('onAccept')
-          .comparisons.find(
-            ({ operator, left, right }) =>
-              operator === '<=' &&
-              right.is(0) &&
-              left.calls('compare').some(({ args }) => args[0]?.means('$1.n') && args[1]?.reads('promised')),
-          ),
-      examples: {
-        wrong: [
-          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) <= 0) return; s.acceptedN = n; }',
-        ],
-        right: [
-          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.acceptedN = n; }',
-        ],
-      },
-    },
   ],
 };

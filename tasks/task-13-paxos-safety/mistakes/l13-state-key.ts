@@ -62,19 +62,5 @@ export const mistake: Mistake = {
       says: 'the search keeps revisiting the same states',
       seen: revisitsStates,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'explore calls JSON.stringify, which turns every Map or Set into {}',
-      find: (code) => code.in('explore').calls('JSON.stringify')[0],
-      examples: {
-        wrong: [
-          'export function explore(model, scope) { const seen = new Set(); const key = JSON.stringify([model.start, new Map()]); seen.add(key); }',
-        ],
-        right: [
-          "import { keyOf } from '#harness'; export function explore(model, scope) { const seen = new Set(); seen.add(keyOf([model.start, new Map()])); }",
-        ],
-      },
-    },
   ],
 };

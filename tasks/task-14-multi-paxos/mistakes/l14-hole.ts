@@ -44,24 +44,5 @@ export const mistake: Mistake = {
       says: 'when the run ended, a leader had an empty slot before slots that it had accepted',
       seen: ({ broke, replicas }) => broke('LIVE') && replicas.holes.length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onPromise never creates a no-op',
-      find: (code) => {
-        const handler = code.in('onPromise');
-        // If `onPromise` never changes the role, it is unused: the solution awaits the promises with `ctx.rpc` instead.
-        if (handler.writes('role').length === 0) return undefined;
-        return handler.fields('op').length === 0 ? handler : undefined;
-      },
-      examples: {
-        wrong: [
-          "export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }",
-        ],
-        right: [
-          "export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (let slot = s.fromSlot; slot < 9; slot++) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v: reply.accepted[slot]?.v ?? { op: 'noop' } }); }",
-        ],
-      },
-    },
   ],
 };

@@ -70,19 +70,5 @@ export const mistake: Mistake = {
             isOwn && 2 * promises <= servers && 2 * promisesForOthers > servers,
         ),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the prepare begins after the slots that this server has accepted',
-      find: (code) =>
-        code
-          .in('startPrepare')
-          .writes('fromSlot')
-          .find(({ value }) => value?.reads('accepted', 'nextSlot') && !value.reads('lastApplied')),
-      examples: {
-        wrong: ['export function startPrepare(s, ctx) { s.fromSlot = s.nextSlot; }'],
-        right: ['export function startPrepare(s, ctx) { s.fromSlot = s.lastApplied + 1; }'],
-      },
-    },
   ],
 };

@@ -36,25 +36,5 @@ export const mistake: Mistake = {
       says: 'a server sent an accept request under a ballot that it had not started',
       seen: ({ replicas }) => replicas.proposed.some(({ isOwn }) => !isOwn),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onPromise spreads a reported vote, including its ballot, into the accept request',
-      find: (code) =>
-        code
-          .in('onPromise')
-          .calls('send')
-          .find(({ args }) =>
-            args[1]?.fields('...').some((spread) => spread.reads('accepted[]', 'promises[]', 'reply.accepted[]')),
-          ),
-      examples: {
-        wrong: [
-          "export function onPromise(s, { reply }, ctx) { for (const vote of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, ...vote }); }",
-        ],
-        right: [
-          "export function onPromise(s, { reply }, ctx) { for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }",
-        ],
-      },
-    },
   ],
 };

@@ -69,26 +69,5 @@ export const mistake: Mistake = {
       seen: ({ replicas }) =>
         replicas.proposed.some(({ isOwn, servers, promisesForOthers }) => isOwn && 2 * promisesForOthers <= servers),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onPromise does not compare the promise’s ballot with state.ballot',
-      find: (code) => {
-        const handler = code.in('onPromise');
-        // If `onPromise` never changes the role, it is unused: the solution awaits the promises with `ctx.rpc` instead.
-        if (handler.writes('role').length === 0) return undefined;
-        return handler.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot')))
-          ? undefined
-          : handler;
-      },
-      examples: {
-        wrong: [
-          "export function onPromise(s, { from, reply }, ctx) { s.promises[from] = reply.accepted; if (Object.keys(s.promises).length > 1) s.role = 'leader'; }",
-        ],
-        right: [
-          "export function onPromise(s, { from, request, reply }, ctx) { if (ctx.compare(request.n, s.ballot) !== 0) return; s.promises[from] = reply.accepted; s.role = 'leader'; }",
-        ],
-      },
-    },
   ],
 };

@@ -46,22 +46,5 @@ export const mistake: Mistake = {
       says: 'a duplicate request got a different result in its second slot',
       seen: ({ broke, replicas }) => broke('RESULT') && replicas.repeated.length > 0,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'learn never reads sessions, clientId or seq',
-      find: (code) => {
-        const handler = code.in('learn');
-        return handler.reads('sessions', 'clientId', 'seq') ? undefined : handler;
-      },
-      examples: {
-        wrong: [
-          'export function learn(s, { slot, v }, ctx) { ctx.apply(slot, v, ctx.execute(s.machine, { index: slot, command: v })); }',
-        ],
-        right: [
-          'export function learn(s, { slot, v }, ctx) { const known = s.sessions[v.clientId]; ctx.apply(slot, v, known ?? ctx.execute(s.machine, { index: slot, command: v })); }',
-        ],
-      },
-    },
   ],
 };

@@ -42,20 +42,5 @@ export const mistake: Mistake = {
       says: 'a client accepted a false result',
       seen: ({ broke }) => broke('BFT-RESULT'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'onReply never reads state.config.f',
-      find: (code) => {
-        const handler = code.in('onReply');
-        return handler.reads('config.f') || handler.reads('config') ? undefined : handler;
-      },
-      examples: {
-        wrong: ['export function onReply(s, m, ctx) { return ctx.verify(m) ? { result: m.result } : undefined; }'],
-        right: [
-          'export function onReply(s, m, ctx) { s.replies[m.signer] = ctx.digest(m.result); return Object.keys(s.replies).length > s.config.f ? { result: m.result } : undefined; }',
-        ],
-      },
-    },
   ],
 };

@@ -41,19 +41,5 @@ export const mistake: Mistake = {
         broke('ACCURACY') &&
         pbft.accusations.some(({ flaw }) => flaw === 'signer' || flaw === 'digest' || flaw === 'none in its fields'),
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'the code never calls ctx.verify',
-      find: (code) => (code.calls('verify').length > 0 ? undefined : code.in('observe')),
-      examples: {
-        wrong: [
-          'export function observe(s, b, ctx) { const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }',
-        ],
-        right: [
-          'export function observe(s, b, ctx) { if (!ctx.verify(b)) return null; const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }',
-        ],
-      },
-    },
   ],
 };

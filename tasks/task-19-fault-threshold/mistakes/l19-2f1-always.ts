@@ -41,28 +41,5 @@ export const mistake: Mistake = {
       says: 'the code accepts quorums of 2f + 1 even when two of them may not overlap',
       seen: alwaysAccepts2fPlus1,
     },
-    {
-      kind: 'code',
-      weight: 1,
-      says: 'quorumRange computes the smallest quorum from f alone, without n',
-      find: (code) =>
-        code
-          .in('quorumRange')
-          .fields('least')
-          .find(
-            (value) =>
-              value.operation?.operator === '+' &&
-              value.operation.left.operation?.operator === '*' &&
-              value.operation.right.is(1) &&
-              value.operation.left.operation.left.is(2),
-          ),
-      examples: {
-        wrong: [
-          'export function quorumRange(n, f) { return { least: 2 * f + 1, most: n - f }; }',
-          'export function quorumRange(n, f) { const least = 2 * f + 1; return { least, most: n - f }; }',
-        ],
-        right: ['export function quorumRange(n, f) { return { least: Math.floor((n + f) / 2) + 1, most: n - f }; }'],
-      },
-    },
   ],
 };
