@@ -20,8 +20,8 @@ export async function diagnoseVariants(
 ): Promise<readonly GradedVariant[]> {
   const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
   const problems = await checkMistakeReferences(root, mistakes, references);
-  const withoutCode = await diagnose(run, { root, mistakes, withCode: false });
-  const withCode = await diagnose(run, { root, mistakes });
+  const withoutCode = await diagnose(run, { root, mistakes, withCode: false, fromAllFailures: true });
+  const withCode = await diagnose(run, { root, mistakes, fromAllFailures: true });
   return variants.map((variant, i) => {
     const result = withCode.tasks[i];
     if (!result) throw new Error('A variant has no result.');

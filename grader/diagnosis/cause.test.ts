@@ -1,41 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTaskCause } from '../harness/localize/counterexamples.ts';
-import type { Cause, TestResult } from '../results/model.ts';
 import { withDeclarationLine } from './cause.ts';
-
-const blamedFunction = (...causes: readonly Cause[]): string | undefined =>
-  findTaskCause({
-    task: 'a task',
-    tests: causes.map((cause, i): TestResult => ({
-      name: `${i}`,
-      suite: 'unit',
-      source: '',
-      points: 1,
-      verdict: 'fail',
-      runs: 1,
-      events: 1,
-      failure: { summary: '', cause },
-    })),
-  })?.function;
-
-test('picks the function blamed by the most failures', () => {
-  expect(blamedFunction({ function: 'onVote' }, { function: 'onWrite' }, { function: 'onWrite' })).toBe('onWrite');
-});
-
-test('prefers a function that fails in isolation to those that fail only in combination', () => {
-  expect(blamedFunction({ function: 'onWrite' }, { function: 'onVote', isAlone: true }, { function: 'onWrite' })).toBe(
-    'onVote',
-  );
-});
-
-test('prefers a function that fails in isolation in a table row to those that do so in runs', () => {
-  const failing = (name: string, overrides = {}) =>
-    ({ failure: { summary: '', cause: { function: name, isAlone: true }, ...overrides } }) as TestResult;
-  expect(
-    findTaskCause({ task: 'a task', tests: [failing('perform'), failing('toReply', { rows: [] }), failing('perform')] })
-      ?.function,
-  ).toBe('toReply');
-});
 
 test.each([
   [

@@ -1,21 +1,18 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { isEndlessLoop } from '../harness/cluster/fault.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
-import { chooseCounterexample } from './choose-counterexample.ts';
 import type { Code } from './code.ts';
-import { readEvidence } from './evidence.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 import { reattributeRules } from './reattribute-rules.ts';
-import { rankMistakes } from './rank-mistakes.ts';
+import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
 import { decodeText } from '../support/decode-text.ts';
-import type { RunResult, TaskResult } from '../results/model.ts';
+import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 
 /** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
 const SOURCE_LENGTH_MAX = 32 * 1024;
 
-export interface DiagnoseOptions {
+export interface DiagnoseOptions extends Pick<NamingOptions, 'fromAllFailures'> {
   /** The workbook root, to which the file paths in results are relative. */
   readonly root: string;
   readonly mistakes: readonly LoadedMistake[];
@@ -26,63 +23,64 @@ export interface DiagnoseOptions {
 }
 
 /**
- * Adds the most likely mistakes and the function at fault to each task's result. Also corrects the rule cited by a
+ * Adds the counterexample, with its most likely mistakes and faulty function, to each task's result. Also corrects the rule cited by a
  * table-test row that failed because of a different rule.
  */
 export async function diagnose(result: RunResult, options: DiagnoseOptions): Promise<RunResult> {
   return { ...result, tasks: await Promise.all(result.tasks.map((task) => diagnoseTask(task, options))) };
 }
 
-async function diagnoseTask(
-  result: TaskResult,
-  { root, mistakes, withCode = true, source: sourceOverride }: DiagnoseOptions,
-): Promise<TaskResult> {
-  const evidence = readEvidence(result);
-  const loop = counterexampleOf(result)?.failure;
-  const loopCause = loop && isEndlessLoop(loop) ? causeWithLines(loop) : undefined;
-  if (!evidence) return { ...result, ...(loopCause && { cause: loopCause }), diagnoses: [] };
+async function diagnoseTask(result: TaskResult, options: DiagnoseOptions): Promise<TaskResult> {
+  const { root, withCode = true, fromAllFailures } = options;
+  const simplest = counterexampleOf(result);
+  if (!simplest || result.problem || simplest.failure.atLoad) return { ...result, diagnoses: [] };
   const source =
-    sourceOverride ??
+    options.source ??
     (await readFile(resolve(root, result.file)).then(
       (bytes) => decodeText(bytes),
       () => undefined,
     ));
+  const mistakes = options.mistakes.filter(({ task }) => task === null || task === result.task);
   const buildResult = async (code?: Code): Promise<TaskResult> => {
-    // The finding G-HIDDEN-STATE means that the code stores data outside the node's state.
-    const hiddenStateCause = code && evidence.found('G-HIDDEN-STATE') ? findHiddenStateCause(code) : undefined;
-    const blamed = hiddenStateCause ?? evidence.cause;
-    // Locating the function at fault is more reliable than matching symptoms, so exclude mistakes that can't affect
-    // that function.
-    const candidates = mistakes.filter(
-      ({ task, affects }) =>
-        (task === null || task === result.task) && (!blamed || (affects?.includes(blamed.function) ?? true)),
-    );
-    // Hidden state makes the other failures meaningless.
-    const tests = result.tests.filter(
-      ({ failure }) => !hiddenStateCause || !failure || failure.finding === 'G-HIDDEN-STATE',
-    );
-    const { counterexample, diagnoses } = chooseCounterexample(
-      { ...result, tests },
-      rankMistakes(candidates, evidence, code),
-      candidates,
-    );
-    const found = hiddenStateCause ?? (counterexample && causeWithLines(counterexample.failure));
+    const focused = focusOnHiddenState(result, code) ?? result;
+    const counterexample = counterexampleOf(focused) ?? simplest;
+    const found = causeWithLines(counterexample.failure);
     const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
     return {
       ...result,
       tests: reattributeRules(result.tests),
       ...(cause && { cause }),
-      ...(counterexample && { counterexample: counterexample.name }),
-      diagnoses,
+      counterexample: counterexample.name,
+      diagnoses: nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures }),
     };
   };
+  const needsCode =
+    result.tests.some(isHiddenState) ||
+    mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'));
   try {
-    return await buildResult(withCode && source !== undefined ? await tryParse(source) : undefined);
+    return await buildResult(withCode && needsCode && source !== undefined ? await tryParse(source) : undefined);
   } catch (error) {
     // Deeply nested code can overflow the stack. Fall back to the evidence from the run.
     if (!(error instanceof RangeError)) throw error;
     return buildResult();
   }
+}
+
+/**
+ * If the code stores data outside the node's state (G-HIDDEN-STATE) and one function is to blame, drops the other
+ * failures, which are then meaningless.
+ */
+function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
+  const cause = code && result.tests.some(isHiddenState) ? findHiddenStateCause(code) : undefined;
+  if (!cause) return undefined;
+  const tests = result.tests.flatMap((test) =>
+    !test.failure ? [test] : isHiddenState(test) ? [{ ...test, failure: { ...test.failure, cause } }] : [],
+  );
+  return { ...result, tests };
+}
+
+function isHiddenState({ failure }: TestResult): boolean {
+  return failure?.finding === 'G-HIDDEN-STATE';
 }
 
 /** Parses the source. Returns undefined if it is too long or too deeply nested for the compiler. */

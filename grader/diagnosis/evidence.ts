@@ -1,8 +1,7 @@
 import { decode } from '../harness/kernel/codec.ts';
-import { findTaskCause } from '../harness/localize/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { isNotWritten } from '../results/is-not-written.ts';
+import { failedTestsOf } from '../results/counterexample.ts';
 import type { Cause, TaskResult } from '../results/model.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
 import type { ObservationInput, TestTrace, WrongRow } from '../harness/protocol/observations.ts';
@@ -60,19 +59,19 @@ export interface RowFilter extends TextFilter {
 }
 
 /**
- * Collects evidence from a task's failures. Returns undefined if all tests passed, the file failed to load, a function
- * is not written yet, or every failing test was aborted.
+ * Collects evidence from a task's failures, except those at a stub. Returns undefined if there are none, the file
+ * failed to load, or every failing test was aborted.
  */
-export function readEvidence({ task, tests, problem }: TaskResult): Evidence | undefined {
-  const failures = tests.flatMap(({ name, verdict, failure }) =>
-    failure && !blamesOtherTask(failure, task) && (verdict === 'fail' || verdict === 'learner-error')
+export function readEvidence({ task, tests, problem, cause }: TaskResult): Evidence | undefined {
+  const failures = failedTestsOf({ tests }).flatMap(({ name, verdict, failure }) =>
+    !blamesOtherTask(failure, task) && (verdict === 'fail' || verdict === 'learner-error')
       ? [{ test: name, verdict, failure }]
       : [],
   );
   if (problem || failures.length === 0 || failures.some(({ failure }) => failure.atLoad)) return undefined;
-  const rows = failures.flatMap(({ test, failure }) => parseFailedRows(test, failure));
-  // An unwritten function causes meaningless failures, even if the first failing row is about another one.
-  if (failures.some(isNotWritten) || rows.some(({ kind }) => kind === 'not-written')) return undefined;
+  const rows = failures
+    .flatMap(({ test, failure }) => parseFailedRows(test, failure))
+    .filter(({ kind }) => kind !== 'not-written');
   const thrown = failures.flatMap(({ verdict, failure }) =>
     verdict === 'learner-error' && !failure.finding ? [failure] : [],
   );
@@ -95,7 +94,7 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
     errors: thrown.flatMap(({ error }) => error ?? []),
     threw: (pattern) => matchesSummary(thrown, pattern),
     found: (finding) => failures.some((one) => one.failure.finding === finding),
-    cause: findTaskCause({ task, tests }),
+    cause,
   };
 }
 

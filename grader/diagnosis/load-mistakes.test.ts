@@ -58,7 +58,7 @@ test.each([
     { signals: `[{ kind: 'code', weight: 1, says: 's', find: () => undefined, examples: { wrong: [], right: [] } }]` },
     'code signals alone are not enough for a diagnosis',
   ],
-  ['a weight of nothing', { signals: `[{ kind: 'test', weight: 0, says: 's', seen: () => true }]` }, '`signals`'],
+  ['a weight above 4', { signals: `[{ kind: 'test', weight: 5, says: 's', seen: () => true }]` }, '`signals`'],
   [
     'one signal among good ones',
     { signals: `[{ kind: 'test', weight: 3, says: 's', seen: () => true }, { kind: 'code', weight: 1, says: 's' }]` },

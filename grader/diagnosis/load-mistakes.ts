@@ -81,7 +81,7 @@ function validateMistake(value: unknown): readonly string[] {
     );
   } else if (!signals.every(isSignal)) {
     problems.push(
-      'each of `signals` needs a kind, a weight from -4 to 4 that is not 0, `says`, and `seen`; a code signal needs `find` and `examples` instead of `seen`.',
+      'each of `signals` needs a kind, a weight from -4 to 4, `says`, and `seen`; a code signal needs `find` and `examples` instead of `seen`.',
     );
   }
   return problems;
@@ -90,7 +90,7 @@ function validateMistake(value: unknown): readonly string[] {
 function isSignal(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const { kind, weight, says, seen, find, examples } = value as Record<string, unknown>;
-  if (!isText(says) || !Number.isInteger(weight) || weight === 0 || Math.abs(weight as number) > 4) return false;
+  if (!isText(says) || !Number.isInteger(weight) || Math.abs(weight as number) > 4) return false;
   if (kind === 'code') return typeof find === 'function' && typeof examples === 'object' && examples !== null;
   return ['test', 'rule', 'trace'].includes(kind as string) && typeof seen === 'function';
 }

@@ -52,15 +52,16 @@ export interface CodeSignal {
 
 /**
  * How strongly a signal indicates its mistake:
+ * - 0: the mistake causes this failure, but so do many others
  * - 1: consistent with this mistake, and with others
  * - 2: suggests this mistake
  * - 3: rarely has another cause
  * - 4: has no other known cause
  *
  * Negative weights count equally strongly against it. A mistake is reported if its matching signals sum to at least 3
- * and include a positive `EvidenceSignal`.
+ * and include a positive `EvidenceSignal`, and if the counterexample alone matches a signal that is not negative.
  */
-export type Weight = -4 | -3 | -2 | -1 | 1 | 2 | 3 | 4;
+export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
 
 // Deprecated names, which instructors' files may use.
 

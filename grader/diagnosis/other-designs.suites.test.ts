@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyMutant } from '../authoring/mutant.ts';
-import { findTaskCause } from '../harness/localize/counterexamples.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
 import { runVariants } from '../testing/harness/variants.ts';
 
 // The function at fault is found by substituting reference functions one at a time. These tests check that a correct
@@ -22,7 +22,7 @@ async function blamedFunction(task: string, design: string, right: string, wrong
   cleanUp();
   const [graded] = result.tasks;
   expect(graded?.tests.some(({ failure }) => failure)).toBe(true);
-  return graded && findTaskCause(graded)?.function;
+  return graded && counterexampleOf(graded)?.failure.cause?.function;
 }
 
 test('does not blame toEmbed for a gossip bug in a design that embeds nothing', { timeout: 120_000 }, async () => {

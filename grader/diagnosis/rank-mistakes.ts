@@ -5,7 +5,6 @@ import type { Mistake } from './mistake.ts';
 
 /** A mistake is reported if the weights of its matching signals (diagnostic predicates) sum to at least this. */
 const SCORE_MIN = 3;
-const DIAGNOSES_MAX = 3;
 
 interface WeightedSignal extends MatchedSignal {
   readonly weight: number;
@@ -27,7 +26,6 @@ export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, c
       .filter(({ supporting, sum }) => sum >= SCORE_MIN && supporting.some(({ kind }) => kind !== 'code'))
       // Break ties by the strongest single signal.
       .sort((a, b) => b.sum - a.sum || strongestWeight(b.supporting) - strongestWeight(a.supporting))
-      .slice(0, DIAGNOSES_MAX)
       .map(({ mistake: { id, title }, supporting }) => ({ mistake: id, title, signs: supporting.map(withoutWeight) }))
   );
 }

@@ -24,3 +24,16 @@ export function rankTypeErrors(errors: readonly TypeDiagnostic[], result: TaskRe
         relevanceOf(b) - relevanceOf(a) || KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || a.line - b.line,
     );
 }
+
+/** Makes a type error's line the only suspect, because whatever else was observed follows from it. */
+export function blameTypeError(result: TaskResult, { line, functions = [] }: TypeDiagnostic): TaskResult {
+  const counterexample = counterexampleOf(result);
+  const { missing: _, function: name = functions[0], ...cause } = result.cause ?? {};
+  if (!counterexample || name === undefined) return result;
+  const { frame: _frame, ...failure } = counterexample.failure;
+  return {
+    ...result,
+    cause: { ...cause, function: name, lines: [line] },
+    tests: result.tests.map((test) => (test === counterexample ? { ...test, failure } : test)),
+  };
+}

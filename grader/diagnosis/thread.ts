@@ -4,7 +4,7 @@ import { diagnose } from './diagnose.ts';
 import type { RunResult, TaskResult, TypeDiagnostic } from '../results/model.ts';
 import type { DiagnosisResponse, DiagnosisRequest } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
-import { rankTypeErrors } from './rank-type-errors.ts';
+import { blameTypeError, rankTypeErrors } from './rank-type-errors.ts';
 import { findTypeErrors } from './syntax/type-errors.ts';
 
 /** Type errors of the current run, by file path. */
@@ -39,9 +39,12 @@ async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisRe
 }
 
 function withTypeErrors(root: string, task: TaskResult): TaskResult {
-  const found = typeErrors.get(resolve(root, task.file)) ?? [];
-  const hasFailure = task.tests.some(({ failure }) => failure);
-  return hasFailure && found.length > 0 ? { ...task, typeSlips: rankTypeErrors(found, task) } : task;
+  const path = resolve(root, task.file);
+  const found = typeErrors.get(path) ?? [];
+  if (found.length === 0 || !task.tests.some(({ failure }) => failure)) return task;
+  const typeSlips = rankTypeErrors(found, task);
+  const [first] = typeSlips;
+  return { ...(first?.isCause ? blameTypeError(task, first) : task), typeSlips };
 }
 
 /** Returns no errors if the compiler throws, for example on deeply nested types. */

@@ -1,4 +1,4 @@
-import { findTaskCause } from '../harness/localize/counterexamples.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
 import { diagnosisInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import {
@@ -44,7 +44,7 @@ export async function measureCauses({
         const graded = results[i];
         if (!graded || graded.points === graded.maxPoints) return [];
         const subject = `a mutation of \`${name}\` in ${design}, line ${line}`;
-        return [{ subject, expected: [name], reported: findTaskCause(graded)?.function }];
+        return [{ subject, expected: [name], reported: counterexampleOf(graded)?.failure.cause?.function }];
       }),
     );
   });

@@ -1,7 +1,8 @@
-import { rankCounterexamples } from '../harness/localize/counterexamples.ts';
+import { simplestFailure } from '../harness/localize/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from './is-not-written.ts';
 import type { TaskResult, TestResult } from './model.ts';
+import { stepOfFailure } from './step-of-failure.ts';
 
 export type FailedTestResult = TestResult & { readonly failure: Failure };
 
@@ -17,10 +18,11 @@ export function failedTestsOf({ tests }: Pick<TaskResult, 'tests'>): readonly Fa
 }
 
 /**
- * Returns the one failed test that the report, hints, replay and debugger are about. Diagnosis chooses it; without a
- * diagnosis, it is the simplest.
+ * Returns the one failed test that the report, hints, replay and debugger are about: the one that the result names, or
+ * else the simplest.
  */
 export function counterexampleOf(result: TaskResult): FailedTestResult | undefined {
   const failed = failedTestsOf(result);
-  return failed.find(({ name }) => name === result.counterexample) ?? rankCounterexamples(result.task, failed)[0];
+  const candidates = failed.map((test) => ({ test, failure: test.failure, step: stepOfFailure(test, result.steps) }));
+  return failed.find(({ name }) => name === result.counterexample) ?? simplestFailure(result.task, candidates)?.test;
 }

@@ -214,7 +214,7 @@ export interface Diagnosis {
   readonly title: string;
   /** The evidence for the mistake, strongest first. At least one signal is not of kind `code`. */
   readonly signs: readonly MatchedSignal[];
-  /** The test that shows this mistake, if the task's counterexample doesn't. */
+  /** Only in results that earlier versions stored: the test that shows this mistake, if the counterexample doesn't. */
   readonly foundIn?: string;
 }
 

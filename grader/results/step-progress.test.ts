@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestResult } from './model.ts';
-import { currentStep, relevantFailures, stepProgress } from './step-progress.ts';
+import { currentStep, stepProgress } from './step-progress.ts';
 
 const steps = [
   { title: 'Send', functions: ['send'] },
@@ -44,14 +44,7 @@ test.each([
   expect(currentStep(progress)?.number).toBe(current);
 });
 
-test('only the current step’s failures are relevant while no later step passes', () => {
-  const stepsOf = (tests: readonly TestResult[]) => relevantFailures({ steps, tests }).map(({ step }) => step);
-  expect(stepsOf([pass(1), fail(2), fail(3)])).toEqual([2]);
-  expect(stepsOf([fail(1), pass(2), fail(3)])).toEqual([1, 3]);
-});
-
-test('a task without steps has no progress, and all its failures are relevant', () => {
+test('a task without steps has no progress', () => {
   const tests = [fail(1), fail(2)];
   expect(stepProgress({ tests })).toEqual([]);
-  expect(relevantFailures({ tests })).toEqual(tests);
 });

@@ -1,5 +1,6 @@
-import { failedTestsOf, type FailedTestResult } from './counterexample.ts';
+import { failedTestsOf } from './counterexample.ts';
 import type { TaskResult, TaskStep, TestResult } from './model.ts';
+import { firstStepOf, stepOfFailure } from './step-of-failure.ts';
 
 /**
  * `written` and `untested` steps have no stub and no failure, but have not passed. A step is `written` if it introduces
@@ -40,29 +41,6 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
 /** Returns the first step that needs work. */
 export function currentStep(steps: readonly StepProgress[]): StepProgress | undefined {
   return steps.find(({ status }) => status === 'failing' || status === 'unwritten');
-}
-
-/**
- * Returns only the failures of the first failing step if no later step passes, because the learner may not have reached
- * the later steps yet. Otherwise returns all failures.
- */
-export function relevantFailures(result: SteppedResult): readonly FailedTestResult[] {
-  const failed = failedTestsOf(result);
-  const steps = stepProgress(result);
-  const firstFailing = steps.find(({ status }) => status === 'failing');
-  if (!firstFailing || steps.slice(firstFailing.number).some(({ status }) => status === 'passed')) return failed;
-  return failed.filter((test) => stepOfFailure(test, steps) === firstFailing.number);
-}
-
-/** Returns the step that a failure belongs to: the test's step, or the later step that introduces the faulty function. */
-export function stepOfFailure({ step, failure }: TestResult, steps: readonly TaskStep[]): number | undefined {
-  const cause = failure?.cause?.isAlone ? failure.cause.function : '';
-  return step && Math.max(step, firstStepOf(cause, steps));
-}
-
-/** Returns the number of the step that introduces a function, or 0 if there is none. */
-function firstStepOf(name: string, steps: readonly TaskStep[]): number {
-  return steps.findIndex(({ functions }) => functions.includes(name)) + 1;
 }
 
 function isStub(name: string, tests: readonly TestResult[]): boolean {

@@ -103,7 +103,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
       if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
       const isLast = line.kind === 'end' && --pendingTests === 0 && suite === unit.suites.at(-1);
-      if (!isLast || !logs?.hasFailure) return writeTestLine(line);
+      if (!isLast || !logs?.hasFailure || job.options.withoutLines) return writeTestLine(line);
       deferredEnd = line;
       writeTestLine({ ...line, kind: 'ended' });
     },

@@ -1,22 +1,29 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { CaseLog } from '../harness/localize/lines/case-log.ts';
+import { stepOfFailure } from '../results/step-of-failure.ts';
 import { importCompiled } from './compile/import-compiled.ts';
 import type { Job, JobUnit } from './job.ts';
 
 /** The suite that has a task's table tests. */
 export const TABLE_SUITE = 'unit';
 
-/** The test cases of one submission, for the search for its faulty lines. */
+/** The test cases of one submission, for choosing its counterexample and searching for its faulty lines. */
 export class CaseLogs {
   readonly unit: JobUnit;
-  readonly #main: CaseLog = { rows: [], failedTests: [] };
+  readonly #main = this.#emptyLog();
   /** Separate, so that results don't depend on whether a second core gives the exhaustive suite its own process. */
-  readonly #exhaustive: CaseLog = { rows: [], failedTests: [] };
+  readonly #exhaustive = this.#emptyLog();
   readonly #skippedTables: (() => Promise<void>)[] = [];
 
   constructor(unit: JobUnit) {
     this.unit = unit;
+  }
+
+  #emptyLog(): CaseLog {
+    const stepOf: CaseLog['stepOf'] = (test, failure) =>
+      stepOfFailure({ step: this.unit.tests.find(({ name }) => name === test)?.step, failure }, this.unit.steps);
+    return { rows: [], failedTests: [], passedRuns: [], stepOf };
   }
 
   get hasFailure(): boolean {
@@ -37,25 +44,27 @@ export class CaseLogs {
    * are first collected from the compiled suite in `tableFile`.
    */
   async complete(tableFile: string): Promise<readonly CaseLog[]> {
-    if (this.#main.failedTests.length > 0 && existsSync(tableFile)) {
+    const selectedCount = this.#main.failedTests.length;
+    if (selectedCount > 0 && existsSync(tableFile)) {
       await importCompiled(pathToFileURL(tableFile).href);
       for (const body of this.#skippedTables) await body().catch(() => undefined);
+      this.#main.failedTests.length = selectedCount;
     }
     return [this.#main, this.#exhaustive].filter(({ failedTests }) => failedTests.length > 0);
   }
 
   /** Frees the cases, which the loaded suites would otherwise keep alive. */
   clear(): void {
-    for (const { rows, failedTests } of [this.#main, this.#exhaustive]) rows.length = failedTests.length = 0;
+    for (const { rows, failedTests, passedRuns } of [this.#main, this.#exhaustive])
+      rows.length = failedTests.length = passedRuns.length = 0;
   }
 }
 
 let current: CaseLogs | undefined;
 
-/** Returns the logs that all suites of a submission share, or undefined if the search is disabled. */
+/** Returns the logs that all suites of a submission share, or undefined if failures are not explained. */
 export function caseLogsFor({ options, debug }: Job, unit: JobUnit): CaseLogs | undefined {
-  if (debug || options.untilFailure || options.withoutCauses || options.withoutLines || unit.withoutCauses)
-    return undefined;
+  if (debug || options.untilFailure || options.withoutCauses || unit.withoutCauses) return undefined;
   if (current?.unit !== unit) {
     current?.clear();
     current = new CaseLogs(unit);

@@ -4,7 +4,7 @@ import type { LineFindings, TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { HostLimits } from '../isolate/host-limits.ts';
-import type { ManifestTest } from '../results/model.ts';
+import type { ManifestTest, TaskStep } from '../results/model.ts';
 
 /** File descriptor on which the child writes its lines: the first after the three standard ones. */
 export const MESSAGE_FD = 3;
@@ -46,6 +46,7 @@ export interface JobUnit {
   readonly exports: readonly string[];
   /** All the task's tests, including those that this process doesn't run. */
   readonly tests: readonly ManifestTest[];
+  readonly steps?: readonly TaskStep[] | undefined;
   readonly partlyWritten?: PartlyWritten | undefined;
   readonly messagesMax?: number | undefined;
   readonly submissionFile: string;

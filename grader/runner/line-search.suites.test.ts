@@ -59,18 +59,18 @@ test('keeps every verdict if the code hangs only when it is instrumented', async
   );
 });
 
-test('marks the statement that stores a wrong value, as the README shows', async () => {
+test('marks an index that is off by one, as the README shows', async () => {
   const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
-  const code = reference.replace('...entries.slice(firstNew)', '...entries');
-  const line = code.split('\n').findIndex((text) => text.includes('ctx.log.append')) + 1;
+  const code = reference.replace('prevLogIndex + 1 + firstNew', 'prevLogIndex + firstNew');
+  const line = code.split('\n').findIndex((text) => text.includes('const index =')) + 1;
   const { result, failure } = await gradeCode('task-02-log-matching', code);
-  expect(failure?.frame?.marks.find((mark) => mark.line === line)?.notes.at(-1)).toMatch(/^log \[.*\] → \[.*\]$/);
+  expect(result.cause?.lines?.[0]).toBe(line);
   const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
   const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');
   expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\n${screen}\n`);
 });
 
-test('shows the private state and the condition that block a stalled run, even if no table test is selected', async () => {
+test('shows the private state that blocks a stalled run', async () => {
   const reference = readFileSync(join(root, 'solutions/task-04-state-machine/state-machine.ts'), 'utf8');
   const code = `export function applyCommitted(state, ...rest) {
   if (state.own.isParked) return;
@@ -82,8 +82,6 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
     wanted: (name) => name === 'applies nothing that another leader replaces',
   });
   expect(failure?.stalledState?.at(-1)).toContain('own.isParked = true');
-  expect(failure?.frame?.marks.find(({ line }) => line === 2)?.notes).toEqual(['state.own.isParked = true']);
-  expect(failure?.keyEvents?.map(({ number }) => number)).toContain(failure?.faultyEvent);
 });
 
 test('finds the same lines when the failing test runs in a process of its own', async () => {

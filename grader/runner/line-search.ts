@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setStepObserver } from '../harness/cluster/step-observer.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
+import { simplestFailure } from '../harness/localize/counterexamples.ts';
 import type { CaseLog } from '../harness/localize/lines/case-log.ts';
 import { locateLines, type InstrumentedSubmission } from '../harness/localize/lines/locate-lines.ts';
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
@@ -24,7 +25,7 @@ export interface LineSearch {
   readonly onFindings: (test: string, findings: LineFindings) => void;
 }
 
-/** Instruments a submission and reports the faulty lines of its failures. */
+/** Instruments a submission and reports the faulty lines of each log's simplest failure. */
 export async function searchLines({ binding, logs, url, openSandbox, onFindings }: LineSearch): Promise<void> {
   const text = readFileSync(new URL(url), 'utf8');
   if (text.length > COMPILED_LENGTH_MAX) return;
@@ -46,8 +47,11 @@ export async function searchLines({ binding, logs, url, openSandbox, onFindings 
     exports: binding.exports,
   };
   try {
-    for (const cases of logs)
-      for await (const [{ name }, findings] of locateLines(binding.task, cases, submission)) onFindings(name, findings);
+    for (const cases of logs) {
+      const test = simplestFailure(binding.task, cases.failedTests);
+      const findings = test && (await locateLines(test, cases, submission));
+      if (findings) onFindings(test.name, findings);
+    }
   } finally {
     setStepObserver(undefined);
     sandbox?.close();

@@ -73,6 +73,7 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
       part: task.manifest.part,
       exports: task.manifest.exports,
       tests: task.manifest.tests,
+      steps: task.manifest.steps,
       messagesMax: task.manifest.messagesMax,
       submissionFile: task.submission,
       submission: pathToFileURL(outfiles[unit] ?? '').href,

@@ -36,7 +36,14 @@ const markedIn = ({ moments, fault }: Diagram) => fault && moments[fault.moment]
 
 const task6 = 'task-06-live-commitment';
 const cases = [
-  { run: 'a stalled run', task: task6, mistake: 'L6-SEQ-AWAIT', marker: '▶', has: 'seed' },
+  {
+    run: 'a missed expectation',
+    task: 'task-05-election-restriction',
+    mistake: 'L5-NO-WAIT',
+    only: /^puts its own/,
+    marker: '▶',
+    has: 'seed',
+  },
   {
     run: 'a shrunk run',
     task: task6,

@@ -1,55 +1,44 @@
-import type { Cause, FailureFacts } from './findings.ts';
+import type { FailureFacts } from './findings.ts';
 
-interface HasFailure {
-  readonly failure?: FailureFacts;
+/** A failed test. `step` is the lesson's step to which the failure belongs, if the task has steps. */
+export interface Candidate {
+  readonly step?: number | undefined;
+  readonly failure: FailureFacts;
 }
 
 /**
- * Picks the function at fault for a whole task: the one blamed by the most failures, as described by the first of them.
- * Other functions often just propagate the bug, so those that fail in isolation (with references for all others) take
- * priority. Among these, failures in table rows take priority: a row checks the function's own contract, whereas in a
- * run it may merely behave differently from the reference.
+ * Returns the one failure that a report explains: the simplest of the earliest failing step. Table rows are simpler
+ * than simulated runs, and those are simpler than the model checker's. Ties go to the earlier test.
  */
-export function findTaskCause({
-  task,
-  tests,
-}: {
-  readonly task: string;
-  readonly tests: readonly HasFailure[];
-}): Cause | undefined {
-  const all = tests.flatMap(({ failure }) =>
-    failure?.cause && concerns(task, failure) ? [{ cause: failure.cause, isRow: failure.rows !== undefined }] : [],
-  );
-  const isolated = preferring(all, ({ cause }) => cause.isAlone === true);
-  const causes = preferring(isolated, ({ cause, isRow }) => isRow && cause.isAlone === true).map(({ cause }) => cause);
-  const countOf = (name: string): number => causes.filter((cause) => cause.function === name).length;
-  const maxCount = Math.max(0, ...causes.map((cause) => countOf(cause.function)));
-  return causes.find((one) => countOf(one.function) === maxCount);
+export function simplestFailure<Test extends Candidate>(task: string, tests: readonly Test[]): Test | undefined {
+  const keyOf = ({ step = Infinity, failure }: Test): readonly number[] => [
+    // A test that also runs the learner's solutions to earlier tasks may fail because of one of those.
+    Number(failure.culprits?.includes(task) === false),
+    step,
+    Number(!failure.rows),
+    Number(!failure.cause),
+    Number('states' in failure),
+    failure.rows ? 0 : (failure.events ?? Infinity),
+  ];
+  return tests.toSorted((a, b) => compareKeys(keyOf(a), keyOf(b)))[0];
 }
 
-/**
- * Returns the failures that show the task's faulty function, or all if that is unknown, simplest first. Table rows come
- * first, then simulated runs, then the model checker's. A row can fail for a reason other than its table's rule, so
- * tables with more failed rows lead.
- */
-export function rankCounterexamples<Test extends Required<HasFailure>>(
-  task: string,
-  tests: readonly Test[],
-): readonly Test[] {
-  const name = findTaskCause({ task, tests })?.function;
-  const sizeOf = ({ rows, events = Number.MAX_SAFE_INTEGER }: FailureFacts): number => (rows ? -rows.length : events);
-  const relevant = preferring(tests, ({ failure }) => concerns(task, failure));
-  return preferring(relevant, ({ failure }) => failure.cause?.function === name).toSorted(
-    ({ failure: a }, { failure: b }) => Number('states' in a) - Number('states' in b) || sizeOf(a) - sizeOf(b),
-  );
+function compareKeys(a: readonly number[], b: readonly number[]): number {
+  const at = a.findIndex((value, i) => value !== b[i]);
+  return at < 0 ? 0 : Math.sign((a[at] ?? 0) - (b[at] ?? 0));
 }
 
-/** A test that also runs the learner's solutions to earlier tasks may fail because of one of those. */
-function concerns(task: string, { culprits }: FailureFacts): boolean {
-  return culprits?.includes(task) ?? true;
-}
+/** A run of this length is easy to follow, so it isn't worth looking for a shorter one. */
+const SIMPLE_RUN_EVENTS = 25;
+/** How many failing runs of one step compete for being the simplest. */
+const COMPETING_RUNS_MAX = 3;
 
-/** Returns the matching items, or all if none matches. */
-function preferring<T>(items: readonly T[], matches: (item: T) => boolean): readonly T[] {
-  return items.some(matches) ? items.filter(matches) : items;
+/** Whether a failing run in a test of `step` could be simpler than the `earlier` failures, once it is shrunk. */
+export function mayBeSimplest(task: string, step: number | undefined, earlier: readonly Candidate[]): boolean {
+  const best = simplestFailure(task, earlier);
+  if (!best || best.failure.culprits?.includes(task) === false) return true;
+  if (best.step !== step) return (step ?? Infinity) < (best.step ?? Infinity);
+  const { rows, cause, events = Infinity } = best.failure;
+  if (rows || (cause && events <= SIMPLE_RUN_EVENTS)) return false;
+  return earlier.filter((test) => test.step === step).length < COMPETING_RUNS_MAX;
 }

@@ -4,7 +4,6 @@ import type { NodeId } from '../node/node.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { formatterOf } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import type { Cause } from './findings.ts';
 import type { RerunOutcome } from './cause/trials.ts';
@@ -20,15 +19,8 @@ export interface FaultyTurn {
   readonly faultyEvent?: number;
 }
 
-/**
- * Finds the faulty turn: where the code threw, else where it differs from the reference, else where `repaired` (a
- * passing rerun) first behaves differently. Returns undefined if none of these is known.
- */
-export function findFaultyTurn(
-  cause: Cause | undefined,
-  outcome: RerunOutcome,
-  repaired?: RerunOutcome,
-): FaultyTurn | undefined {
+/** Finds the faulty turn: where the code threw, else where it differs from the reference, if either is known. */
+export function findFaultyTurn(cause: Cause | undefined, outcome: RerunOutcome): FaultyTurn | undefined {
   const { run } = outcome;
   if (!run) {
     const { steps } = outcome;
@@ -52,7 +44,7 @@ export function findFaultyTurn(
     // Without `event`, malformed data made a checker throw, and the transcript has no such number.
     return { node, turn: before.turn + 1, eventNumbers, ...(event && { faultyEvent: number }) };
   }
-  const event = eventOfCause(events, cause) ?? firstDivergentStep(events, repaired?.run?.trace.events);
+  const event = eventOfCause(events, cause);
   return event && 'node' in event ? turnOf(events, event) : undefined;
 }
 
@@ -93,29 +85,6 @@ function eventOfCause(events: readonly TraceEvent[], cause: Cause | undefined): 
   return cause?.eventNumber === undefined
     ? onlyOf(stepsOf(events, cause?.node).filter(({ event }) => eventKeyOf(event) === cause?.eventKey))
     : events.filter(isNumberedEvent)[cause.eventNumber - 1];
-}
-
-/** Returns the step at which two runs diverge: if either run has an extra effect there, the preceding one. */
-function firstDivergentStep(
-  events: readonly TraceEvent[],
-  other: readonly TraceEvent[] | undefined,
-): TraceEvent | undefined {
-  if (!other) return undefined;
-  const index = events.findIndex((event, i) => !isEqual(visiblePart(event), visiblePart(other[i])));
-  if (index < 0) return undefined;
-  const counterpart = other[index];
-  const effect = [events[index], counterpart].find((one) => one?.kind === 'leave');
-  if (effect) return stepsOf(events.slice(0, index), effect.node).at(-1);
-  // A timer that only the other run has set fires here.
-  return counterpart?.kind === 'step' ? stepsOf(events.slice(0, index + 1), counterpart.node).at(-1) : undefined;
-}
-
-/** Removes a step's private state, which an intervention may change long before that matters. */
-function visiblePart(event: TraceEvent | undefined): unknown {
-  if (event?.kind !== 'step') return event;
-  const { freeFields } = formatterOf(event.before);
-  const fields = event.changed.filter((field) => !freeFields.includes(field));
-  return [event.node, event.event, fields.map((field) => [field, event.after[field]])];
 }
 
 function turnOf(events: readonly TraceEvent[], event: TraceEvent & { readonly node: NodeId }): FaultyTurn {

@@ -92,4 +92,6 @@ export interface Deviation {
   readonly shouldChange?: boolean;
   /** The submission's value of the field, or the extra or missing effect. */
   readonly value?: Json;
+  /** For a changed field or a missing effect: what the reference does, such as `set votedFor to S1`. */
+  readonly action?: string;
 }

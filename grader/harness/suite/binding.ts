@@ -95,6 +95,8 @@ export interface SuiteOptions {
   readonly withoutCauses?: true;
   /** Skips only the search for the faulty lines. */
   readonly withoutLines?: true;
+  /** Shrinks every failing run, and not only those that a report shows. */
+  readonly shrinksAll?: true;
   /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
   readonly onlyScripts?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */

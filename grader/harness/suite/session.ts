@@ -10,20 +10,19 @@ import { condenseTrace } from '../transcript/scenes.ts';
 import { formatTranscript } from '../transcript/transcript.ts';
 import { learnerFilesOf, type SuiteBinding, type SuiteOptions } from './binding.ts';
 import { findCause } from '../localize/cause/find-cause.ts';
+import { mayBeSimplest } from '../localize/counterexamples.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { EarlyChecker, type Rerun } from './early-check.ts';
 import { installHangReporter } from './hang-report.ts';
-import type { LoggedRow } from '../localize/lines/case-log.ts';
+import type { LoggedRow, LoggedRun } from '../localize/lines/case-log.ts';
 import { MonitoredCodeHost } from './monitored-code-host.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
 import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
 
-/** The search for faulty functions stops once this many consecutive searches have blamed the same one. */
-const SAME_CAUSE_LIMIT = 3;
 /** Searching a longer run for the faulty function takes about a second. */
 const SHORT_RUN_EVENTS = 300;
 
@@ -100,8 +99,6 @@ export class Session {
   #trialHost: CodeHost | undefined;
   #reproduce: Reproducer | undefined;
   #otherRuns: readonly Reproducer[] = [];
-  /** The functions blamed for the failures so far. */
-  readonly #blamedFunctions: string[] = [];
   readonly #earlyChecker: EarlyChecker;
   readonly #testNames: string[] = [];
   #test = '';
@@ -200,6 +197,11 @@ export class Session {
   /** Saves a table row for the search for the faulty lines. */
   logRow(row: Omit<LoggedRow, 'testIndex'>): void {
     if (!this.#isRerun) this.binding.cases?.rows.push({ testIndex: this.#testNames.indexOf(this.#test), ...row });
+  }
+
+  /** Saves a passing run for the search for the faulty lines. */
+  logPassedRun(run: LoggedRun): void {
+    if (!this.#isRerun) this.binding.cases?.passedRuns.push(run);
   }
 
   /** Declares a hidden test by the title or the name of its entry in `task.json`. */
@@ -388,16 +390,17 @@ export class Session {
     // If the function is known to be wrongly async, a search would only mark correct lines.
     if (this.#host.caveat?.function !== undefined) return failed;
     const outcome = await this.#withCause(failed, reproduce);
+    const { cases } = this.binding;
+    const step = cases?.stepOf(this.#test, outcome.failure);
     if (isReproducible(outcome))
-      this.binding.cases?.failedTests.push({ name: this.#test, failure: outcome.failure, reproduce, unshrunk });
+      cases?.failedTests.push({ name: this.#test, step, failure: outcome.failure, reproduce, unshrunk });
     return outcome;
   }
 
   async #withCause({ verdict, failure }: FailedOutcome, reproduce: Reproducer): Promise<FailedOutcome> {
     const trialHost = this.#trialHost;
     const { untilFailure, withoutCauses } = this.binding.options;
-    if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
-      return { verdict, failure };
+    if (!trialHost || untilFailure || withoutCauses || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
     if (this.#isTooCostlyToSearch(failure)) return { verdict, failure };
     // Emit the verdict first: mixed with the reference, the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
@@ -411,7 +414,6 @@ export class Session {
       // If the test is built from the submission's results, the function that produced them may be at fault instead.
       const { isAlone, ...cause } = found.cause;
       const isSure = !this.#stats.usesSubmissionResults;
-      if (isSure) this.#blamedFunctions.push(cause.function);
       return { verdict, failure: { ...failure, ...found, cause: { ...cause, ...(isSure && isAlone && { isAlone }) } } };
     } catch (error) {
       // Disable trials after a hang or crash, which could recur in every test.
@@ -423,22 +425,27 @@ export class Session {
   #isTooCostlyToSearch(failure: Failure): boolean {
     // Without a counterexample, every trial would repeat the whole exploration.
     const needsExploration = failure.states !== undefined && !this.#reproduce;
-    return needsExploration || isEndlessLoop(failure) || this.#isExplainedByTable(failure);
-  }
-
-  /** Whether the failure is a long run and a table row has already identified the faulty function. */
-  #isExplainedByTable({ events = 0 }: Failure): boolean {
-    const earlier = this.binding.cases?.failedTests ?? [];
-    return events > SHORT_RUN_EVENTS && earlier.some(({ failure }) => failure.rows && failure.cause?.isAlone);
+    if (needsExploration || isEndlessLoop(failure)) return true;
+    if (failure.rows || this.#mayBeSimplest()) return false;
+    return !this.#isFirstFailingRun() || (failure.events ?? Infinity) > SHORT_RUN_EVENTS;
   }
 
   /**
-   * Whether the latest searches all blamed one function. One bug often fails many tests, so more searches would add
-   * nothing.
+   * Whether a failing run of the current test is worth shrinking: it may become the counterexample, or it is the run
+   * that diagrams and `grade play` show if a table row does. Replaying any other test shrinks its run on demand.
    */
-  #hasConsistentCause(): boolean {
-    const last = this.#blamedFunctions.slice(-SAME_CAUSE_LIMIT);
-    return last.length === SAME_CAUSE_LIMIT && new Set(last).size === 1;
+  get shouldShrink(): boolean {
+    const { untilFailure, shrinksAll, tell } = this.binding.options;
+    return !untilFailure && (shrinksAll ?? (tell !== undefined || this.#mayBeSimplest() || this.#isFirstFailingRun()));
+  }
+
+  #mayBeSimplest(): boolean {
+    const { task, cases } = this.binding;
+    return !cases || mayBeSimplest(task, cases.stepOf(this.#test), cases.failedTests);
+  }
+
+  #isFirstFailingRun(): boolean {
+    return this.binding.cases?.failedTests.every(({ failure }) => failure.rows) ?? true;
   }
 
   /** Returns a reproducer that silently reruns the whole test body. */

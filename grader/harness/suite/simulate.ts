@@ -95,9 +95,8 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
-        const [shrunk, culprits] = options.untilFailure
-          ? [null, []]
-          : [await simulation.shrink(run), await simulation.findCulprits(run, count, counted.excused)];
+        const shrunk = session.shouldShrink ? await simulation.shrink(run) : null;
+        const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
         session.canRepeat(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
         const shown = await simulation.withOutput(shrunk ?? run);
         await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
@@ -107,6 +106,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
           culprits,
         });
       }
+      if (done === 1) session.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
       // A repeated run contributes to the test's reproducibility hash.
       if (again) session.seal(checkDeterminism(run, again, scenario));
       session.count(run.handled, reachOf(run.trace.events));
@@ -206,7 +206,11 @@ class ScenarioRunner {
   /** Returns reproducers of the unshrunk scenario for this seed and the next few, unless they would be too long. */
   otherRuns({ seed, ceiling }: Run): readonly Reproducer[] {
     if (ceiling) return [];
-    return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => repeatRun((open) => this.#simulate(seed + i, { open })));
+    return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => this.repeatSeed(seed + i));
+  }
+
+  repeatSeed(seed: number): Reproducer {
+    return repeatRun((open) => this.#simulate(seed, { open }));
   }
 
   /** Discards the seed and returns true if the reference solution fails on it too. */

@@ -156,6 +156,7 @@ function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['f
 }
 
 function locationOnly({ file, cause }: TaskResult, { location }: Failure, root: string): FrameView | null {
+  if (cause?.lines) return { location: escapeText(`${file}:${cause.lines[0]}`), rows: [] };
   if (location) return { location: formatSourceLocation(location, root), rows: [] };
   if (!cause) return null;
   const line = cause.line === undefined ? '' : `:${cause.line}`;

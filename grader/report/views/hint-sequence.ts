@@ -5,7 +5,7 @@ import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
-import { stepOfFailure } from '../../results/step-progress.ts';
+import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { isWrongRow } from './counterexample-view.ts';
 import { describeDifference } from './difference.ts';

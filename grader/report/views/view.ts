@@ -10,7 +10,7 @@ import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
-import { stepOfFailure } from '../../results/step-progress.ts';
+import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';

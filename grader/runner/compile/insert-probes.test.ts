@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { insertLoopCounters } from './insert-loop-counters.ts';
 import { insertProbes } from './insert-probes.ts';
 
-type Hook = (id: number, value: unknown) => unknown;
+type Hook = (id: number, value: unknown, scope?: () => object) => unknown;
 
 function compile(source: string) {
   const compiled = transformSync(source, { loader: 'ts', format: 'iife', globalName: '$exports', sourcemap: true });
@@ -34,6 +34,27 @@ test('loop counters neither add nor hide probes', () => {
   const compiled = transformSync(source, { sourcemap: true });
   const counted = insertLoopCounters(compiled, { iterationsMax: 100 });
   expect(insertProbes(counted, 'module').probes).toEqual(insertProbes(compiled, 'module').probes);
+});
+
+test('probes private methods', () => {
+  const { probes } = compile('class A { #half(n) { return n / 2; } } export const run = () => new A();');
+  expect(probes.map((probe) => probe.function)).toContain('#half');
+});
+
+test('gives a probe the variables that are declared before it, and the field that it overwrites', () => {
+  const { instrumented, probes } = compile(`export function run({ a = 1 } = {}, [b] = [2]) {
+    const state = { n: 3 };
+    { const hidden = 4; }
+    for (const c of [5]) state.n = c;
+    const later = 6;
+  }`);
+  const scopes: unknown[] = [];
+  instrumented.$setHooks((id, value, scope) => {
+    if (probes[id]?.hasTarget) scopes.push(JSON.parse(JSON.stringify(scope?.())));
+    return value;
+  });
+  instrumented.run();
+  expect(scopes).toEqual([{ a: 1, b: 2, c: 5, state: { n: 3 }, $target: 3 }]);
 });
 
 test('puts no probes on a print', () => {

@@ -6,6 +6,7 @@ import { SET_HOOKS, type Probe } from '../../harness/localize/lines/probes.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
+import { fieldPathOf, scopeFields } from './probe-scope.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -24,11 +25,12 @@ export interface InstrumentedCode {
 export function insertProbes(
   { code, map }: CompiledScript,
   form: CompiledForm,
-  initialHook = '(id, value) => value',
+  initialHook?: string,
 ): InstrumentedCode {
   const { source, positionOf } = readSourceMap(map);
   const output = new MagicString(code);
   const probes: Probe[] = [];
+  const ids = new Map<AnyNode, number>();
   const [hook, setter] = [freshName('$probe', code), freshName(SET_HOOKS, code)];
   const visit = (node: AnyNode, ancestors: readonly AnyNode[]): void => {
     const name = enclosingFunction(ancestors);
@@ -43,6 +45,7 @@ export function insertProbes(
       if (!position) return;
       const text = sourceTextOf(target, code, position.rest);
       output.prependRight(target.start, before(probes.length)).appendLeft(target.end, after);
+      ids.set(target, probes.length);
       probes.push({ line: position.line, function: name, ...details, ...(text !== undefined && { text }) });
     };
     for (const [operand, details] of operandsOf(node, ancestors)) {
@@ -50,7 +53,12 @@ export function insertProbes(
       if (!isObservable(expression)) continue;
       // The key is computed, because `__proto__: x` would set the prototype.
       const key = node.type === 'Property' && node.shorthand ? `["${code.slice(node.start, node.end)}"]: ` : '';
-      wrap(expression, { ...traitsOf(expression), ...details }, (id) => `${key}${hook}(${id}, (`, '))');
+      const traits = { ...traitsOf(expression), ...operationOf(expression, ids), ...details };
+      // Only the search for the faulty lines, which sets its hook later, reads the scope.
+      const hasScope =
+        initialHook === undefined && traits.kind === 'value' && (traits.isOperand === true || traits.hasTarget);
+      const scope = hasScope ? `, () => ({ ${scopeFields(expression, node, ancestors).join(', ')} })` : '';
+      wrap(expression, traits, (id) => `${key}${hook}(${id}, (`, `)${scope})`);
     }
     const guard = guardOf(node);
     if (guard) wrap(guard[0], guard[1], (id) => `{ if (${hook}(${id}, true)) `, ' }');
@@ -59,7 +67,9 @@ export function insertProbes(
   fullAncestor(parse(code, { ecmaVersion: 'latest', sourceType: form, locations: true }), (node, _, ancestors) =>
     visit(node, ancestors),
   );
-  output.prepend(`let ${hook} = ${initialHook}; const ${setter} = (next) => { ${hook} = next; }; `);
+  output.prepend(
+    `let ${hook} = ${initialHook ?? '(id, value) => value'}; const ${setter} = (next) => { ${hook} = next; }; `,
+  );
   output.append(
     form === 'module'
       ? `\nexport { ${setter} as ${SET_HOOKS} };\n`
@@ -125,6 +135,7 @@ function enclosingFunction(ancestors: readonly AnyNode[]): string | undefined {
     if (!node.type.includes('Function')) continue;
     const owner = node.type === 'FunctionDeclaration' ? node : ancestors[i - 1];
     const id = owner && ('key' in owner ? owner.key : 'id' in owner ? owner.id : undefined);
+    if (id?.type === 'PrivateIdentifier') return `#${id.name}`;
     if (id?.type === 'Identifier') return /^(\$|__)/.test(id.name) ? undefined : id.name;
   }
   return undefined;
@@ -157,7 +168,8 @@ function operandsOf(node: AnyNode, ancestors: readonly AnyNode[]): readonly Targ
     case 'VariableDeclarator':
       return all(assignedTo(node.id), node.init);
     case 'AssignmentExpression':
-      return all(node.operator === '=' ? assignedTo(node.left) : value, node.right);
+      if (node.operator !== '=') return all(value, node.right);
+      return all({ ...assignedTo(node.left), ...(fieldPathOf(node.left) && { hasTarget: true }) }, node.right);
     case 'ExpressionStatement':
       return all({ kind: 'action' }, node.expression);
     case 'ReturnStatement':
@@ -207,6 +219,15 @@ function traitsOf({ type }: AnyNode): Pick<Probe, 'isOperand' | 'canAct'> {
     isOperand: isCall || type === 'Identifier' || type === 'MemberExpression',
     canAct: isCall || ['AssignmentExpression', 'UpdateExpression', 'UnaryExpression'].includes(type),
   };
+}
+
+const REPLACEABLE_OPERATOR = /^([<>]=?|[!=]==?|\|\|)$/;
+
+function operationOf(node: AnyNode, ids: ReadonlyMap<AnyNode, number>): Pick<Probe, 'operator' | 'operands'> {
+  if (node.type !== 'BinaryExpression' && node.type !== 'LogicalExpression') return {};
+  const [left, right] = [node.left, node.right].map((side) => ids.get(withoutCounter(side)));
+  if (left === undefined || right === undefined || !REPLACEABLE_OPERATOR.test(node.operator)) return {};
+  return { operator: node.operator.replace(/^([!=]=)$/, '$1='), operands: [left, right] };
 }
 
 /** Returns the statement that a probe can skip, or the loop body in which one enforces the budget. */

@@ -108,7 +108,12 @@ async function check(
   const { root, terminal } = session;
   const startedAt = performance.now();
   // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
-  const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true, ...(brief && { withoutCauses: true }) };
+  const options: SuiteOptions = {
+    ...suiteOptions(args),
+    withoutLines: true,
+    shrinksAll: true,
+    ...(brief && { withoutCauses: true }),
+  };
   const tasks = await resolveTasksOrEverything(session, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Imported on demand because it loads the compiler and parsers.

@@ -294,7 +294,15 @@ function diffStates({ before, after }: StepRecord, { after: expected }: StepReco
       return peers.map((peer) => ({
         ...describeBothValues(`${field}[${peer}]`, old[peer], got[peer], should[peer]),
         fields: [field],
-        deviations: [stateDeviation(field, old[peer], got[peer], should[peer])],
+        deviations: [
+          stateDeviation(
+            field,
+            old[peer],
+            got[peer],
+            should[peer],
+            `set ${field}[${peer}] to ${short(should[peer] ?? null)}`,
+          ),
+        ],
       }));
     }
     const valueText = (value: unknown): string => formatField?.(field, value) ?? short(value ?? null);
@@ -302,18 +310,19 @@ function diffStates({ before, after }: StepRecord, { after: expected }: StepReco
       {
         ...describeBothValues(field, previous, got, should, valueText),
         fields: [field],
-        deviations: [stateDeviation(field, previous, got, should)],
+        deviations: [stateDeviation(field, previous, got, should, `set ${field} to ${valueText(should)}`)],
       },
     ];
   });
 }
 
-function stateDeviation(field: string, before: unknown, value: unknown, expected: unknown): Deviation {
+function stateDeviation(field: string, before: unknown, value: unknown, expected: unknown, action: string): Deviation {
   return {
     kind: 'state',
     field,
     ...(before !== undefined && { changed: !isEqual(before, value), shouldChange: !isEqual(before, expected) }),
     ...toBoundedJson({ value }),
+    ...(!isEqual(before, expected) && { action }),
   };
 }
 
@@ -376,7 +385,11 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
       fields,
       deviations: [
         ...extra.map((value): Deviation => ({ kind: 'extra-effect', ...toBoundedJson({ value }) })),
-        ...missing.map((value): Deviation => ({ kind: 'missing-effect', ...toBoundedJson({ value }) })),
+        ...missing.map((value): Deviation => ({
+          kind: 'missing-effect',
+          ...toBoundedJson({ value }),
+          action: describeAction(value),
+        })),
       ],
     },
   ];
@@ -420,6 +433,24 @@ function describeEffect(effect: EmittedEffect): Phrase {
       return [describeApplied(effect), '', ''];
     case 'decide':
       return ['decides', short(effect.value), ''];
+  }
+}
+
+/** Completes the sentence "The call does not ...". */
+function describeAction(effect: EmittedEffect): string {
+  switch (effect.kind) {
+    case 'send':
+      return `send ${effect.message.type} to ${effect.to}`;
+    case 'reply':
+      return `reply to ${effect.to}`;
+    case 'answer':
+      return 'reply to the client';
+    case 'persist':
+      return 'write to disk (ctx.persist())';
+    case 'apply':
+      return `apply entry ${effect.index}`;
+    case 'decide':
+      return `decide ${short(effect.value)}`;
   }
 }
 

@@ -1,6 +1,7 @@
 import { formatTrigger } from '../../transcript/transcript.ts';
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
+import { compareTimers } from './compare-timers.ts';
 import { findFaultyTurn } from '../faulty-event.ts';
 import { findHarmfulWait } from './find-wait.ts';
 import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
@@ -317,7 +318,10 @@ async function findLastFixingCall(
   // Only a rerun of a whole test has no steps.
   const callsMax = outcome.steps.length === 0 ? WHOLE_TEST_CALLS_MAX : CALLS_MAX;
   for (const call of suspicious.slice(0, callsMax)) {
-    const { outcome: patched } = await trials.run({ call, ...(fromSubmission && { own: fromSubmission }) });
+    const { outcome: patched, calls: patchedCalls } = await trials.run({
+      call,
+      ...(fromSubmission && { own: fromSubmission }),
+    });
     // The trial may pass only because the reference can't read the submission's private data and so does less than
     // usual.
     if (patched.failure !== undefined || matchesReference(outcome.steps, patched.steps, reference.steps)) continue;
@@ -326,12 +330,14 @@ async function findLastFixingCall(
       ignoreOmissions: outcome.breaksInvariant === true,
     });
     if (!eachFailsAlone && (difference?.otherDoesLess ?? true)) continue;
-    return describeFaultyCall(
-      failed,
-      call,
-      await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) }),
-      difference,
+    const watched = await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) });
+    const replaced = patchedCalls.find(
+      ({ incarnation, callIndex }) => incarnation === call.incarnation && callIndex === call.callIndex,
     );
+    const differsInCall = difference?.node === call.during?.node && difference?.stepNumber === call.during?.stepNumber;
+    const timers = outcome.run && replaced && !differsInCall ? compareTimers(call, replaced) : undefined;
+    const found = describeFaultyCall(failed, call, watched, timers ? undefined : difference);
+    return { ...found, cause: { ...found.cause, ...timers } };
   }
   return undefined;
 }

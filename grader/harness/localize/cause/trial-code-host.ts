@@ -1,5 +1,5 @@
 import { extraCostOf } from '../../cluster/fault.ts';
-import type { NodeInit, HostedNode, StepInput, StepOutput } from '../../cluster/hosted-node.ts';
+import { isSleep, type NodeInit, type HostedNode, type StepInput, type StepOutput } from '../../cluster/hosted-node.ts';
 import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../../cluster/code-host.ts';
@@ -13,6 +13,8 @@ export interface TrialCall extends RecordedCall {
   readonly callIndex: number;
   /** The event that the node was handling, and its 1-based position among the node's steps. */
   readonly during?: { readonly node: NodeId; readonly event: NodeEvent; readonly stepNumber: number };
+  /** The timers that the node set during that event, except those that implement waits. */
+  readonly timers?: readonly string[];
 }
 
 export type ExtraHandlerCall = Pick<TrialCall, 'function' | 'during'>;
@@ -94,8 +96,9 @@ export class TrialCodeHost implements CodeHost {
         const output = await node.step(input);
         this.#spend(1 + output.effects.length + extraCostOf(output.fault));
         this.actions.push(...(output.doings ?? []));
+        const timers = output.effects.flatMap((one) => (one.kind === 'timer' && !isSleep(one.name) ? one.name : []));
         for (const reported of output.calls ?? [])
-          this.#recordCall(incarnation, reported, { node: init.node, event: input.event, stepNumber });
+          this.#recordCall(incarnation, { ...reported, timers }, { node: init.node, event: input.event, stepNumber });
         return output;
       },
       close: () => node.close(),
@@ -118,7 +121,11 @@ export class TrialCodeHost implements CodeHost {
     };
   }
 
-  #recordCall(incarnation: string, reported: RecordedCall, during?: TrialCall['during']): void {
+  #recordCall(
+    incarnation: string,
+    reported: RecordedCall & Pick<TrialCall, 'timers'>,
+    during?: TrialCall['during'],
+  ): void {
     if (reported.isOwn) {
       this.extraHandlerCalls.push({ function: reported.function, ...(during && { during }) });
       return;

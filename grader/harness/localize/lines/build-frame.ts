@@ -1,7 +1,7 @@
 import type { CodeFrame, MarkedLine } from '../findings.ts';
-import { changeDescriptions } from './interventions.ts';
-import type { ProbeHit } from './probes.ts';
-import { hitsOf, type Hit, type LineEvidence } from './rank-lines.ts';
+import { describeChange } from './interventions.ts';
+import type { Hit, Observation } from './observation.ts';
+import type { Intervention, ProbeHit } from './probes.ts';
 
 /** Operands are added to a line's notes, outermost first, for as long as the notes stay within this length. */
 const NOTES_LENGTH_MAX = 72;
@@ -11,6 +11,8 @@ const LINE_LENGTH_MAX = 400;
 
 export interface FrameOptions {
   readonly source: readonly string[];
+  /** A change with which the failing case passes. */
+  readonly repair?: Intervention | undefined;
   /** For lines that ran several times, the hits whose values matter. The default is a line's last execution. */
   readonly decisiveHits: readonly ProbeHit[];
   /** Converts a turn to `MarkedLine.at`. */
@@ -20,11 +22,9 @@ export interface FrameOptions {
 /** Annotates the chosen lines with what was observed on them. */
 export function buildFrame(
   lines: readonly number[],
-  evidence: LineEvidence,
-  { source, decisiveHits, timeOf }: FrameOptions,
+  { probes, hits, faultyTurn }: Observation,
+  { source, repair, decisiveHits, timeOf }: FrameOptions,
 ): CodeFrame {
-  const { probes, repairs, faultyTurn } = evidence;
-  const hits = hitsOf(evidence);
   const decisive = decisiveHits.flatMap(
     ({ probe, nth }) => hits.find((hit) => hit.probe === probe && hit.nth === nth) ?? [],
   );
@@ -46,16 +46,19 @@ export function buildFrame(
   const context =
     lines.length === 1 ? lines.map((line) => line - 1).filter((line) => /\w/.test(source[line - 1] ?? '')) : [];
   const shown = [...lines, ...context].sort((a, b) => a - b);
-  const entry = hits.find(({ turn }) => turn === faultyTurn)?.function;
-  const repair = repairs.find(({ probe, quality }) => quality === 1 && lines.includes(probes[probe]?.line ?? 0));
+  const entry = hits.find(({ turn }) => turn === (decisive[0]?.turn ?? faultyTurn))?.function;
   const repaired = repair && probes[repair.probe];
-  const subject = repair?.change === 'skip' ? 'the statement' : repaired?.text && `\`${repaired.text}\``;
+  const subject =
+    repair?.change === 'skip' || repair?.change === 'persist'
+      ? 'the statement'
+      : repaired?.text
+        ? `\`${repaired.text}\``
+        : 'an expression';
   return {
     marks,
     ...(entry !== undefined && { entry }),
     source: shown.map((line) => ({ line, text: quote(source[line - 1] ?? '') })),
-    ...(repaired &&
-      subject && { passesIf: `${subject} on line ${repaired.line} ${changeDescriptions[repair.change]}` }),
+    ...(repaired && { passesIf: `${subject} on line ${repaired.line} ${describeChange(repair)}` }),
   };
 }
 

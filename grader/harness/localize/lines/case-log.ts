@@ -1,10 +1,15 @@
 import type { Reproducer } from '../cause/trials.ts';
+import type { Candidate } from '../counterexamples.ts';
 import type { FailureFacts } from '../findings.ts';
 
 /** The test cases that ran on one submission, saved so that the search for the faulty lines can rerun them. */
 export interface CaseLog {
   readonly rows: LoggedRow[];
   readonly failedTests: FailedTest[];
+  /** The first run of each scenario, if it passed. */
+  readonly passedRuns: LoggedRun[];
+  /** Returns the lesson's step to which a test, or its failure, belongs. */
+  readonly stepOf: (test: string, failure?: FailureFacts) => number | undefined;
 }
 
 export interface LoggedRow {
@@ -15,9 +20,13 @@ export interface LoggedRow {
   readonly reproduce: Reproducer;
 }
 
-export interface FailedTest {
+export interface LoggedRun {
+  readonly events: number;
+  readonly reproduce: Reproducer;
+}
+
+export interface FailedTest extends Candidate {
   readonly name: string;
-  readonly failure: FailureFacts;
   readonly reproduce: Reproducer;
   /** For a shrunk run, the original. */
   readonly unshrunk?: Reproducer | undefined;

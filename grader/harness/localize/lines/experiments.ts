@@ -54,7 +54,7 @@ export class Experiments {
   /** Returns whether a case passes with the intervention. The result is cached. */
   async passes(reproduce: Reproducer, intervention: Intervention): Promise<boolean> {
     const cache = this.#verdicts.get(reproduce) ?? new Map<string, boolean>();
-    const key = `${intervention.probe} ${intervention.change} ${intervention.until}`;
+    const key = `${intervention.probe} ${intervention.change} ${intervention.replacement} ${intervention.until}`;
     const passes = cache.get(key) ?? (await this.intervene(reproduce, intervention)).failure === undefined;
     this.#verdicts.set(reproduce, cache.set(key, passes));
     return passes;
@@ -67,7 +67,8 @@ export class Experiments {
     const report = await this.#control([]);
     if (!this.#isReport(report)) throw new Error('The instrumented submission returned an invalid report.');
     this.work += workOf(report);
-    return { outcome, hits: report.hits, steps: report.steps, reached: report.reached, log: report.log };
+    const { hits, steps, reached, log, substitutes } = report;
+    return { outcome, hits, steps, reached, log, substitutes };
   }
 
   async #control(args: readonly ProbePlan[]): Promise<unknown> {
@@ -77,7 +78,7 @@ export class Experiments {
   /** The report comes from the submission's process, so it may be forged. */
   #isReport(value: unknown): value is ProbeReport {
     if (!isRecord(value)) return false;
-    const { hits, steps, reached, log } = value;
+    const { hits, steps, reached, log, substitutes } = value;
     const isProbe = (id: unknown): boolean => isCount(id) && id < this.probes.length;
     const isHit = (hit: unknown): boolean =>
       isRecord(hit) &&
@@ -91,8 +92,9 @@ export class Experiments {
     return (
       isCount(hits) &&
       isCount(steps) &&
-      reached instanceof Map &&
-      [...reached].every(([id, classes]) => isProbe(id) && isListOf(classes, isText)) &&
+      [reached, substitutes].every(
+        (map) => map instanceof Map && [...map].every(([id, texts]) => isProbe(id) && isListOf(texts, isText)),
+      ) &&
       isListOf(log, isHit)
     );
   }

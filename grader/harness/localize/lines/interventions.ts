@@ -1,19 +1,16 @@
-import type { ChangeKind, Probe } from './probes.ts';
+import type { ObservedNode } from '../../cluster/step-observer.ts';
+import { ASSIGNMENT_TARGET, type ChangeKind, type Intervention, type Probe } from './probes.ts';
+import { resolvePath, type Scope } from './substitutes.ts';
 
-/** Shorter strings, such as roles and node ids, each form a class of their own. */
-const NAME_LENGTH_MAX = 12;
-
-/** Reduces a value to a coarse class, so that failing and passing cases can be compared. */
+/** Reduces a value to a coarse class, which determines the changes that can affect it. */
 export function classify(value: unknown): string {
-  if (typeof value === 'number')
-    return value > 0 ? 'number positive' : value < 0 ? 'number negative' : `number ${value}`;
-  if (typeof value === 'string') return value.length > NAME_LENGTH_MAX ? 'string' : `string ${value}`;
+  if (typeof value === 'number' || typeof value === 'string') return `${typeof value}${value ? '' : ' falsy'}`;
   if (typeof value === 'boolean' || value === null || value === undefined) return String(value);
   if (Array.isArray(value)) return value.length > 0 ? 'array' : 'empty';
   return value instanceof Promise ? 'promise' : 'object';
 }
 
-const FALSY_CLASSES = ['false', 'null', 'undefined', 'number 0', 'number NaN', 'string '];
+const FALSY_CLASSES = ['false', 'null', 'undefined', 'number falsy', 'string falsy'];
 
 const CHANGES_BY_TYPE = new Map<string | undefined, readonly ChangeKind[]>([
   ['true', ['false', 'negate']],
@@ -25,18 +22,48 @@ const CHANGES_BY_TYPE = new Map<string | undefined, readonly ChangeKind[]>([
 ]);
 
 /** Returns the changes that would affect a probe whose values had these classes. */
-export function changesFor({ kind, isOperand, text }: Probe, classes: readonly string[]): readonly ChangeKind[] {
+export function changesFor(probe: Probe | undefined, classes: readonly string[]): readonly ChangeKind[] {
+  if (!probe) return [];
+  const { kind, isOperand, text, hasTarget } = probe;
   if (kind === 'loop' || kind === 'action') return [];
   if (kind === 'statement' || kind === 'jump') return ['skip'];
   const types = classes.map((one) => (kind === 'condition' ? String(!FALSY_CLASSES.includes(one)) : one.split(' ')[0]));
   const changes = new Set(types.flatMap((type) => CHANGES_BY_TYPE.get(type) ?? []));
   // Only computed strings, such as keys, are varied. Corrupting a name would merely disable the code that checks it.
   if (isOperand === true || text === undefined) changes.delete('distinct');
+  if (hasTarget && changes.has('increment')) changes.add('no-decrease');
   return [...changes];
 }
 
-/** Returns the changed value, or the original if it has the wrong type. `nonce` must differ between calls. */
-export function applyChange(change: ChangeKind, value: unknown, nonce: number): unknown {
+const COMPARISONS = new Map<string, (left: number, right: number) => boolean>([
+  ['<', (left, right) => left < right],
+  ['<=', (left, right) => left <= right],
+  ['>', (left, right) => left > right],
+  ['>=', (left, right) => left >= right],
+  ['===', (left, right) => left === right],
+  ['!==', (left, right) => left !== right],
+]);
+
+/** Returns the operators that the author may have meant instead of the probe's. */
+export function otherOperators(probe: Probe | undefined): readonly Omit<Intervention, 'probe'>[] {
+  const { operator, operands } = probe ?? {};
+  if (!operands) return [];
+  const others = operator === '||' ? ['??'] : [...COMPARISONS.keys()].filter((other) => other !== operator);
+  return others.map((replacement) => ({ change: 'operator', replacement, operands }));
+}
+
+/** What is known when a probe is hit. */
+export interface HitContext {
+  /** Counts the probe's hits from 1. */
+  readonly nth: number;
+  readonly scope: Scope | undefined;
+  readonly operands: readonly unknown[];
+  readonly node: ObservedNode | undefined;
+}
+
+/** Returns the changed value, or the original if it has the wrong type. */
+// oxlint-disable-next-line complexity -- one case per kind of change
+export function applyChange({ change, replacement = '' }: Intervention, value: unknown, context: HitContext): unknown {
   switch (change) {
     case 'negate':
       return !value;
@@ -53,14 +80,29 @@ export function applyChange(change: ChangeKind, value: unknown, nonce: number): 
     case 'drop-last':
       return Array.isArray(value) ? value.slice(0, -1) : value;
     case 'distinct':
-      return typeof value === 'string' ? `${value}#${nonce}` : value;
+      return typeof value === 'string' ? `${value}#${context.nth}` : value;
     case 'no-wait':
       return value instanceof Promise ? Promise.resolve() : value;
+    case 'no-decrease': {
+      const old = resolvePath(ASSIGNMENT_TARGET, context.scope);
+      return typeof value === 'number' && typeof old === 'number' ? Math.max(old, value) : value;
+    }
+    case 'persist':
+      void context.node?.persist();
+      return value;
+    case 'operator':
+      return applyOperator(replacement, context.operands) ?? value;
+    case 'substitute':
+      return resolvePath(replacement, context.scope) ?? value;
   }
 }
 
-/** Completes the sentence "The example passes if <the expression or statement> ...". */
-export const changeDescriptions: Readonly<Record<ChangeKind, string>> = {
+function applyOperator(operator: string, [left, right]: readonly unknown[]): unknown {
+  if (operator === '??') return left;
+  return typeof left === 'number' && typeof right === 'number' ? COMPARISONS.get(operator)?.(left, right) : undefined;
+}
+
+const CHANGE_DESCRIPTIONS: Readonly<Record<ChangeKind, string>> = {
   skip: 'is skipped',
   negate: 'is negated',
   true: 'is true',
@@ -71,4 +113,13 @@ export const changeDescriptions: Readonly<Record<ChangeKind, string>> = {
   'drop-last': 'loses its last element',
   distinct: 'has a different value each time',
   'no-wait': 'is not awaited',
+  'no-decrease': 'is stored only when it is higher than the old value',
+  persist: 'is followed by ctx.persist()',
+  operator: 'uses the operator',
+  substitute: 'is replaced by',
 };
+
+/** Completes the sentence "The example passes if <the expression or statement> ...". */
+export function describeChange({ change, replacement }: Intervention): string {
+  return `${CHANGE_DESCRIPTIONS[change]}${replacement === undefined ? '' : ` \`${replacement}\``}`;
+}

@@ -3,7 +3,7 @@ import type { LineFindings } from '../findings.ts';
 import { buildFrame } from './build-frame.ts';
 import type { FailedTest } from './case-log.ts';
 import type { Experiments } from './experiments.ts';
-import { hitsOf, type LineEvidence } from './rank-lines.ts';
+import { toHits } from './observation.ts';
 
 /** Enough to be well inside the loop, and few enough to record a state that grows in every iteration. */
 const RECORDED_HITS_MAX = 1500;
@@ -34,16 +34,7 @@ export async function locateLoop(
   );
   const starts = [...recorded.keys()].filter((i) => recorded[i]?.probe === marker?.probe);
   const log = starts.length > 1 ? recorded.slice(0, starts.at(-1)) : recorded;
-  const evidence: LineEvidence = {
-    failure,
-    probes,
-    log,
-    faultyTurn: turn,
-    thrownAt: line,
-    suspicion: new Map(),
-    repairs: [],
-  };
-  const hits = hitsOf(evidence);
+  const hits = toHits(log, probes);
   const enclosing = probes.find((probe) => probe.line === line)?.function;
   const repeated = hits.slice(starts.at(-2) ?? hits.length).filter((hit) => hit.function === enclosing);
   // The last lines of an iteration are those that should bring the loop closer to its end.
@@ -52,7 +43,11 @@ export async function locateLoop(
     .slice(-OTHER_LINES_MAX);
   const name = hits.flatMap((hit) => exports.find((one) => one.split('.').at(-1) === hit.function) ?? []).at(-1);
   return {
-    frame: buildFrame([line, ...others], evidence, { source, decisiveHits: [], timeOf: () => undefined }),
+    frame: buildFrame(
+      [line, ...others],
+      { failure, probes, hits, faultyTurn: turn },
+      { source, decisiveHits: [], timeOf: () => undefined },
+    ),
     ...(name !== undefined && { cause: { function: name } }),
     ...(faultyEvent !== undefined && { faultyEvent }),
   };

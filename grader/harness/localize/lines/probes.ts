@@ -22,6 +22,11 @@ export interface Probe {
   readonly role?: 'test' | 'result';
   /** The local variable that receives the value. */
   readonly defines?: string;
+  /** Whether the value is assigned to a field, whose old value is in the probe's scope as `ASSIGNMENT_TARGET`. */
+  readonly hasTarget?: true;
+  /** For a comparison or `||`: the operator, and the probes of its two sides. */
+  readonly operator?: string;
+  readonly operands?: readonly [left: number, right: number];
 }
 
 export type ChangeKind =
@@ -34,12 +39,18 @@ export type ChangeKind =
   | 'drop-first'
   | 'drop-last'
   | 'distinct'
-  | 'no-wait';
+  | 'no-wait'
+  | 'no-decrease'
+  | 'persist'
+  | 'operator'
+  | 'substitute';
 
 /** A small change to the submission's behaviour, applied every time a probe is reached. */
-export interface Intervention {
+export interface Intervention extends Pick<Probe, 'operands'> {
   readonly probe: number;
   readonly change: ChangeKind;
+  /** The other operator, or the path of the variable to substitute. */
+  readonly replacement?: string;
   /** Limits the change to the probe's first so many hits. */
   readonly until?: number;
 }
@@ -72,7 +83,7 @@ export interface ProbeHit {
   readonly turn: number;
   /** The expression's value, if it is short enough to show. */
   readonly value: string | undefined;
-  readonly changes: readonly { readonly field: string; readonly text: string }[];
+  readonly changes: readonly { readonly field: string; readonly text: string; readonly isPersistent?: true }[];
   readonly effects: readonly { readonly kind: Effect['kind']; readonly text: string }[];
 }
 
@@ -83,8 +94,11 @@ export interface ProbeReport {
   /** The probes that were reached, each with the classes of its values (see `classify`). */
   readonly reached: ReadonlyMap<number, readonly string[]>;
   readonly log: readonly ProbeHit[];
+  /** For the recorded probes: the paths of other values of the same type that were in scope. */
+  readonly substitutes: ReadonlyMap<number, readonly string[]>;
 }
 
+export const ASSIGNMENT_TARGET = '$target';
 /** The export through which an instrumented module receives its hooks. */
 export const SET_HOOKS = '$setHooks';
 /** The pure call that returns the current `ProbeReport` and installs the next `ProbePlan`, if one is passed. */

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { counterexampleOf } from '../results/counterexample.ts';
+import type { TaskResult, TestResult } from '../results/model.ts';
+import type { Mistake, Weight } from './mistake.ts';
+import { nameMistakes } from './name-mistakes.ts';
+
+const base = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, events: 1 } as const;
+
+function table(step: number, ...tags: string[]): TestResult {
+  const rows = tags.map((tag) => ({ name: tag, tags: [tag] }));
+  return { ...base, name: `test ${step}`, step, failure: { summary: '', rows } };
+}
+
+/** A mistake with one signal for each tag. */
+function mistake(id: string, weights: Record<string, Weight>) {
+  const signals: Mistake['signals'] = Object.entries(weights).map(([tag, weight]) => ({
+    kind: 'test',
+    weight,
+    says: tag,
+    seen: ({ rows }) => rows({ tag }).length > 0,
+  }));
+  return { id, title: id, signals } as Mistake;
+}
+
+function named(tests: TestResult[], mistakes: Mistake[], fromAllFailures?: true) {
+  const result: TaskResult = { task: 'task-01-a', title: '', file: '', tests, points: 0, maxPoints: 1 };
+  const counterexample = counterexampleOf(result);
+  if (!counterexample) throw new Error('Nothing fails.');
+  return nameMistakes(result, counterexample, { mistakes, fromAllFailures }).map((one) => one.mistake);
+}
+
+test('does not name a mistake that only another row or test shows', () => {
+  const mistakes = [mistake('ROW', { second: 4 }), mistake('TEST', { later: 4 })];
+  const tests = [table(1, 'first', 'second'), table(2, 'later')];
+  expect(named(tests, mistakes)).toEqual([]);
+  expect(named(tests, mistakes, true)).toEqual(['ROW', 'TEST']);
+});
+
+test('names the mistake of the example although another bug has more evidence', () => {
+  const mistakes = [mistake('OTHER', { later: 4 }), mistake('SHOWN', { first: 3 })];
+  expect(named([table(2, 'later'), table(1, 'first')], mistakes)).toEqual(['SHOWN']);
+});
+
+test('lets other failures decide between mistakes that the example fits', () => {
+  const mistakes = [mistake('A', { first: 0, absent: 4 }), mistake('B', { first: 0, later: 4 })];
+  expect(named([table(1, 'first'), table(2, 'later')], mistakes)).toEqual(['B']);
+  expect(named([table(1, 'first')], mistakes)).toEqual([]);
+});
+
+test('lets another failure rule a mistake out', () => {
+  expect(named([table(1, 'first'), table(2, 'later')], [mistake('A', { first: 3, later: -4 })])).toEqual([]);
+});
+
+test('names a mistake while later steps are still stubs', () => {
+  const stub = { ...base, name: 'stub', step: 2, failure: { summary: '', finding: 'NOT-WRITTEN' } };
+  expect(named([table(1, 'first'), stub], [mistake('A', { first: 3 })])).toEqual(['A']);
+});

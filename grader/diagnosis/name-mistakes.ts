@@ -1,0 +1,51 @@
+import type { FailedTestResult } from '../results/counterexample.ts';
+import type { Diagnosis, TaskResult } from '../results/model.ts';
+import type { Code } from './code.ts';
+import { readEvidence } from './evidence.ts';
+import type { Mistake } from './mistake.ts';
+import { rankMistakes } from './rank-mistakes.ts';
+
+const DIAGNOSES_MAX = 3;
+
+export interface NamingOptions {
+  readonly mistakes: readonly Mistake[];
+  readonly code?: Code | undefined;
+  /** For a file that has exactly one bug: also names a mistake that only other failures than the counterexample show. */
+  readonly fromAllFailures?: true | undefined;
+}
+
+/**
+ * Returns the mistakes that explain the counterexample, most likely first. The other failures help to tell similar
+ * mistakes apart, but they may come from other bugs. So the best match must also fit the one row or run that is shown,
+ * and any other mistake needs all its evidence from there.
+ */
+export function nameMistakes(
+  result: TaskResult,
+  counterexample: FailedTestResult,
+  { mistakes, code, fromAllFailures }: NamingOptions,
+): readonly Diagnosis[] {
+  const { cause } = counterexample.failure;
+  // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
+  // tried alone, so any of those may be at fault.
+  const suspects = cause?.isAlone ? [cause] : result.tests.flatMap(({ failure }) => failure?.cause ?? []);
+  const candidates = mistakes.filter(
+    ({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)),
+  );
+  const all = readEvidence({ ...result, ...(cause && { cause }) });
+  const ranked = all ? rankMistakes(candidates, all, code) : [];
+  if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
+  const shown = readEvidence({ ...withOnlyFailure(result, counterexample), ...(cause && { cause }) });
+  if (!shown) return [];
+  const fits = ({ signals = [] }: Mistake): boolean =>
+    signals.some((signal) => signal.kind !== 'code' && signal.weight >= 0 && signal.seen(shown));
+  const fitting = candidates.filter(fits).map(({ id }) => id);
+  const evident = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
+  return ranked.filter(({ mistake }, i) => (i === 0 ? fitting : evident).includes(mistake)).slice(0, DIAGNOSES_MAX);
+}
+
+/** Keeps the passing tests, and of the failures only this test's first row or its run. */
+function withOnlyFailure(result: TaskResult, test: FailedTestResult): TaskResult {
+  const { rows } = test.failure;
+  const failure = { ...test.failure, ...(rows && { rows: rows.slice(0, 1) }) };
+  return { ...result, tests: [...result.tests.filter(({ verdict }) => verdict === 'pass'), { ...test, failure }] };
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { mayBeSimplest, simplestFailure, type Candidate } from './counterexamples.ts';
+
+const cause = { function: 'onVote' };
+const row = (step: number) => ({ step, failure: { rows: [{}] } });
+const run = (step: number, events: number, more = {}) => ({ step, failure: { events, cause, ...more } });
+
+test.each<[string, Candidate, Candidate]>([
+  ['a run of an earlier step to a row of a later one', run(2, 500), row(3)],
+  ['a row to a run', row(2), run(2, 1)],
+  ['a shorter run', run(2, 5), run(2, 6)],
+  ['a run whose faulty function is known', run(2, 50), { step: 2, failure: { events: 5 } }],
+  ['a simulated run to the model checker’s', run(2, 50), run(2, 5, { states: 9 })],
+  ['a failure of this task to one of an earlier task', run(3, 50), run(1, 5, { culprits: ['earlier'] })],
+  ['a test with a step to one without', run(9, 50), { failure: { rows: [{}] } }],
+])('prefers %s', (_, simpler, other) => {
+  expect(simplestFailure('this', [other, simpler])).toBe(simpler);
+  expect(simplestFailure('this', [simpler, other])).toBe(simpler);
+});
+
+test('takes the first of equally simple failures', () => {
+  const rows = [row(1), row(1)];
+  expect(simplestFailure('this', rows)).toBe(rows[0]);
+});
+
+test.each<[string, Candidate[], boolean]>([
+  ['no failure', [], true],
+  ['a row of a later step', [row(3)], true],
+  ['a row of its own step', [row(2)], false],
+  ['a run of an earlier step', [run(1, 500)], false],
+  ['a short run of its own step', [run(2, 5)], false],
+  ['a long run of its own step', [run(2, 500)], true],
+  ['three long runs of its own step', [run(2, 500), run(2, 500), run(2, 500)], false],
+])('decides whether a run of step 2 is worth explaining after %s', (_, earlier, expected) => {
+  expect(mayBeSimplest('this', 2, earlier)).toBe(expected);
+});

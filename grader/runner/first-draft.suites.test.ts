@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { failedTestsOf } from '../results/counterexample.ts';
+import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
+import { referenceIn } from '../workbook/reference-in.ts';
+
+const [LEADER, ELECTION] = ['task-01-log-replication', 'task-05-election-restriction'];
+
+type Edit = readonly [right: string, wrong: string];
+
+function draftOf(task: string, ...edits: readonly Edit[]) {
+  let code = readFileSync(referenceIn(root, task) ?? '', 'utf8');
+  for (const [right, wrong] of edits) {
+    expect(code).toContain(right);
+    code = code.replace(right, wrong);
+  }
+  return { code, lineOf: (text: string) => code.slice(0, code.indexOf(text)).split('\n').length };
+}
+
+const wrongTerm: Edit = ['adoptTerm(state, reply.term)', 'adoptTerm(state, request.term)'];
+const strictLength: Edit = ['candidate.lastLogIndex >= voter', 'candidate.lastLogIndex > voter'];
+const lowersMatch: Edit = [
+  'Math.max(matchIndex, request.prevLogIndex + request.entries.length)',
+  'request.prevLogIndex + request.entries.length',
+];
+
+test.each([
+  ['a wrong variable', ELECTION, wrongTerm, /^`request.term` on line \d+ is replaced by `reply.term`$/],
+  ['a wrong operator', ELECTION, strictLength, /on line \d+ uses the operator `>=`$/],
+  ['an index that may fall', LEADER, lowersMatch, /is stored only when it is higher than the old value$/],
+])('marks %s, and says what to change', async (_, task, edit, change) => {
+  const { code, lineOf } = draftOf(task, edit);
+  const { result, failure } = await gradeCode(task, code);
+  expect(result.cause?.lines).toEqual([lineOf(edit[1])]);
+  expect(failure?.frame?.passesIf).toMatch(change);
+  if (sandbox) expect((await gradeCode(task, code, { host: sandbox })).failure?.frame).toEqual(failure?.frame);
+});
+
+test('explains the bug of the earliest step, although its repair leaves other rows of that function failing', async () => {
+  const ignoresTerms: Edit = ['candidate.lastLogTerm > voter.lastLogTerm', 'true'];
+  const { code, lineOf } = draftOf(ELECTION, wrongTerm, strictLength, ignoresTerms);
+  const { result, failure } = await gradeCode(ELECTION, code);
+  expect(result.cause?.function).toBe('isUpToDate');
+  expect([[lineOf(strictLength[1])], [lineOf('voter.lastLogTerm) return true')]]).toContainEqual(result.cause?.lines);
+  expect(failure?.frame?.passesIf).toBeDefined();
+});
+
+test('names an assignment that is missing, and marks no line', async () => {
+  const { code } = draftOf(ELECTION, ['state.votedFor = message.candidateId;', '']);
+  const { result, failure } = await gradeCode(ELECTION, code);
+  expect(result.cause?.function).toBe('onRequestVote');
+  expect(result.cause?.missing).toMatch(/^set votedFor to S\d$/);
+  expect(failure?.frame).toBeUndefined();
+});
+
+test('names a timer that is not reset, and marks no line', async () => {
+  const { code } = draftOf(ELECTION, ['    resetElectionTimer(ctx);\n', '']);
+  const { result, failure } = await gradeCode(ELECTION, code, { wanted: (name) => name.startsWith('puts its own') });
+  expect(result.cause).toMatchObject({ function: 'onRequestVote', missing: 'start or reset the election timer' });
+  expect(failure?.frame).toBeUndefined();
+});
+
+test('marks a change that comes after its write', async () => {
+  const { code, lineOf } = draftOf(
+    ELECTION,
+    ['state.votedFor = message.candidateId;', 'void ctx.persist();\n    state.votedFor = message.candidateId;'],
+    [' || state.votedFor !== before.vote', ' && !voteGranted'],
+  );
+  const { result } = await gradeCode(ELECTION, code, { wanted: (name) => /^(keeps its vote|writes|gives)/.test(name) });
+  expect(result.cause?.missing).toBe('call ctx.persist() after it changes votedFor');
+  expect(result.cause?.lines).toEqual([lineOf('state.votedFor = message.candidateId')]);
+});
+
+test('shrinks only the first failing run if a table row is the counterexample', async () => {
+  const { code } = draftOf(ELECTION, ['state.votedFor = message.candidateId;', '']);
+  const shrunkRuns = async (options: object) => {
+    const { result } = await gradeCode(ELECTION, code, {
+      options: { seeds: null, firstSeed: 1, ...options },
+      wanted: (name) => /^(gives|never elects|keeps its vote|recovers)/.test(name),
+    });
+    return failedTestsOf(result).filter(({ failure }) => failure.shrunkFrom !== undefined).length;
+  };
+  expect(await shrunkRuns({})).toBe(1);
+  expect(await shrunkRuns({ shrinksAll: true })).toBeGreaterThan(1);
+});
+
+test('marks the await that stalls a long run', async () => {
+  const task = 'task-06-live-commitment';
+  const oneAtATime = `for (const peer of ctx.peers) {
+    const request = nextMessageFor(state, peer, ctx, parts);
+    const reply = await ctx.rpc(peer, request).catch(() => undefined);
+    if (reply) await onReplicated(state, { from: peer, request, reply }, ctx, parts);
+  }`;
+  const { code, lineOf } = draftOf(
+    task,
+    ['export function replicate', 'export async function replicate'],
+    ['for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);', oneAtATime],
+  );
+  const { result } = await gradeCode(task, code, { wanted: () => true });
+  expect(result.cause?.lines?.[0]).toBe(lineOf('await ctx.rpc(peer, request).catch(() => undefined);\n    if'));
+});
