@@ -776,6 +776,41 @@ export function makeAppendEntries(`,
     ],
   },
   {
+    mistake: 'L1-NO-PERSIST',
+    edits: [{ find: 'ctx));\n  void ctx.persist();', replace: 'ctx));' }],
+  },
+  {
+    mistake: 'L1-NO-PERSIST',
+    design: 'heartbeat-only',
+    second: true,
+    edits: [{ find: '  await ctx.persist();\n', replace: '' }],
+  },
+  {
+    mistake: 'L1-STALE-SUCCESS',
+    edits: [
+      {
+        find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length)',
+        replace: 'request.prevLogIndex + request.entries.length',
+      },
+    ],
+  },
+  {
+    mistake: 'L1-STALE-SUCCESS',
+    design: 'heartbeat-only',
+    second: true,
+    edits: [{ find: 'if (confirmedIndex > matchIndex) {', replace: 'if (confirmedIndex !== matchIndex) {' }],
+  },
+  {
+    mistake: 'L1-KEPT-VOTE',
+    edits: [{ find: '    state.votedFor = null;\n', replace: '' }],
+  },
+  {
+    mistake: 'L1-KEPT-VOTE',
+    design: 'heartbeat-only',
+    second: true,
+    edits: [{ find: 'state.votedFor = null;', replace: 'if (state.votedFor !== ctx.id) state.votedFor = null;' }],
+  },
+  {
     about: 'stays leader until the higher term is on disk',
     edits: [
       {

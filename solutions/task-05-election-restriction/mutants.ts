@@ -960,6 +960,16 @@ export const mutants = [
     ],
   },
   {
+    mistake: 'L5-UNRECORDED',
+    edits: [{ find: '    state.votedFor = message.candidateId;\n', replace: '' }],
+  },
+  {
+    mistake: 'L5-UNRECORDED',
+    design: 'async-persist',
+    second: true,
+    edits: [{ find: '  state.votedFor = message.candidateId;\n', replace: '' }],
+  },
+  {
     about: 'awaits the write of a higher term, and then votes without checking the term again',
     design: 'async-persist',
     edits: [

@@ -526,6 +526,12 @@ export function onSteppedDown`,
 
   // Bugs without a named mistake.
   {
+    mistake: 'L7-OVERTAKEN',
+    design: 'async-iterator',
+    second: true,
+    edits: [{ find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' }],
+  },
+  {
     about: 'looks up the waiters before executing, so a step-down during the wait makes it reply twice',
     edits: [
       { find: '  const waiters = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
@@ -560,7 +566,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'finishes applying an entry that a snapshot covered during the wait',
+    mistake: 'L7-OVERTAKEN',
     edits: [{ find: '    if (state.lastApplied + 1 !== index) continue;\n', replace: '' }],
   },
   {

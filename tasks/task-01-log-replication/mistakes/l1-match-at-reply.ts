@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     'Compute request.prevLogIndex + request.entries.length. If the sum is higher than matchIndex, set matchIndex to it. Don’t use the log’s last index or nextIndex.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
-  affects: ['onAppendEntriesReply', 'makeAppendEntries'],
+  affects: ['onAppendEntriesReply', 'makeAppendEntries', 'onClientCommand'],
   signals: [
     {
       kind: 'test',

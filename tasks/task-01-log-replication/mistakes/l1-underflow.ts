@@ -5,7 +5,7 @@ const isBelowOne = ({ kind, details: { next } }: WrongRow): boolean =>
 
 export const mistake: Mistake = {
   id: 'L1-UNDERFLOW',
-  title: 'nextIndex falls below 1',
+  title: 'rejections lower nextIndex too far, even below 1',
   symptom:
     'After many rejections, nextIndex is 0 or negative, so prevLogIndex is negative. The follower rejects every such message, and never catches up.',
   why: 'Every follower accepts prevLogIndex 0, so nextIndex seems to need no lower limit. But several messages may have the same prevLogIndex, and each rejection lowers nextIndex again.',
@@ -38,6 +38,12 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a rejection lowered nextIndex below 1',
       seen: ({ answers }) => answers.some(({ reply, next }) => !reply.success && next[0] >= 1 && next[1] < 1),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a late rejection lowered nextIndex to matchIndex or below',
+      seen: ({ rows }) => rows({ tag: 'late-refusal', kind: 'next-not-above-match' }).length > 0,
     },
   ],
 };

@@ -7,7 +7,7 @@ const previousEntryTest = 'names the entry before the ones it sends';
  * past the log's end counts only for an empty log, since a wrong nextIndex could cause it otherwise.
  */
 function hasWrongPreviousEntry({ tags, kind, details: { prevLogIndex } }: WrongRow): boolean {
-  if (kind === 'wrong-prev-term' || kind === 'wrong-entries') return true;
+  if (kind === 'wrong-prev-term') return true;
   return tags.includes('empty-log') && kind === 'prev-index-outside-log' && Number(prevLogIndex) > 0;
 }
 
@@ -37,7 +37,10 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'prevLogIndex and prevLogTerm do not describe the entry just before the sent entries',
-      seen: ({ rows }) => rows({ test: previousEntryTest }).some(hasWrongPreviousEntry),
+      // A wrong batch limit also sends the wrong entries, but only in the one test case with a long backlog.
+      seen: ({ rows }) =>
+        rows({ test: previousEntryTest }).some(hasWrongPreviousEntry) ||
+        rows({ test: previousEntryTest, kind: 'wrong-entries' }).length > 1,
     },
     {
       kind: 'test',
@@ -75,6 +78,13 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'a leader sent entries with a prevLogIndex or prevLogTerm that does not match its own log',
       seen: ({ sent }) => sent.some(({ fitsLog }) => !fitsLog),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a message has the wrong prevLogIndex or prevLogTerm',
+      seen: ({ rows }) =>
+        rows({ kind: ['prev-index', 'prev-index-outside-log', 'wrong-prev-term', 'wrong-entries'] }).length > 0,
     },
   ],
 };

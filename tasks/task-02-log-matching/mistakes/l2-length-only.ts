@@ -58,5 +58,14 @@ export const mistake: Mistake = {
             previous !== message.prevLogTerm,
         ),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the follower accepts a heartbeat although its entry at prevLogIndex has another term',
+      seen: ({ rows }) =>
+        rows({ test: 'checks a heartbeat like any other message', withoutTag: 'beyond-log-end' }).some(
+          isWronglyAccepted,
+        ),
+    },
   ],
 };

@@ -50,5 +50,11 @@ export const mistake: Mistake = {
       says: 'a server accepted new entries but kept old entries that come after a conflict',
       seen: ({ appends }) => appends.some(({ keptConflict }) => keptConflict),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'an old entry that the message should have removed is still in the log',
+      seen: ({ rows }) => rows().some(keepsStaleEntry),
+    },
   ],
 };

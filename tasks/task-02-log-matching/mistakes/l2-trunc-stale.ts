@@ -47,5 +47,11 @@ export const mistake: Mistake = {
       says: 'a server deleted entries that don’t conflict with the message',
       seen: ({ appends }) => appends.some(({ lostEntries }) => lostEntries),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a heartbeat made the follower delete entries',
+      seen: ({ rows }) => rows({ test: 'checks a heartbeat like any other message' }).some(lacksEntries),
+    },
   ],
 };

@@ -40,5 +40,16 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ tag: 'current-term-only' }).some(({ value, should }) => Number(value) < Number(should)),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'commitIndex stays below an entry of an earlier term, although a later entry is committed',
+      seen: ({ rows }) =>
+        rows({
+          test: 'counts the leader once, with what is on its own disk',
+          details: { call: 'nextCommitIndex' },
+          withoutTag: 'current-term-only',
+        }).some(({ value, should }) => value === 1 && should === 3),
+    },
   ],
 };

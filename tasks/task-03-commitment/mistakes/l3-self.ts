@@ -75,5 +75,16 @@ export const mistake: Mistake = {
           evidence,
         ),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the result fits a count that is off by one',
+      seen: ({ rows }) =>
+        rows({ tag: 'quorum-match' }).some((row) =>
+          [quorumIndexOneCopyShort, quorumIndexWithoutLeader].some(
+            (formula) => row.value === formula(lastIndicesOf(row)),
+          ),
+        ),
+    },
   ],
 };

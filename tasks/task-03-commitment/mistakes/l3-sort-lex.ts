@@ -52,5 +52,14 @@ export const mistake: Mistake = {
         passed('finds the highest index that a majority holds') &&
         passed('needs more than half, in clusters of any size'),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the wrong index and the right index have different numbers of digits',
+      seen: ({ rows }) =>
+        rows({ kind: 'result', details: { call: 'quorumMatch' } }).some(
+          ({ value, should }) => String(value).length !== String(should).length,
+        ),
+    },
   ],
 };

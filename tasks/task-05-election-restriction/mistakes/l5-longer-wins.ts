@@ -1,9 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
+const followsLength = ({ granted, byTerm, byLength }: Evidence['wrongVotes'][number]): boolean =>
+  granted ? byTerm < 0 && byLength >= 0 : byTerm > 0 && byLength <= 0;
+
 function lengthDecides({ wrongVotes }: Evidence): boolean {
-  const isExplained = wrongVotes.every(({ granted, byTerm, byLength }) =>
-    granted ? byTerm < 0 && byLength >= 0 : byTerm > 0 && byLength <= 0,
-  );
+  const isExplained = wrongVotes.every(followsLength);
   return isExplained && wrongVotes.some(({ granted }) => granted) && wrongVotes.some(({ granted }) => !granted);
 }
 
@@ -27,6 +28,12 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the voter accepts longer logs with a lower last term, and rejects shorter logs with a higher last term',
       seen: lengthDecides,
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the decision follows the logs’ lengths, although their last terms differ',
+      seen: ({ wrongVotes }) => wrongVotes.some(followsLength),
     },
   ],
 };

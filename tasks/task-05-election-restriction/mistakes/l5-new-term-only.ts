@@ -26,5 +26,14 @@ export const mistake: Mistake = {
           ({ value }) => value === false,
         ) && rows({ test: persistenceTest, tag: 'vote-in-later-term' }).length === 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the server rejects a request for its current term that it should grant',
+      seen: ({ rows }) =>
+        rows({ tag: ['vote-initially-available', 'vote-in-current-term'], field: 'voteGranted' }).some(
+          ({ value }) => value === false,
+        ),
+    },
   ],
 };

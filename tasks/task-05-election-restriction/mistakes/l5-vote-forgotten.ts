@@ -63,5 +63,11 @@ export const mistake: Mistake = {
             kind === 'result' && field === 'voteGranted' && value === false && should === true,
         ),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the server votes for a second candidate in the same term',
+      seen: ({ rows }) => rows({ tag: 'second-candidate' }).some(isWronglyGranted),
+    },
   ],
 };

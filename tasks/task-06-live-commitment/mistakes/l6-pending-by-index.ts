@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L6-PENDING-BY-INDEX',
-  title: 'waiting clients are matched by index only, not by index and term',
+  title: 'a waiting client gets an entry’s result without a check that the entry has the client’s term',
   symptom:
     'A leader steps down while clients are waiting. The next leader puts a different entry at the same index. When that entry is applied, the client gets the result of another client’s command.',
   why: 'While a server is the leader, each index in its log identifies one entry. It is easy to forget that a later leader can overwrite that entry.',

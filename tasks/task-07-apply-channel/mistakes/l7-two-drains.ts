@@ -62,5 +62,12 @@ export const mistake: Mistake = {
       says: 'a server applied an entry twice without a restart',
       seen: ({ applies }) => applies.some(({ isAgain }) => isAgain),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the state machine got an entry twice, or out of order',
+      seen: ({ errors, rows }) =>
+        errors.some(({ name }) => name === OUT_OF_ORDER) && rows({ tag: 'snapshot' }).length === 0,
+    },
   ],
 };

@@ -34,7 +34,7 @@ function isOffByOne({ rows }: Evidence): boolean {
 
 export const mistake: Mistake = {
   id: 'L9-OFFSET',
-  title: 'a log index is used as a position in state.log after compaction',
+  title: 'an index calculation or comparison goes wrong once the log is compacted',
   symptom:
     'Everything works until the first snapshot. Then the server compares the wrong terms, repeats or skips ' +
     'entries, or rejects an AppendEntries that starts right after the snapshot.',

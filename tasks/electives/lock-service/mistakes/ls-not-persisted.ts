@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'LS-NOT-PERSISTED',
-  title: 'the storage server forgets a token or value in a crash',
+  title: 'the storage server replies without having the token or value on disk',
   symptom: 'After a restart it accepts a former holder, or has lost an acknowledged write.',
   why: 'Reads don’t usually write to disk, and persist saves only what has changed before the call.',
   fix: 'Persist after every change to fences or values.',

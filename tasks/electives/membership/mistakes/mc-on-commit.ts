@@ -19,9 +19,16 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'currentConfiguration returns the last committed configuration instead of the latest one',
+      // One wrong result may come from a special case, such as a restart.
       seen: ({ rows }) =>
-        rows({ tag: 'current' }).length > 0 &&
+        rows({ tag: 'current' }).length > 1 &&
         rows({ tag: 'current' }).every(({ details }) => details['isCommitted'] === true),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'currentConfiguration ignores an uncommitted configuration',
+      seen: ({ rows }) => rows({ tag: 'current', details: { isCommitted: true } }).length > 0,
     },
   ],
 };

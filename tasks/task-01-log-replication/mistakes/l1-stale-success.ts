@@ -1,0 +1,44 @@
+import type { Mistake, WrongRow } from '#mistake';
+
+const isTooLow = ({ kind, details: { actual, expected } }: WrongRow): boolean =>
+  kind === 'match-index' && Number(actual) > 0 && Number(actual) < Number(expected);
+
+export const mistake: Mistake = {
+  id: 'L1-STALE-SUCCESS',
+  title: 'a late successful reply lowers matchIndex',
+  symptom:
+    'The reply to an old, short request arrives after the reply to a newer one. matchIndex falls, so the leader forgets entries that the follower has confirmed.',
+  why: 'Figure 2 says only to update matchIndex after a success. A plain assignment works as long as the replies arrive in the order of their requests.',
+  fix: 'After a successful reply, keep the higher of the old matchIndex and the request’s last index.',
+  hints: [
+    'A follower confirms entries 1 and 2. Then its reply to an older request, which ended at entry 1, arrives. Which entries does the follower hold?',
+    'The network may reorder replies. During one term, matchIndex only increases (Raft Fig. 2, matchIndex[]).',
+    'Compute request.prevLogIndex + request.entries.length. Change matchIndex and nextIndex only if that number is higher than matchIndex.',
+  ],
+  source: 'Raft Fig. 2 (matchIndex)',
+  affects: ['onAppendEntriesReply'],
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'matchIndex is too low after the reply to an older request',
+      seen: ({ rows }) => rows({ tag: 'late-confirmation' }).some(isTooLow),
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'matchIndex is too low even when the reply arrives immediately',
+      seen: ({ rows }) => rows({ tag: 'prompt-reply' }).some(isTooLow),
+    },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a successful reply lowered matchIndex to the end of its request',
+      seen: ({ answers }) =>
+        answers.some(
+          ({ reply, request, match: [before, after] }) =>
+            reply.success && after < before && after === request.prevLogIndex + request.entries.length,
+        ),
+    },
+  ],
+};
