@@ -44,5 +44,12 @@ export const mistake: Mistake = {
       says: 'a server got a wrong result, as if it had executed a request twice',
       seen: ({ broke }) => broke('RESULT'),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a retry gave a different result from the original request',
+      seen: ({ rows }) =>
+        rows({ test: 'executes a request once, however often it is in the log', kind: 'wrong-result' }).length > 0,
+    },
   ],
 };

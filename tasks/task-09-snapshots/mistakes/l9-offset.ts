@@ -92,5 +92,11 @@ export const mistake: Mistake = {
       says: 'the log functions fail even on a log that was never compacted',
       seen: ({ rows }) => rows({ test: ACCESSORS_TEST, tag: 'uncompacted' }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'compaction changes the index at which the log ends',
+      seen: ({ rows, cause }) => cause?.function === 'compact' && rows({ kind: 'log-end' }).length > 0,
+    },
   ],
 };

@@ -49,5 +49,11 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'takes over the snapshot of the current leader', kind: 'wrong-snapshot' }).length > 0,
     },
+    {
+      kind: 'rule',
+      weight: 0,
+      says: 'a server lowered lastApplied, or applied an entry out of order',
+      seen: ({ broke }) => broke('APPLY-ORDER'),
+    },
   ],
 };

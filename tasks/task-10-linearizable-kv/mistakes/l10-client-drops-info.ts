@@ -13,7 +13,7 @@ const inventsOutcome = ({ clients }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L10-CLIENT-DROPS-INFO',
-  title: 'the client reports success or failure without any reply',
+  title: 'the client treats a missing reply as a success or a failure',
   symptom:
     'No reply arrives, but the client records the operation as failed or successful. Later a "failed" write ' +
     'shows up, or a "successful" one never does. The history is then not linearizable.',
@@ -38,6 +38,15 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the client reported ok or fail, although no attempt got a reply',
       seen: inventsOutcome,
+    },
+    {
+      kind: 'trace',
+      weight: 0,
+      says: 'the client reported fail, although an attempt got no reply',
+      seen: ({ clients }) =>
+        clients.operations.some(
+          ({ attempts, outcome }) => outcome?.type === 'fail' && attempts.some(({ reply }) => reply === undefined),
+        ),
     },
   ],
 };

@@ -20,5 +20,11 @@ export const mistake: Mistake = {
       says: 'a new grant does not get a higher token, even without a leader change',
       seen: ({ rows }) => rows({ tag: 'same-server', kind: 'token' }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a new grant does not get a higher token',
+      seen: ({ rows }) => rows({ kind: 'token', details: { op: 'acquire' } }).length > 0,
+    },
   ],
 };

@@ -32,5 +32,16 @@ export const mistake: Mistake = {
         rows({ test: 'removes a server, and replies once that is committed', kind: ['no-reply', 'extra-target'] })
           .length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a re-elected leader replies to a change from its earlier term',
+      seen: ({ rows }) =>
+        rows({
+          test: 'leads until its own removal is committed',
+          kind: 'wrong-reply',
+          details: { stage: 'committed', reply: 'ok' },
+        }).length > 0,
+    },
   ],
 };

@@ -21,5 +21,11 @@ export const mistake: Mistake = {
       says: 'the leader accepts a request before its no-op is committed',
       seen: ({ rows }) => rows({ kind: ['unexpected-entry', 'no-reply'], details: { stage: 'not-ready' } }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the leader accepts a request before its no-op and an earlier change are committed',
+      seen: ({ rows }) => rows({ kind: 'unexpected-entry', details: { stage: 'not-ready busy' } }).length > 0,
+    },
   ],
 };
