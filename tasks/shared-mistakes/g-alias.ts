@@ -20,11 +20,5 @@ export const mistake: Mistake = {
       says: 'the code mutated a frozen message or another frozen input',
       seen: ({ found }) => found('G-ALIAS'),
     },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'applying entries changed a stored snapshot',
-      seen: ({ rows }) => rows({ tag: 'applied-after-snapshot', kind: 'wrong-machine' }).length > 0,
-    },
   ],
 };
