@@ -63,7 +63,7 @@ test('marks an index that is off by one, as the README shows', async () => {
   const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
   const code = reference.replace('prevLogIndex + 1 + firstNew', 'prevLogIndex + firstNew');
   const line = code.split('\n').findIndex((text) => text.includes('const index =')) + 1;
-  const { result, failure } = await gradeCode('task-02-log-matching', code);
+  const { result } = await gradeCode('task-02-log-matching', code);
   expect(result.cause?.lines?.[0]).toBe(line);
   const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
   const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');

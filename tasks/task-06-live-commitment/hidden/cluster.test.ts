@@ -692,7 +692,7 @@ const retryWhileWaiting: Scenario = {
   mustAnswer: true,
 };
 
-const equalCommands: Row<RaftState> = {
+const equalCommands: Row = {
   name: 'two clients send equal commands, and a third client sends another command',
   tags: ['equal-commands'],
   servers: ['S1', 'S2', 'S3'],
