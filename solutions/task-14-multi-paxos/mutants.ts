@@ -565,6 +565,23 @@ export const mutants = [
     ],
   },
 
+  // L14-FROM-SLOT
+  {
+    mistake: 'L14-FROM-SLOT',
+    edits: [{ find: 'fromSlot <= slot && slot <= toSlot', replace: 'fromSlot < slot && slot <= toSlot' }],
+  },
+  {
+    mistake: 'L14-FROM-SLOT',
+    design: 'one-at-a-time',
+    second: true,
+    edits: [
+      {
+        find: 'votesIn(state, message.fromSlot, message.toSlot)',
+        replace: 'votesIn(state, message.fromSlot + 1, message.toSlot)',
+      },
+    ],
+  },
+
   // Bugs without a mistake id.
   {
     about: 'treats two of four votes as a majority',

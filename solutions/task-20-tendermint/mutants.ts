@@ -699,6 +699,35 @@ export const mutants = [
     ],
   },
 
+  // L20-NEXT-HEIGHT
+  {
+    mistake: 'L20-NEXT-HEIGHT',
+    edits: [{ find: '  state.lockedValue = null;\n  state.lockedRound = -1;\n', replace: '' }],
+  },
+  {
+    mistake: 'L20-NEXT-HEIGHT',
+    design: 'awaited-writes',
+    second: true,
+    edits: [{ find: '    validValue: null,\n    validRound: -1,\n', replace: '    validValue: null,\n' }],
+  },
+
+  // L20-OWN-VOTE
+  {
+    mistake: 'L20-OWN-VOTE',
+    edits: [
+      {
+        find: '${content.round}`] = message;\n  store(state, message, ctx);',
+        replace: "${content.round}`] = message;\n  if (content.type === 'proposal') store(state, message, ctx);",
+      },
+    ],
+  },
+  {
+    mistake: 'L20-OWN-VOTE',
+    design: 'locked-first',
+    second: true,
+    edits: [{ find: 'ctx.sign(content);\n  messagesOf(state).push(message);', replace: 'ctx.sign(content);' }],
+  },
+
   // Bugs that match no named mistake.
   {
     about: 'timeouts don’t grow with the round',

@@ -32,5 +32,11 @@ export const mistake: Mistake = {
       says: 'the search reaches no chosen value, although the protocol can choose one',
       seen: reachesNoChosenValue,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the search misses a violation, and reaches no chosen value',
+      seen: ({ rows }) => rows({ kind: 'missed-violation', details: { reachedChoice: false } }).length > 0,
+    },
   ],
 };

@@ -41,5 +41,11 @@ export const mistake: Mistake = {
             isPrepared && Math.max(commits, ofAnyDigest, byName) < needed,
         ),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the replica executes a request although too few commits have its digest',
+      seen: ({ rows }) => rows({ tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0,
+    },
   ],
 };

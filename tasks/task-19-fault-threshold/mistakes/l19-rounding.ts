@@ -75,5 +75,11 @@ export const mistake: Mistake = {
       says: 'maxFaults returns about n / 3, but rounds it incorrectly',
       seen: misroundsMaxFaults,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the code allows a quorum of exactly (n + f) / 2',
+      seen: (evidence) => acceptedUnsafeQuorums(evidence).some(({ n, f, quorum }) => 2 * quorum === n + f),
+    },
   ],
 };

@@ -35,5 +35,11 @@ export const mistake: Mistake = {
           ({ claimed, isRestarted, nilSeen, lockedRound }) => claimed < 0 && !isRestarted && nilSeen <= lockedRound,
         ),
     },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the validator does not precommit the value in the first place',
+      seen: ({ rows }) => rows({ tag: 'own-vote', kind: 'no-vote' }).length > 0,
+    },
   ],
 };

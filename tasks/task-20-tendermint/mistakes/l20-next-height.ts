@@ -1,0 +1,29 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'L20-NEXT-HEIGHT',
+  title: 'the lock or the valid value is not fully reset at a new height',
+  symptom:
+    'The validators decide height 1, and then stall. They prevote nil because of a lock from the previous height, or propose its value again.',
+  why: 'The lock must survive new rounds and restarts, so it is easy to keep it for too long. It is also easy to reset a value and forget its round.',
+  fix: 'After a decision, set lockedValue and validValue to null, and lockedRound and validRound to -1.',
+  hints: [
+    'You locked A in round 0 of height 1, and decided it. Height 2 begins with a proposal of B. What do you prevote, and which variables determine that?',
+    'A lock protects a decision at one height only. Line 53 resets lockedRound, lockedValue, validRound and validValue (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    'Reset all four variables where you increase the height, before you start round 0 and before you persist.',
+  ],
+  source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 53',
+  signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the next height starts with part of the previous lock or valid value',
+      seen: ({ rows }) =>
+        rows({
+          tag: 'next-height',
+          kind: 'state',
+          field: ['lockedValue', 'lockedRound', 'validValue', 'validRound'],
+        }).some(({ value }) => value === 'A' || value === 0),
+    },
+  ],
+};
