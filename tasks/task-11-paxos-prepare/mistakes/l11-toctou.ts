@@ -52,5 +52,11 @@ export const mistake: Mistake = {
       says: 'compareBallots already orders ballots incorrectly',
       seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
+    {
+      kind: 'trace',
+      weight: 0,
+      says: 'a lower ballot overwrote a promise before that promise was on disk',
+      seen: ({ broke, paxos }) => broke('DUR') && paxos.lowered.length > 0,
+    },
   ],
 };

@@ -39,5 +39,11 @@ export const mistake: Mistake = {
       says: 'checkTrace treats a value as chosen, although no single ballot has a majority for it',
       seen: countsAcrossBallots,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'checkTrace reports a second chosen value, but its witness does not prove it',
+      seen: ({ rows }) => rows({ test: 'sees a second choice, whatever has been overwritten', kind: '' }).length > 0,
+    },
   ],
 };

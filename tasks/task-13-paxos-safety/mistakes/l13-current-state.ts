@@ -63,5 +63,11 @@ export const mistake: Mistake = {
       says: 'statesWithChoice omits a state in which a vote for the chosen value was overwritten',
       seen: countsOnlyCurrentVotes,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'checkTrace misses a second chosen value',
+      seen: ({ rows }) => rows({ test: secondChoiceTest, kind: 'missed-violation' }).length > 0,
+    },
   ],
 };

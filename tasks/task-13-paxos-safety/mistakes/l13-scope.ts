@@ -50,5 +50,11 @@ export const mistake: Mistake = {
       seen: stopsBeforeThirdBallot,
     },
     { kind: 'test', weight: 4, says: 'the search tries ballots above scope.ballots', seen: exceedsScope },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the search does not end',
+      seen: ({ rows }) => rows({ kind: 'error', details: { name: 'SearchError' } }).length > 0,
+    },
   ],
 };

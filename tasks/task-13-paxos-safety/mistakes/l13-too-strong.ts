@@ -36,5 +36,11 @@ export const mistake: Mistake = {
       says: 'checkTrace rejects a valid history in the test of PROMISE-MONO and ONE-VALUE',
       seen: rejectsValidPromiseOrProposal,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'checkTrace blames an event, or cites a witness, that breaks no rule',
+      seen: ({ rows }) => rows({ test: promiseAndValueTest, kind: ['accuses-wrong-event', ''] }).length > 0,
+    },
   ],
 };

@@ -38,5 +38,11 @@ export const mistake: Mistake = {
       says: 'the search misses a violation, and reaches no chosen value',
       seen: ({ rows }) => rows({ kind: 'missed-violation', details: { reachedChoice: false } }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the search reports no state with a chosen value',
+      seen: ({ rows }) => rows({ kind: 'no-choice-reached' }).length > 0,
+    },
   ],
 };

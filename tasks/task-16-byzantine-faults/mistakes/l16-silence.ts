@@ -34,5 +34,13 @@ export const mistake: Mistake = {
       says: 'classifyFault returns a stronger class than the observations require',
       seen: overratesSilence,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'classifyFault returns a stronger class for a node that has crashed',
+      seen: ({ rows }) =>
+        rows({ test: 'calls silence a crash, and no more', kind: 'class-too-strong', details: { expected: 'crash' } })
+          .length > 0,
+    },
   ],
 };
