@@ -55,5 +55,11 @@ export const mistake: Mistake = {
       says: 'replicas received both conflicting messages, but reported no evidence',
       seen: ({ broke }) => broke('DETECTION'),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'observe finds no evidence in two conflicting votes',
+      seen: ({ rows }) => rows({ kind: 'no-evidence' }).length > 0,
+    },
   ],
 };

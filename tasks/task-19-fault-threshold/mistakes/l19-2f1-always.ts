@@ -41,5 +41,11 @@ export const mistake: Mistake = {
       says: 'the code accepts quorums of 2f + 1 even when two of them may not overlap',
       seen: alwaysAccepts2fPlus1,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the code treats a quorum of 2f + 1 as safe where it is too small',
+      seen: (evidence) => acceptedUnsafeQuorums(evidence).some(({ f, quorum }) => quorum === 2 * f + 1),
+    },
   ],
 };

@@ -37,5 +37,11 @@ export const mistake: Mistake = {
       seen: acceptsOversizedQuorums,
     },
     { kind: 'test', weight: 1, says: 'the code also rejects quorum sizes that are live', seen: rejectsValidQuorums },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the code misjudges whether a quorum size is live',
+      seen: (evidence) => countWrongVerdicts(evidence, 'live', 'not live') > 0,
+    },
   ],
 };

@@ -52,5 +52,18 @@ export const mistake: Mistake = {
       says: 'maxFaults returns the bound for crash faults instead of Byzantine faults',
       seen: usesCrashFaultBound,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the code treats a simple majority as safe where it is too small',
+      seen: (evidence) => acceptedUnsafeQuorums(evidence).some(({ n, quorum }) => 2 * quorum > n),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'maxFaults allows any minority to be faulty',
+      seen: ({ rows }) =>
+        rows({ test: maxFaultsTest }).some(({ inputs: { n }, value }) => value === Math.floor((Number(n) - 1) / 2)),
+    },
   ],
 };
