@@ -20,5 +20,11 @@ export const mistake: Mistake = {
       says: 'the timer is not running, although a quorum has joined the view change',
       seen: ({ rows }) => rows({ tag: 'timer', kind: 'timer-stopped' }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the timer is not running after a VIEW-CHANGE completes a quorum',
+      seen: ({ rows }) => rows({ kind: 'timer-stopped', details: { call: 'onViewChange' } }).length > 0,
+    },
   ],
 };

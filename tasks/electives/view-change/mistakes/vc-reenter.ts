@@ -28,5 +28,12 @@ export const mistake: Mistake = {
       says: 'the replica also mishandles the first NEW-VIEW for a view',
       seen: ({ rows }) => rows({ tag: 'backup' }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a NEW-VIEW makes the replica enter a view again, or return to an earlier one',
+      seen: ({ rows }) =>
+        rows({ tag: 'generated', kind: ['entered-again', 'view-too-low'], details: { call: 'onNewView' } }).length > 0,
+    },
   ],
 };

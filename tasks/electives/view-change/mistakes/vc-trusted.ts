@@ -28,5 +28,12 @@ export const mistake: Mistake = {
       says: 'planNewView itself returns a wrong plan',
       seen: ({ rows }) => rows({ tag: 'plan' }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the replica enters a view on a NEW-VIEW that it should reject',
+      seen: ({ rows }) =>
+        rows({ tag: 'generated', kind: ['status-normal', 'view-too-high'], details: { call: 'onNewView' } }).length > 0,
+    },
   ],
 };

@@ -22,5 +22,12 @@ export const mistake: Mistake = {
         rows({ tag: 'restarted', kind: 'status-normal' }).length > 0 &&
         rows({ tag: ['quorum', 'duplicate'] }).length === 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the primary starts its view with too few valid DoViewChanges',
+      seen: ({ rows }) =>
+        rows({ tag: 'generated', kind: 'status-normal', details: { call: 'onDoViewChange' } }).length > 0,
+    },
   ],
 };
