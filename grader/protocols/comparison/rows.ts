@@ -42,7 +42,12 @@ export function measureRow({
         const got = isRecord(phaseMetrics) ? phaseMetrics[field] : undefined;
         const expected = metricOf(parsed, metric);
         if (typeof got !== 'number') return `${metric} is ${canonicalText(got)}; expected ${formatMetric(expected)}`;
-        if (!isClose(got, expected)) return `${metric} is ${formatMetric(got)}; expected ${formatMetric(expected)}`;
+        if (!isClose(got, expected))
+          return {
+            kind: 'wrong-metric',
+            message: `${metric} is ${formatMetric(got)}; expected ${formatMetric(expected)}`,
+            details: { metric, isTooLow: got < expected },
+          };
       }
       return undefined;
     },

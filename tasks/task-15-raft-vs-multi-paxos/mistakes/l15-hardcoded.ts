@@ -68,5 +68,12 @@ export const mistake: Mistake = {
       seen: matchesKnownMiscount,
     },
     { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'measure returns a wrong value for a metric that varies between runs',
+      seen: ({ rows }) =>
+        rows({ kind: 'wrong-metric' }).some(({ details: { metric } }) => varyingMetrics.includes(metric)),
+    },
   ],
 };

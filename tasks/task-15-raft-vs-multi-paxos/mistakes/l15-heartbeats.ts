@@ -51,5 +51,11 @@ export const mistake: Mistake = {
       seen: ({ rows }) => rows({ kind: 'without-resends' }).some(isTrafficMetric),
     },
     { kind: 'test', weight: -4, says: 'kindOf also misclassifies other messages', seen: misclassifiesOtherMessages },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'measure returns a wrong message or byte count',
+      seen: ({ rows }) => rows({ kind: 'wrong-metric' }).some(isTrafficMetric),
+    },
   ],
 };

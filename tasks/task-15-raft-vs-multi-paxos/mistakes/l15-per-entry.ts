@@ -40,5 +40,14 @@ export const mistake: Mistake = {
       seen: assumesOneMessagePerEntry,
     },
     { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'measure miscounts the messages or entries of a leader change',
+      seen: ({ rows }) =>
+        rows({ kind: 'wrong-metric' }).some(
+          ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.entriesCarried',
+        ),
+    },
   ],
 };

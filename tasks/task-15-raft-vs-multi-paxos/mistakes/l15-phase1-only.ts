@@ -34,5 +34,14 @@ export const mistake: Mistake = {
   signals: [
     { kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: countsOnlyElection },
     { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'measure counts too few messages, or too little time, for a leader change',
+      seen: ({ rows }) =>
+        rows({ kind: 'wrong-metric', details: { isTooLow: true } }).some(
+          ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.msToNewCommit',
+        ),
+    },
   ],
 };

@@ -23,5 +23,11 @@ export const mistake: Mistake = {
       says: 'the compared runs have different settings for the two stacks',
       seen: ({ rows }) => rows({ kind: 'unequal-conditions', details: { beyondSeed: true } }).length > 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the runs of a stack do not follow the options',
+      seen: ({ rows }) => rows({ kind: 'options-not-followed' }).length > 0,
+    },
   ],
 };

@@ -88,7 +88,7 @@ function checkRuns(
       ) as [string, string];
       add(
         `n, workload and faults of ${stackNames[stack]}’s runs`,
-        got,
+        { kind: 'options-not-followed', message: got },
         expected,
         'Every run must use the n, workload and faults given in the options.',
       );
