@@ -101,6 +101,7 @@ test('has empty observations without a trace', () => {
     commits: [],
     sent: [],
     installs: [],
+    unpersistedCommands: [],
     lateChanges: [],
   });
 });

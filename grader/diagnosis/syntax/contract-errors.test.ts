@@ -105,7 +105,11 @@ describe('async code', () => {
       const answer = ctx.rpc('S2', m);
       ${use} }`;
     expect(errorsOf(ELECTION, code)).toMatchObject([
-      { line: 2, kind: 'missing-await', message: expect.stringMatching(/^ctx\.rpc returns a promise, which line 3/) as string },
+      {
+        line: 2,
+        kind: 'missing-await',
+        message: expect.stringMatching(/^ctx\.rpc returns a promise, which line 3/) as string,
+      },
     ]);
   });
 

@@ -1,16 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/** Whether the call blamed for the failure (`cause`) left the right log, but did not persist it. */
-function omitsWrite({ cause }: Evidence): boolean {
-  const deviations = cause?.deviations ?? [];
-  return (
-    deviations.every(({ field }) => field !== 'log') &&
-    deviations.some(
-      ({ kind, value }) =>
-        kind === 'missing-effect' && (value as { readonly kind?: string } | undefined)?.kind === 'persist',
-    )
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L1-NO-PERSIST',
@@ -29,32 +17,9 @@ export const mistake: Mistake = {
   signals: [
     {
       kind: 'trace',
-      weight: 2,
-      says: 'onClientCommand appended the right entry, but did not write it to disk',
-      seen: (evidence) => evidence.broke('REPLICATION') && omitsWrite(evidence),
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'the leader received a command, and replication did not finish',
-      seen: ({ broke, commands }) => broke('REPLICATION') && commands.length > 0,
-    },
-    {
-      kind: 'code',
-      weight: 2,
-      says: 'onClientCommand appends an entry and never calls ctx.persist()',
-      find: (code) => {
-        const handler = code.in('onClientCommand');
-        return handler.calls('persist').length === 0 ? handler.calls('log.append', 'log.push')[0] : undefined;
-      },
-      examples: {
-        wrong: [
-          'export function onClientCommand(s, m, ctx) { s.log.push({ term: s.currentTerm, command: m.command }); }',
-        ],
-        right: [
-          'export function onClientCommand(s, m, ctx) { s.log.push({ term: s.currentTerm, command: m.command }); save(ctx); } function save(c) { c.persist(); }',
-        ],
-      },
+      weight: 3,
+      says: 'the leader appended a command, never wrote it to disk, and replication did not finish',
+      seen: ({ broke, unpersistedCommands }) => broke('REPLICATION') && unpersistedCommands.length > 0,
     },
   ],
 };

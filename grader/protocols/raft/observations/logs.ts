@@ -23,6 +23,8 @@ export interface LogObservations {
   readonly appends: readonly AppendObservation[];
   /** A leader received a client's command. */
   readonly commands: readonly (StepObservation & { readonly message: ClientCommand })[];
+  /** A leader changed its log for a command, and began no write for the rest of the run. */
+  readonly unpersistedCommands: readonly StepObservation[];
   /** A leader raised its commitIndex. */
   readonly commits: readonly CommitObservation[];
   /** A server sent AppendEntries in its current term. */
@@ -109,6 +111,7 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   readonly answers: AppendReplyObservation[] = [];
   readonly appends: AppendObservation[] = [];
   readonly commands: (StepObservation & { readonly message: ClientCommand })[] = [];
+  unpersistedCommands: StepObservation[] = [];
   readonly commits: CommitObservation[] = [];
   readonly sent: SentAppendObservation[] = [];
   readonly installs: InstallObservation[] = [];
@@ -159,6 +162,7 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
     const wasLeader = step.before.role === 'leader' && step.before.currentTerm === step.after.currentTerm;
     if (!wasLeader) this.elections.push(step);
     if (wasLeader && event.kind === 'client') this.commands.push({ ...step, message: event.message as ClientCommand });
+    if (wasLeader && event.kind === 'client' && changed.includes('log')) this.unpersistedCommands.push(step);
     if (step.after.commitIndex > step.before.commitIndex) this.commits.push(this.#observeCommit(step));
   }
 
@@ -182,6 +186,8 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     const state = this.#states.get(node);
     const disk = this.#disks.get(node);
+    if (effect.kind === 'persist')
+      this.unpersistedCommands = this.unpersistedCommands.filter((step) => step.node !== node);
     if (effect.kind === 'apply') this.#readApply(node, effect.index, state);
     if (effect.kind === 'send' && isAppendEntries(effect.message) && state?.currentTerm === effect.message.term) {
       this.sent.push({
