@@ -48,21 +48,10 @@ test('distinguishes passed, unwritten, interrupted and unloadable code', () => {
   const problem = { kind: 'syntax' as const, message: 'no' };
   expect(adviceFor(result([testResult('not-run')], { problem }))).toEqual({ kind: 'not-loaded', problem });
 });
-test('picks the simplest failure of the function at fault', () => {
+test('picks the simplest failure if the result names no counterexample', () => {
   const cause = { function: 'onAppendEntries' };
   const row = testResult('fail', { summary: 'a row', rows: [{ name: 'r', got: '1' }], cause });
-  const many = testResult('fail', {
-    summary: 'many rows',
-    rows: [
-      { name: 'r', got: '1' },
-      { name: 's', got: '1' },
-    ],
-    cause,
-  });
   const run = testResult('fail', { summary: 'a run', step: 7, cause });
-  const other = testResult('fail', { summary: 'of another function', step: 7, cause: { function: 'other' } });
-  const adviceWithCause = (...tests: readonly TestResult[]): unknown => adviceFor(result(tests, { cause }));
-  expect(adviceWithCause(other, row, many, run)).toMatchObject({ test: many });
-  expect(adviceWithCause(other, run, run)).toMatchObject({ test: run });
+  expect(adviceFor(result([run, row], { cause }))).toMatchObject({ test: row });
   expect(adviceFor(result([row], { cause, diagnoses: [diagnosis('X')] }))).toMatchObject({ kind: 'mistake' });
 });

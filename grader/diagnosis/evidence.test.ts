@@ -23,18 +23,6 @@ describe('returns no evidence for an uninformative result', () => {
     ['a problem with the file', { ...taskResult(failing({})), problem: { kind: 'syntax', message: 'm' } }],
     ['the file failed to load', taskResult(failing({ atLoad: true }))],
     ['not written', taskResult(failing({ finding: 'NOT-WRITTEN' }))],
-    ['a part not written, and another wrong', taskResult(failing({}), failing({ finding: 'NOT-WRITTEN' }, 'b'))],
-    [
-      'a part not written, behind a wrong row',
-      taskResult(
-        failing({
-          rows: [
-            { name: 'x', got: '1' },
-            { name: 'y', got: 'f is not written yet' },
-          ],
-        }),
-      ),
-    ],
     ...(['timeout', 'memory', 'output-limit', 'crashed', 'not-run', 'grader-error'] as const).map(
       (verdict): [string, TaskResult] => [verdict, taskResult(testResult('a', verdict, { summary: 's' }))],
     ),
@@ -124,10 +112,19 @@ test('matches thrown errors by message, except those classified as a finding', (
   expect(readEvidence(taskResult(failing({ summary: 'The code threw' })))?.threw(/threw/)).toBe(false);
 });
 
+test('leaves out the tests and rows that stop at a stub', () => {
+  const rows = [
+    { name: 'x', got: '1' },
+    { name: 'y', got: 'f is not written yet' },
+  ];
+  const evidence = readEvidence(taskResult(failing({ rows }), failing({ finding: 'NOT-WRITTEN' }, 'stub')));
+  expect(evidence?.rows().map(({ name }) => name)).toEqual(['x']);
+  expect(evidence?.failed('stub')).toBe(false);
+});
+
 test('includes the function at fault when it is known', () => {
-  expect(readEvidence(taskResult(failing({ cause: { function: 'onClientCommand' } })))?.cause?.function).toBe(
-    'onClientCommand',
-  );
+  const cause = { function: 'onClientCommand' };
+  expect(readEvidence({ ...taskResult(failing({})), cause })?.cause).toBe(cause);
   expect(readEvidence(taskResult(failing({})))?.cause).toBeUndefined();
 });
 

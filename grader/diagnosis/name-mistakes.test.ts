@@ -7,7 +7,7 @@ import { nameMistakes } from './name-mistakes.ts';
 const base = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, events: 1 } as const;
 
 function table(step: number, ...tags: string[]): TestResult {
-  const rows = tags.map((tag) => ({ name: tag, tags: [tag] }));
+  const rows = tags.map((tag) => ({ name: tag, tags: [tag], mismatch: { kind: tag.split(' ')[0] ?? '' } }));
   return { ...base, name: `test ${step}`, step, failure: { summary: '', rows } };
 }
 
@@ -34,6 +34,10 @@ test('does not name a mistake that only another row or test shows', () => {
   const tests = [table(1, 'first', 'second'), table(2, 'later')];
   expect(named(tests, mistakes)).toEqual([]);
   expect(named(tests, mistakes, true)).toEqual(['ROW', 'TEST']);
+});
+
+test('counts the rows of the same table that fail in the same way', () => {
+  expect(named([table(1, 'low first', 'low second')], [mistake('A', { 'low second': 3 })])).toEqual(['A']);
 });
 
 test('names the mistake of the example although another bug has more evidence', () => {

@@ -16,7 +16,7 @@ export interface NamingOptions {
 
 /**
  * Returns the mistakes that explain the counterexample, most likely first. The other failures help to tell similar
- * mistakes apart, but they may come from other bugs. So the best match must also fit the one row or run that is shown,
+ * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown,
  * and any other mistake needs all its evidence from there.
  */
 export function nameMistakes(
@@ -43,9 +43,11 @@ export function nameMistakes(
   return ranked.filter(({ mistake }, i) => (i === 0 ? fitting : evident).includes(mistake)).slice(0, DIAGNOSES_MAX);
 }
 
-/** Keeps the passing tests, and of the failures only this test's first row or its run. */
+/** Keeps the passing tests, and of the failures only this test's run, or its rows that fail just as the first does. */
 function withOnlyFailure(result: TaskResult, test: FailedTestResult): TaskResult {
   const { rows } = test.failure;
-  const failure = { ...test.failure, ...(rows && { rows: rows.slice(0, 1) }) };
+  const first = rows?.[0]?.mismatch;
+  const alike = rows?.filter(({ mismatch }) => mismatch?.kind === first?.kind && mismatch?.field === first?.field);
+  const failure = { ...test.failure, ...(alike && { rows: alike }) };
   return { ...result, tests: [...result.tests.filter(({ verdict }) => verdict === 'pass'), { ...test, failure }] };
 }

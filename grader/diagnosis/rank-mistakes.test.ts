@@ -64,7 +64,7 @@ test('skips code signals without the syntax tree', () => {
   expect(rankMistakes([untouched], evidence).map((one) => one.mistake)).toEqual(['A']);
 });
 
-test('returns the top three by score, then strongest signal, then catalogue order', () => {
+test('ranks by score, then strongest signal, then catalogue order', () => {
   const mistakes = [
     mistake('A', matching(3), matching(1)),
     mistake('B', matching(4)),
@@ -72,7 +72,7 @@ test('returns the top three by score, then strongest signal, then catalogue orde
     mistake('D', matching(3)),
     mistake('E', matching(4)),
   ];
-  expect(rankedIds(...mistakes)).toEqual(['C', 'B', 'E']);
+  expect(rankedIds(...mistakes)).toEqual(['C', 'B', 'E', 'A', 'D']);
 });
 
 test('lists only the positive signals, strongest first', () => {

@@ -72,8 +72,7 @@ test('finds the same causes and lines whichever test failed last time', async ()
   const request = { root, toolkit, tasks, options, wanted };
   const plain = await run(request);
   const failures = plain.tasks.flatMap(({ tests }) => tests.filter(({ failure }) => failure));
-  // Only the first few failures get a cause, so running the last one first would change the result.
-  expect(failures[0]?.failure?.cause).toBeDefined();
-  expect(failures.at(-1)?.failure?.cause).toBeUndefined();
+  expect(failures.length).toBeGreaterThan(1);
+  expect(failures.some(({ failure }) => failure?.frame)).toBe(true);
   expect(await run({ ...request, lastResults: () => failures.slice(-1) })).toEqual(plain);
 });

@@ -54,7 +54,8 @@ test('gives a probe the variables that are declared before it, and the field tha
     return value;
   });
   instrumented.run();
-  expect(scopes).toEqual([{ a: 1, b: 2, c: 5, state: { n: 3 }, $target: 3 }]);
+  expect(scopes).toMatchObject([{ a: 1, b: 2, c: 5, state: { n: 3 }, $target: 3 }]);
+  for (const name of ['hidden', 'later']) expect(scopes[0]).not.toHaveProperty(name);
 });
 
 test('puts no probes on a print', () => {

@@ -21,12 +21,12 @@ const WORK_MAX = 20_000;
 /** Tries the interventions in order until the budget is spent, and returns those that are repairs. */
 export async function findRepairs(
   experiments: Experiments,
-  { reproduce, unshrunk }: FailedTest,
+  { failure, reproduce, unshrunk }: FailedTest,
   interventions: readonly Intervention[],
   sample: Sample,
 ): Promise<readonly Repair[]> {
-  // Doing nothing satisfies every invariant, so a repair means little unless passing cases can refute it.
-  if (sample.passing.length === 0) return [];
+  // Doing nothing satisfies every invariant, so the repair of a run means little unless passing cases can refute it.
+  if (!failure.rows && sample.passing.length === 0) return [];
   const limit = experiments.work + WORK_MAX;
   const repairs: Repair[] = [];
   const passing = [...sample.passing];
