@@ -36,11 +36,13 @@ export function bestRepairs(observation: Observation, found: readonly Repair[]):
 
 /**
  * Some variable usually has the right value in a single example, and almost any change can disturb the timing of a
- * single cluster run. There, only skipping a statement counts, and only if the call does more than the reference.
+ * cluster run. So a run's faulty call must visibly differ from the reference, and either the repair fixes another run
+ * too, or it skips a statement of a call that does too much.
  */
 function mayBeAccidental({ change, fixed }: Repair, { rows, cause }: FailureFacts): boolean {
-  if (fixed > 1 || change === 'persist' || change === 'no-wait') return false;
-  if (rows) return change === 'substitute';
+  if (change === 'persist' || change === 'no-wait') return false;
+  if (rows) return fixed === 1 && change === 'substitute';
+  if (fixed > 1) return cause?.did === undefined;
   const doesTooMuch = cause?.deviations?.some(({ kind, changed }) => kind === 'extra-effect' || changed);
   return change !== 'skip' || !doesTooMuch;
 }
