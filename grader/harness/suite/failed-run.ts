@@ -14,6 +14,9 @@ import { TestFailure, type Session } from './session.ts';
 
 /** A failure includes at most this many trace events, taken from the end of the run. */
 const TRACE_EVENTS_MAX = 600;
+/** Each step holds two whole states, so large states shorten the trace further, to about this many characters. */
+const TRACE_LENGTH_MAX = 3_000_000;
+const TRACE_EVENTS_MIN = 30;
 /** How many lines of a shrunk run are shown in detail; normally enough for all of it. */
 const SHRUNK_LINES = 150;
 
@@ -108,7 +111,9 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
 }
 
 export function encodeTraceTail(events: Run['trace']['events']): Json {
-  return encode(traceTail(events, TRACE_EVENTS_MAX));
+  const lastLength = JSON.stringify(encode(events.slice(-TRACE_EVENTS_MIN))).length;
+  const fitting = TRACE_EVENTS_MIN * Math.max(1, Math.floor(TRACE_LENGTH_MAX / lastLength));
+  return encode(traceTail(events, Math.min(TRACE_EVENTS_MAX, fitting)));
 }
 
 /** Returns the debugger breakpoint saved at the moment of failure, since the run may have continued. */

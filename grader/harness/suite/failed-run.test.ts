@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { decode } from '../kernel/codec.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { encodeTraceTail } from './failed-run.ts';
+
+function runWithStatesOf(length: number): TraceEvent[] {
+  const state = { data: 'x'.repeat(length) };
+  const step = { kind: 'step', at: 0, node: 'S1', before: state, after: state, changed: [], output: [] } as const;
+  return [
+    { kind: 'begin', at: 0, states: {}, disks: {} },
+    ...Array.from({ length: 1000 }, () => ({ ...step, event: { kind: 'timer', name: 'heartbeat' } as const })),
+  ];
+}
+
+test('keeps fewer events of a run with large states, so that its failure can still be reported', () => {
+  expect(decode(encodeTraceTail(runWithStatesOf(10)))).toHaveLength(601);
+  const large = encodeTraceTail(runWithStatesOf(30_000));
+  expect(JSON.stringify(large).length).toBeLessThan(4_000_000);
+  expect((decode(large) as TraceEvent[]).length).toBeGreaterThan(30);
+});
