@@ -86,16 +86,17 @@ test('shrinks only the first failing run if a table row is the counterexample', 
 
 test('marks the await that stalls a long run', async () => {
   const task = 'task-06-live-commitment';
-  const oneAtATime = `for (const peer of ctx.peers) {
+  const oneAtATime = `const exchange = async (peer) => {
     const request = nextMessageFor(state, peer, ctx, parts);
     const reply = await ctx.rpc(peer, request).catch(() => undefined);
     if (reply) await onReplicated(state, { from: peer, request, reply }, ctx, parts);
-  }`;
+  };
+  for (const peer of ctx.peers) await exchange(peer);`;
   const { code, lineOf } = draftOf(
     task,
     ['export function replicate', 'export async function replicate'],
     ['for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);', oneAtATime],
   );
   const { result } = await gradeCode(task, code, { wanted: () => true });
-  expect(result.cause?.lines?.[0]).toBe(lineOf('await ctx.rpc(peer, request).catch(() => undefined);\n    if'));
+  expect(result.cause?.lines?.[0]).toBe(lineOf('await exchange'));
 });

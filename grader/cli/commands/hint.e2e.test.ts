@@ -149,9 +149,9 @@ test('--all shows every hint without advancing the hint level', async () => {
 
       3. Fix X-ONE.
 
-      What is seen: It breaks.
+      A typical symptom: It breaks.
 
-      Why it happens: It is easy to do.
+      A common reason: It is easy to do.
 
       The fix: Undo it.
 

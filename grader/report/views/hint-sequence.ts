@@ -76,8 +76,8 @@ export function hintsForMistake(
       `What points to it: ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
     ],
     below: [
-      `What is seen: ${symptom}`,
-      `Why it happens: ${why}`,
+      `A typical symptom: ${symptom}`,
+      `A common reason: ${why}`,
       `The fix: ${mistake.fix}`,
       `Source: ${source}`,
       ...alternatives,

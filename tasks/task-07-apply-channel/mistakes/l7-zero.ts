@@ -18,7 +18,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 4,
-      says: 'only the test cases with seq 0 fail',
+      says: 'the test cases with seq 0 fail',
       seen: ({ rows }) => rows().length > 0 && rows().every(({ tags }) => tags.includes('seq-zero')),
     },
   ],

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L9-NO-SESSIONS',
-  title: 'the client sessions are not part of the snapshot',
+  title: 'the client sessions are not saved in the snapshot, or not restored from it',
   symptom:
     'After a restart or an InstallSnapshot, a client retries a request that was already executed. This server ' +
     'executes it again, but the other servers don’t.',

@@ -31,5 +31,5 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   affects: ['chooseValue'],
-  signals: [{ kind: 'test', weight: 4, says: 'only the test cases with a falsy value fail', seen: losesFalsyValues }],
+  signals: [{ kind: 'test', weight: 4, says: 'chooseValue loses a falsy value', seen: losesFalsyValues }],
 };

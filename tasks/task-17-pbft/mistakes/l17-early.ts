@@ -11,7 +11,7 @@ const dropsEarlyVotes = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
-  title: 'votes that arrive early are thrown away',
+  title: 'votes that arrive early are never counted',
   symptom:
     'Prepares or commits arrive before the pre-prepare, or before the request is prepared. The replica ignores them. They are never resent, so the replica is stuck for ever.',
   why: 'Each handler checks that the previous phase is over, as if all replicas moved in lockstep. But messages can be reordered, and another replica may be two phases ahead.',

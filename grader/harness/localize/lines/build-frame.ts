@@ -69,7 +69,10 @@ export function buildFrame(
 function executionAround(hit: Hit, hits: readonly Hit[]): readonly Hit[] {
   let execution: Hit[] = [];
   for (const next of hits.filter(({ line, turn }) => line === hit.line && turn === hit.turn)) {
-    const repeated = execution.findIndex(({ probe }) => probe === next.probe);
+    // A turn that resumes after an `await` begins with the end of an earlier execution, whose probes it hasn't seen.
+    const last = execution.at(-1);
+    const hasEnded = last?.defines !== undefined && hits[hits.indexOf(last) + 1] !== next;
+    const repeated = hasEnded ? 0 : execution.findIndex(({ probe }) => probe === next.probe);
     if (repeated >= 0 && execution.includes(hit)) break;
     execution = [...(repeated < 0 ? execution : execution.slice(0, repeated)), next];
   }
