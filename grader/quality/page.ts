@@ -38,22 +38,25 @@ function describeProvenance(tallies: Tallies): string {
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'A model that saw the lessons and references, but not the tests, put two bugs into each of the 24 references, one at a time: an ordinary slip, and a bug meant to be unexpected. The files are **model-labelled** and are not in this repository. They were graded once, at cf5961d3, and nothing was tuned to them. Whether a named mistake fits was judged afterwards.',
+    'Models that saw only the lessons wrote their own solutions to 16 tasks, and put typical bugs into them, a third of them omissions. Each three-bug file was graded three times, with one bug fixed after each round. The files are **model-labelled** and are not in this repository. They were graded once, at 7627df4b, and nothing was tuned to them. Another model then judged the names and sentences.',
     table(
       [
-        'Bugs',
         'Files',
-        'Found',
+        'Reports',
+        'Bug found',
         'Right function',
         'First marked line: right, wrong, none',
+        'Missing action named',
         'Named mistake: right, wrong, none',
+        'With a false sentence',
       ],
       [
-        ['Ordinary', 24, 24, 24, '14, 8, 2', '13, 0, 11'],
-        ['Unexpected', 24, 19, 18, '14, 4, 1', '5, 3, 11'],
+        ['30 with one bug', 30, 30, 30, '14, 1, 15', 5, '13, 2, 15', 1],
+        ['10 with three bugs', 30, 30, 30, '13, 0, 17', 7, '20, 1, 9', 4],
       ],
     ),
-    'The five bugs that passed need situations that no test sets up, such as an equal command that is still waiting, or a log that is empty after compaction. A first draft with several bugs is harder to diagnose than these files.',
+    'In a file with several bugs, a function or line is right if it belongs to any bug that is left. All twelve missing actions led to the fix. The hints of the three-bug files were judged too: they had three of the false sentences, and in three rounds they described another bug or variant than the example. The wrong titles and false sentences have since been corrected, without a new measurement.',
+    'Bugs that are meant to be unexpected are found less often. A model that had read the references wrote 24, and grading at cf5961d3 missed five. Four of those now have tests; the fifth breaks no rule of its lesson.',
   ];
 }
 
@@ -76,7 +79,7 @@ function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
 function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string[] {
   return [
     '## Diagnosis',
-    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. \`grade dev check\` fails until every catalogued mutant is diagnosed correctly, so the first row shows only that this still holds.`,
+    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. The signals were tuned to the catalogued mutants. One stays unnamed if its mistake would not explain the counterexample.`,
     ...tallyTable(
       ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
       {
