@@ -30,7 +30,7 @@ export function renderQualityPage(tallies: Tallies): string {
 
 function describeProvenance(tallies: Tallies): string {
   const distinct = (key: 'commit' | 'hardware'): string =>
-    [...new Set(Object.values(tallies).map((tally) => tally[key]))].join(' and ');
+    new Intl.ListFormat('en-GB').format(new Set(Object.values(tallies).map((tally) => tally[key])));
   return `${distinct('commit')} on ${distinct('hardware')}`;
 }
 
