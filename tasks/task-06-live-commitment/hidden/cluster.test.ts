@@ -19,7 +19,6 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import type { RaftState } from '#tasks/task-06-live-commitment';
 import { noEarlyReply, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
