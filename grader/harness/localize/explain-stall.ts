@@ -2,7 +2,14 @@ import type { Run } from '../cluster/simulation.ts';
 import { isRecord } from '../kernel/plain.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import { presentationOfTrace } from '../protocol/registry.ts';
-import type { Content, Delivery, FinalNode, StalledRun, StuckNode } from '../protocol/stall.ts';
+import {
+  sinceRestart,
+  type Content,
+  type Delivery,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+} from '../protocol/stall.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeMessage, describeReply } from '../transcript/describe.ts';
@@ -139,7 +146,7 @@ function describeInactivity(node: NodeHistory, endMs: Milliseconds): StuckNode {
   const { id, received, changes, lastDelivery, hasRestarted } = node;
   const event = lastDelivery?.event;
   if (event?.kind !== 'message' && event?.kind !== 'reply')
-    return { node: id, situation: [`${id} has received no message${hasRestarted ? ' since its restart' : ''}.`] };
+    return { node: id, situation: [`${id} has received no message${sinceRestart(hasRestarted)}.`] };
   const text = event.kind === 'message' ? describeMessage(event.message) : describeReply(event.request, event.reply);
   const idleMs = endMs - (changes.at(-1)?.at ?? endMs);
   return {

@@ -1,3 +1,4 @@
+import { short } from '../kernel/short.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import type { ProtocolTypes } from '../trace/typed-events.ts';
 
@@ -87,7 +88,8 @@ export function describeSent(
   return `It has sent ${parts.join(', but ')}.`;
 }
 
-function sinceRestart(hasRestarted: boolean): string {
+/** Qualifies a statement about a node's messages, which are known only from its last restart on. */
+export function sinceRestart(hasRestarted: boolean): string {
   return hasRestarted ? ' since its restart' : '';
 }
 
@@ -95,4 +97,11 @@ function sinceRestart(hasRestarted: boolean): string {
 export function withoutRepeats<Item extends LabelledMessage>(messages: readonly Item[]): readonly Item[] {
   const seen = new Set<string>();
   return messages.filter(({ label, from }) => !seen.has(`${from} ${label}`) && seen.add(`${from} ${label}`));
+}
+
+/** Labels deliveries with their message types, and drops retransmissions. */
+export function labelByType(deliveries: readonly Delivery[]): readonly (LabelledMessage & Pick<Delivery, 'number'>)[] {
+  return withoutRepeats(
+    deliveries.map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
+  );
 }

@@ -3,7 +3,7 @@ import { short } from '../../harness/kernel/short.ts';
 import {
   describeReceived,
   describeSent,
-  withoutRepeats,
+  labelByType,
   type Content,
   type FinalNode,
   type StalledRun,
@@ -71,11 +71,7 @@ function describeFollower(follower: Replica, slot: number): StuckNode {
     own === slot ||
     (typeof chosenUpTo === 'number' && chosenUpTo >= slot) ||
     (Array.isArray(values) && values.some((value: Content | null) => value?.['slot'] === slot));
-  const messages = withoutRepeats(
-    follower.received
-      .filter(({ content }) => concernsSlot(content))
-      .map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
-  );
+  const messages = labelByType(follower.received.filter(({ content }) => concernsSlot(content)));
   return {
     node: follower.id,
     situation: [

@@ -2,6 +2,7 @@ import { short } from '../../harness/kernel/short.ts';
 import { isClient } from '../../harness/node/node.ts';
 import {
   describeReceived,
+  sinceRestart,
   withoutRepeats,
   type Content,
   type FinalNode,
@@ -76,7 +77,7 @@ function describeFollower(follower: Server): StuckNode {
   const last = follower.received.findLast(({ content }) => isFromLeader(content));
   const lastText = last
     ? `The last ${short(last.content['type'])} that it received, from ${last.from}, had ${describeOffer(last.content)}.`
-    : `It has received nothing from a leader${follower.hasRestarted ? ' since its restart' : ''}.`;
+    : `It has received nothing from a leader${sinceRestart(follower.hasRestarted)}.`;
   return { node: follower.id, situation: [describeProgress(follower), lastText], evidence: last ? [last] : [] };
 }
 

@@ -1,6 +1,7 @@
 import { short } from '../../harness/kernel/short.ts';
 import {
   listSenders,
+  sinceRestart,
   withoutRepeats,
   type Content,
   type Delivery,
@@ -34,12 +35,11 @@ export function explainTendermintStall({ waiting }: StalledRun<TendermintTypes>)
       .map(({ number, from, content }) => ({ number, from, label: labelOf(content) })),
   );
   const lock = `lockedRound ${short(lockedRound)} and lockedValue ${lockedValue === null ? 'null' : idText(digest(lockedValue))}`;
-  const since = waiting.hasRestarted ? ' since its restart' : '';
   return {
     node: id,
     situation: [
       `${id} is at height ${short(height)}, round ${short(round)}, step ${short(step)}, with ${lock}.`,
-      `For round ${shownRound}, it has sent or received ${listSenders(messages) || `nothing${since}`}.`,
+      `For round ${shownRound}, it has sent or received ${listSenders(messages) || `nothing${sinceRestart(waiting.hasRestarted)}`}.`,
     ],
     evidence: messages.filter(({ from }) => from !== id),
   };

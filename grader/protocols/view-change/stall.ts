@@ -1,9 +1,8 @@
-import { short } from '../../harness/kernel/short.ts';
 import { isClient } from '../../harness/node/node.ts';
 import {
   describeReceived,
   describeSent,
-  withoutRepeats,
+  labelByType,
   type Content,
   type FinalNode,
   type StalledRun,
@@ -37,12 +36,8 @@ export function explainViewChangeStall(run: StalledRun): StuckNode | undefined {
 
 function describeChange(replica: FinalNode, view: number, serverCount: number): StuckNode {
   const isOfView = (message: Content): boolean => message['view'] === view && isViewChangeOrNewView(message);
-  const messages = withoutRepeats(
-    authenticated(
-      replica.id,
-      replica.received.filter(({ content }) => isOfView(content)),
-    ).map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
-  );
+  const ofView = replica.received.filter(({ content }) => isOfView(content));
+  const messages = labelByType(authenticated(replica.id, ofView));
   const primary = primaryOf(view, serverCount);
   const isPrimary = primary === replica.id;
   return {

@@ -3,6 +3,7 @@ import { short } from '../../harness/kernel/short.ts';
 import {
   describeReceived,
   describeSent,
+  labelByType,
   withoutRepeats,
   type Content,
   type Delivery,
@@ -46,11 +47,7 @@ function quorumOf({ state }: Replica): string {
 function describeViewChange(replica: Replica, view: number): StuckNode {
   const { id, state, sent } = replica;
   const isOfView = (message: Content): boolean => message['view'] === view;
-  const messages = withoutRepeats(
-    currentDeliveries(replica)
-      .filter(({ content }) => isOfView(content))
-      .map(({ number, from, content }) => ({ number, from, label: short(content['type']) })),
-  );
+  const messages = labelByType(currentDeliveries(replica).filter(({ content }) => isOfView(content)));
   const primary = primaryOf(view, state.replicas);
   const received = describeReceived(replica, `view ${view}`, messages);
   return {

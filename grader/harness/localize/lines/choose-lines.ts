@@ -1,6 +1,6 @@
 import type { FailureFacts } from '../findings.ts';
 import type { Repair } from './find-repairs.ts';
-import { faultyHits, type Hit, type Observation } from './observation.ts';
+import { faultyHits, localNameOf, type Hit, type Observation } from './observation.ts';
 import type { ChangeKind } from './probes.ts';
 
 /** Of repairs that fix equally many cases, the more specific kind is more likely to be the actual bug. */
@@ -64,7 +64,7 @@ export function chooseLines(
   ];
   if (lines.length > 0) return [...new Set(lines)].slice(0, LINES_MAX);
   // A blamed function that consists of a single line leaves no choice.
-  const name = observation.failure.cause?.function.split('.').at(-1);
+  const name = localNameOf(observation.failure.cause?.function);
   const own = observation.probes.filter((probe) => probe.function === name);
   const executed = faultyHits(observation);
   const all = new Set([...own, ...executed].map(({ line }) => line));

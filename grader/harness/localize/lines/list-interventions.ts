@@ -1,5 +1,5 @@
 import { changesFor, otherOperators } from './interventions.ts';
-import { faultyHits, unsavedChanges, type Observation } from './observation.ts';
+import { faultyHits, localNameOf, unsavedChanges, type Observation } from './observation.ts';
 import type { Intervention, ProbeReport } from './probes.ts';
 
 /**
@@ -17,7 +17,7 @@ export function listInterventions(
       changesFor(probes[probe], classes).includes('no-wait') ? [{ probe, change: 'no-wait' }] : [],
     );
   const isRow = failure.rows !== undefined;
-  const blamed = failure.cause?.function.split('.').at(-1);
+  const blamed = localNameOf(failure.cause?.function);
   const earlier = isRow ? reached.keys() : hits.filter((hit) => hit.function === blamed).map(({ probe }) => probe);
   const candidates = [...new Set([...faultyHits(observation).map(({ probe }) => probe), ...earlier])];
   const unsaved = unsavedChanges(observation).filter(({ turn }) => isRow || turn === faultyTurn);

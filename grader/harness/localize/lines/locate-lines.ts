@@ -13,7 +13,7 @@ import { describeMissingWrite, findMissingAction } from './find-missing-action.t
 import { findDecisiveHit, findRepairs, type Repair } from './find-repairs.ts';
 import { listInterventions } from './list-interventions.ts';
 import { locateLoop } from './locate-loop.ts';
-import { toHits, unsavedChanges, type Observation } from './observation.ts';
+import { exportsHit, toHits, unsavedChanges, type Observation } from './observation.ts';
 import type { Probe, ProbeHit } from './probes.ts';
 
 /** A submission with probes, loaded in a code host of its own. */
@@ -118,9 +118,8 @@ function withMissingAction(
     return cause && missing !== undefined ? { ...cause, missing } : undefined;
   }
   const missing = describeMissingWrite(unsaved);
-  const called = observation.hits
-    .filter(({ turn }) => turn === unsaved.turn)
-    .flatMap((hit) => exports.find((name) => name.split('.').at(-1) === hit.function) ?? []);
+  const turnHits = observation.hits.filter(({ turn }) => turn === unsaved.turn);
+  const called = exportsHit(turnHits, exports);
   if (cause && called.includes(cause.function)) return { ...cause, missing };
   return called[0] === undefined ? undefined : { function: called[0], missing };
 }

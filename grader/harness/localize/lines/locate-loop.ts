@@ -3,7 +3,7 @@ import type { LineFindings } from '../findings.ts';
 import { buildFrame } from './build-frame.ts';
 import type { FailedTest } from './case-log.ts';
 import type { Experiments } from './experiments.ts';
-import { toHits } from './observation.ts';
+import { exportsHit, toHits } from './observation.ts';
 
 /** Enough to be well inside the loop, and few enough to record a state that grows in every iteration. */
 const RECORDED_HITS_MAX = 1500;
@@ -41,7 +41,7 @@ export async function locateLoop(
   const others = [...new Set(repeated.map((hit) => hit.line))]
     .filter((other) => other !== line)
     .slice(-OTHER_LINES_MAX);
-  const name = hits.flatMap((hit) => exports.find((one) => one.split('.').at(-1) === hit.function) ?? []).at(-1);
+  const name = exportsHit(hits, exports).at(-1);
   return {
     frame: buildFrame(
       [line, ...others],

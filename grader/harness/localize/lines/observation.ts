@@ -34,3 +34,13 @@ export function unsavedChanges({ hits }: Observation): readonly Hit[] {
     return isAction(hit) && !savedTurns.has(hit.turn) && hit.changes.some(({ isPersistent }) => isPersistent);
   });
 }
+
+/** Returns the name by which probes know an export: `termAt` for `log.termAt`. */
+export function localNameOf(exportName: string | undefined): string | undefined {
+  return exportName?.split('.').at(-1);
+}
+
+/** Returns the exported function of each hit, leaving out the hits in helpers. */
+export function exportsHit(hits: readonly Hit[], exports: readonly string[]): readonly string[] {
+  return hits.flatMap((hit) => exports.find((name) => localNameOf(name) === hit.function) ?? []);
+}
