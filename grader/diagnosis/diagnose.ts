@@ -23,8 +23,8 @@ export interface DiagnoseOptions extends Pick<NamingOptions, 'fromAllFailures'> 
 }
 
 /**
- * Adds the counterexample, with its most likely mistakes and faulty function, to each task's result. Also corrects the rule cited by a
- * table-test row that failed because of a different rule.
+ * Adds the counterexample, with its most likely mistakes and faulty function, to each task's result. Also corrects the
+ * rule cited by a table-test row that failed because of a different rule.
  */
 export async function diagnose(result: RunResult, options: DiagnoseOptions): Promise<RunResult> {
   return { ...result, tasks: await Promise.all(result.tasks.map((task) => diagnoseTask(task, options))) };
@@ -73,9 +73,9 @@ async function diagnoseTask(result: TaskResult, options: DiagnoseOptions): Promi
 function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
   const cause = code && result.tests.some(isHiddenState) ? findHiddenStateCause(code) : undefined;
   if (!cause) return undefined;
-  const tests = result.tests.flatMap((test) =>
-    !test.failure ? [test] : isHiddenState(test) ? [{ ...test, failure: { ...test.failure, cause } }] : [],
-  );
+  const tests = result.tests
+    .filter((test) => !test.failure || isHiddenState(test))
+    .map((test) => (test.failure ? { ...test, failure: { ...test.failure, cause } } : test));
   return { ...result, tests };
 }
 

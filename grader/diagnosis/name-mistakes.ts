@@ -39,8 +39,10 @@ export function nameMistakes(
   const fits = ({ signals = [] }: Mistake): boolean =>
     signals.some((signal) => signal.kind !== 'code' && signal.weight >= 0 && signal.seen(shown));
   const fitting = candidates.filter(fits).map(({ id }) => id);
-  const evident = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
-  return ranked.filter(({ mistake }, i) => (i === 0 ? fitting : evident).includes(mistake)).slice(0, DIAGNOSES_MAX);
+  const namedByShownAlone = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
+  return ranked
+    .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
+    .slice(0, DIAGNOSES_MAX);
 }
 
 /** Keeps the passing tests, and of the failures only this test's run, or its rows that fail just as the first does. */

@@ -431,12 +431,13 @@ export class Session {
   }
 
   /**
-   * Whether a failing run of the current test is worth shrinking: it may become the counterexample, or it is the run
-   * that diagrams and `grade play` show if a table row does. Replaying any other test shrinks its run on demand.
+   * Whether a failing run of the current test is worth shrinking. It is if it may become the counterexample, or if it is
+   * the first failing run, which diagrams and `grade play` show. Other runs are shrunk when they are replayed.
    */
   get shouldShrink(): boolean {
     const { untilFailure, shrinksAll, tell } = this.binding.options;
-    return !untilFailure && (shrinksAll ?? (tell !== undefined || this.#mayBeSimplest() || this.#isFirstFailingRun()));
+    if (untilFailure) return false;
+    return shrinksAll === true || tell !== undefined || this.#mayBeSimplest() || this.#isFirstFailingRun();
   }
 
   #mayBeSimplest(): boolean {

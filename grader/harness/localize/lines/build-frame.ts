@@ -1,7 +1,7 @@
 import type { CodeFrame, MarkedLine } from '../findings.ts';
 import { describeChange } from './interventions.ts';
 import type { Hit, Observation } from './observation.ts';
-import type { Intervention, ProbeHit } from './probes.ts';
+import type { Intervention, Probe, ProbeHit } from './probes.ts';
 
 /** Operands are added to a line's notes, outermost first, for as long as the notes stay within this length. */
 const NOTES_LENGTH_MAX = 72;
@@ -48,18 +48,19 @@ export function buildFrame(
   const shown = [...lines, ...context].sort((a, b) => a - b);
   const entry = hits.find(({ turn }) => turn === (decisive[0]?.turn ?? faultyTurn))?.function;
   const repaired = repair && probes[repair.probe];
-  const subject =
-    repair?.change === 'skip' || repair?.change === 'persist'
-      ? 'the statement'
-      : repaired?.text
-        ? `\`${repaired.text}\``
-        : 'an expression';
   return {
     marks,
     ...(entry !== undefined && { entry }),
     source: shown.map((line) => ({ line, text: quote(source[line - 1] ?? '') })),
-    ...(repaired && { passesIf: `${subject} on line ${repaired.line} ${describeChange(repair)}` }),
+    ...(repaired && {
+      passesIf: `${describeSubject(repair, repaired)} on line ${repaired.line} ${describeChange(repair)}`,
+    }),
   };
+}
+
+function describeSubject({ change }: Intervention, { text }: Probe): string {
+  if (change === 'skip' || change === 'persist') return 'the statement';
+  return text ? `\`${text}\`` : 'an expression';
 }
 
 /**

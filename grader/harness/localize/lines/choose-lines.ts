@@ -14,7 +14,7 @@ const SPECIFICITY: Readonly<Partial<Record<ChangeKind, number>>> = {
   distinct: 1,
 };
 /** If more lines can be changed with equal success, the tests don't single out any of them. */
-const RIVALS_MAX = 2;
+const TIED_LINES_MAX = 2;
 const LINES_MAX = 3;
 
 /** Returns the repairs that point to the bug, one per line and best first. Returns none if the evidence is weak. */
@@ -26,18 +26,18 @@ export function bestRepairs(observation: Observation, found: readonly Repair[]):
     withHighest(credible, ({ fixed }) => fixed),
     ({ change }) => SPECIFICITY[change] ?? 0,
   );
-  // Any one added write saves all earlier changes, and they were tried from the latest back.
+  // A write also saves all earlier changes, so only the latest change, which was tried first, needs one.
   if (best[0]?.change === 'persist') return best.slice(0, 1);
   const perLine = best.filter((repair, i) => best.findIndex((other) => lineOf(other) === lineOf(repair)) === i);
-  // A wrong value can also be compensated for where it is used, so the line that finishes first leads.
+  // A wrong value can also be compensated for where it is used, so the line that finishes earlier comes first.
   const endOf = (repair: Repair): number => hits.findLastIndex(({ line }) => line === lineOf(repair));
-  return perLine.length > RIVALS_MAX ? [] : perLine.toSorted((a, b) => endOf(a) - endOf(b));
+  return perLine.length > TIED_LINES_MAX ? [] : perLine.toSorted((a, b) => endOf(a) - endOf(b));
 }
 
 /**
- * Some variable usually has the right value in a single example, and almost any change can disturb the timing of a
- * cluster run. So a run's faulty call must visibly differ from the reference, and either the repair fixes another run
- * too, or it skips a statement of a call that does too much.
+ * Whether a repair may work by chance. In a single row, some other variable often has the right value. In a cluster
+ * run, almost any change shifts the timing, so the faulty call must visibly differ from the reference. The repair must
+ * then fix another run too, or skip a statement of a call that does more than the reference.
  */
 function mayBeAccidental({ change, fixed }: Repair, { rows, cause }: FailureFacts): boolean {
   if (change === 'persist' || change === 'no-wait') return false;
@@ -62,8 +62,11 @@ export function chooseLines(
     ...repairs.flatMap((repair) => linesOfRepair(repair, observation)),
     ...(thrownAt === undefined ? [] : [thrownAt]),
   ];
-  if (lines.length > 0) return [...new Set(lines)].slice(0, LINES_MAX);
-  // A blamed function that consists of a single line leaves no choice.
+  return lines.length > 0 ? [...new Set(lines)].slice(0, LINES_MAX) : onlyLineOfCause(observation);
+}
+
+/** Returns the faulty function's line if the function has only one, and nothing else ran in the faulty call. */
+function onlyLineOfCause(observation: Observation): readonly number[] {
   const name = localNameOf(observation.failure.cause?.function);
   const own = observation.probes.filter((probe) => probe.function === name);
   const executed = faultyHits(observation);
@@ -75,7 +78,7 @@ function linesOfRepair({ probe, change }: Repair, { probes, hits }: Observation)
   const repaired = probes[probe];
   if (!repaired) return [];
   const { line } = repaired;
-  if (change === 'persist') return [endOfUpdate(hits, probe) ?? line, line];
+  if (change === 'persist') return [lastLineOfUpdate(hits, probe) ?? line, line];
   if (change !== 'no-wait') return [line];
   // The statement that the `await` delays may never have run.
   const delayed = probes.find((other) => other.function === repaired.function && other.line > line);
@@ -83,7 +86,7 @@ function linesOfRepair({ probe, change }: Repair, { probes, hits }: Observation)
 }
 
 /** Returns the last of the adjacent state changes that begin at the probe. The missing write belongs after it. */
-function endOfUpdate(hits: readonly Hit[], probe: number): number | undefined {
+function lastLineOfUpdate(hits: readonly Hit[], probe: number): number | undefined {
   const start = hits.findLastIndex((hit) => hit.probe === probe);
   let end = hits[start];
   for (const hit of hits.slice(start + 1).filter(({ kind }) => kind === 'action')) {

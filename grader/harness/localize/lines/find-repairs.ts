@@ -42,7 +42,7 @@ export async function findRepairs(
   for (const intervention of interventions) {
     if (experiments.work > limit) break;
     if (!(await experiments.passes(reproduce, intervention)) || (await breaksPassingCase(intervention))) continue;
-    if (unshrunk && !(await improves(experiments, unshrunk, intervention))) continue;
+    if (unshrunk && !(await confirmsRepair(experiments, unshrunk, intervention))) continue;
     let fixed = 1;
     for (const other of sample.failing)
       if (other !== reproduce && (await experiments.passes(other, intervention))) fixed++;
@@ -55,7 +55,11 @@ export async function findRepairs(
  * A shrunk run passes as soon as any of its steps is disabled, so the original must confirm the repair. It may go on to
  * violate another invariant, because of another bug, but it must not stall.
  */
-async function improves(experiments: Experiments, unshrunk: Reproducer, intervention: Intervention): Promise<boolean> {
+async function confirmsRepair(
+  experiments: Experiments,
+  unshrunk: Reproducer,
+  intervention: Intervention,
+): Promise<boolean> {
   const before = (await experiments.baseline(unshrunk)).outcome;
   const { failure, breaksInvariant } = await experiments.intervene(unshrunk, intervention);
   return failure === undefined || (failure !== before.failure && breaksInvariant === true);

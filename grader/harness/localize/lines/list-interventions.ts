@@ -21,12 +21,12 @@ export function listInterventions(
   const earlier = isRow ? reached.keys() : hits.filter((hit) => hit.function === blamed).map(({ probe }) => probe);
   const candidates = [...new Set([...faultyHits(observation).map(({ probe }) => probe), ...earlier])];
   const unsaved = unsavedChanges(observation).filter(({ turn }) => isRow || turn === faultyTurn);
-  const forEach = (list: (probe: number) => readonly Omit<Intervention, 'probe'>[]): readonly Intervention[] =>
+  const perCandidate = (list: (probe: number) => readonly Omit<Intervention, 'probe'>[]): readonly Intervention[] =>
     candidates.flatMap((probe) => list(probe).map((change) => ({ probe, ...change })));
   return [
     ...[...new Set(unsaved.map(({ probe }) => probe))].map((probe): Intervention => ({ probe, change: 'persist' })),
-    ...forEach((id) => changesFor(probes[id], reached.get(id) ?? []).map((change) => ({ change }))),
-    ...forEach((id) => otherOperators(probes[id])),
-    ...forEach((id) => (substitutes.get(id) ?? []).map((replacement) => ({ change: 'substitute', replacement }))),
+    ...perCandidate((id) => changesFor(probes[id], reached.get(id) ?? []).map((change) => ({ change }))),
+    ...perCandidate((id) => otherOperators(probes[id])),
+    ...perCandidate((id) => (substitutes.get(id) ?? []).map((replacement) => ({ change: 'substitute', replacement }))),
   ];
 }

@@ -29,7 +29,7 @@ export interface InstrumentedSubmission {
 
 /** How many turns before the faulty one are recorded, because a wrong value may have been stored earlier. */
 const EARLIER_TURNS = 30;
-/** The moment at which a repair matters is searched for only if a rerun costs at most this many node steps. */
+/** `findDecisiveHit` is skipped if a rerun costs more than this many node steps. */
 const BISECTION_WORK = 300;
 
 /**

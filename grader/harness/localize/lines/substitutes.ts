@@ -8,7 +8,7 @@ const DEPTH_MAX = 3;
 const PATHS_MAX = 24;
 /** Later hits of a probe rarely have new candidates. */
 const HITS_MAX = 12;
-/** Matches field names and variables other than `ctx`, as opposed to the keys of a dictionary, such as node ids and slot numbers. */
+/** Matches the names of fields and variables, except `ctx`. Dictionary keys, such as `S1` or `3`, don't match. */
 const FIELD_NAME = /^(?!ctx$)[a-z]\w{0,40}$/;
 
 /** Collects, for each probe, the variables and fields that the author may have meant instead of its expression. */
@@ -20,7 +20,7 @@ export class SubstituteFinder {
     const count = (this.#hitCounts.get(probe) ?? 0) + 1;
     this.#hitCounts.set(probe, count);
     if (count > HITS_MAX || !(typeof value === 'number' || isRecord(value))) return;
-    const found = leavesOf(readScope(scope), 1)
+    const found = valuesBelow(readScope(scope), 1)
       .filter(([, other]) => hasSameShape(value, other) && !isEqual(value, other))
       .map(([path]) => path);
     this.paths.set(probe, [...new Set([...(this.paths.get(probe) ?? []), ...found])].slice(0, PATHS_MAX));
@@ -44,13 +44,13 @@ function readScope(scope: Scope): unknown {
 }
 
 /** Lists all values below `root` with their paths, the shallow ones first. */
-function leavesOf(root: unknown, depth: number): readonly (readonly [path: string, value: unknown])[] {
+function valuesBelow(root: unknown, depth: number): readonly (readonly [path: string, value: unknown])[] {
   const fields = fieldsOf(root).filter(([name]) => FIELD_NAME.test(name));
   const nested =
     depth === DEPTH_MAX
       ? []
       : fields.flatMap(([name, value]) =>
-          leavesOf(value, depth + 1).map(([path, leaf]) => [`${name}.${path}`, leaf] as const),
+          valuesBelow(value, depth + 1).map(([path, inner]) => [`${name}.${path}`, inner] as const),
         );
   return [...fields, ...nested];
 }
