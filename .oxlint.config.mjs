@@ -95,6 +95,7 @@ const layers = [
   ['report'],
   ['play'],
   ['authoring', 'class', 'maelstrom', 'web'],
+  ['site'],
   ['cli'],
   ['bench', 'quality', 'testing'],
 ];

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, transform, type Plugin } from 'esbuild';
+import { build, transform } from 'esbuild';
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
@@ -20,6 +20,7 @@ import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
+import { browserAliases } from './browser-aliases.ts';
 
 /**
  * Describes the task to the engine, the web worker that runs the cluster. `part` names the node module that the task
@@ -198,8 +199,8 @@ function engineScript(root: string, references: readonly string[], setup: Engine
   const files = referencesIn(root);
   return bundleForBrowser(root, [
     // Must come first: the engine uses these globals while it loads.
-    `import ${browserSourceLiteral(root, 'node-globals.ts')};`,
-    `import { start } from ${browserSourceLiteral(root, 'engine.ts')};`,
+    `import ${browserSourceLiteral(root, 'shims/node-globals.ts')};`,
+    `import { start } from ${browserSourceLiteral(root, 'play/engine.ts')};`,
     ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
     `start(${JSON.stringify(setup)}, yours, { ${references.map((id, i) => `${JSON.stringify(id)}: reference${i}`).join(', ')} });`,
   ]);
@@ -207,14 +208,14 @@ function engineScript(root: string, references: readonly string[], setup: Engine
 
 function pageScript(root: string, setup: PlaySetup): Promise<string> {
   return bundleForBrowser(root, [
-    `import { start } from ${browserSourceLiteral(root, 'main.ts')};`,
+    `import { start } from ${browserSourceLiteral(root, 'play/main.ts')};`,
     `start(${JSON.stringify(setup)});`,
   ]);
 }
 
 /** Returns the path of a browser source file as a string literal, for use in a generated import. */
 function browserSourceLiteral(root: string, file: string): string {
-  return JSON.stringify(join(root, 'grader/web/play', file));
+  return JSON.stringify(join(root, 'grader/web', file));
 }
 
 async function bundleForBrowser(root: string, lines: readonly string[]): Promise<string> {
@@ -231,21 +232,4 @@ async function bundleForBrowser(root: string, lines: readonly string[]): Promise
     plugins: [browserAliases(root), archivePlugin(root)],
   });
   return outputFiles[0]?.text.trim() ?? '';
-}
-
-/** Resolves Node.js's modules to browser shims, and `#harness` to its source file. */
-function browserAliases(root: string): Plugin {
-  const aliases: Readonly<Record<string, string>> = {
-    'node:crypto': 'grader/web/play/node-crypto.ts',
-    'node:util': 'grader/web/play/node-util.ts',
-    '#harness': 'grader/api/harness.ts',
-  };
-  return {
-    name: 'stand-ins',
-    setup: (setup) => {
-      setup.onResolve({ filter: /^(node:crypto|node:util|#harness)$/ }, ({ path }) => ({
-        path: join(root, aliases[path] ?? ''),
-      }));
-    },
-  };
 }

@@ -1,0 +1,36 @@
+import { taskFolder } from '../../workbook/task-folders.ts';
+import type { Book } from './book.ts';
+
+/**
+ * Every script is directly in `assets/<version>/`. A page therefore never mixes the files of two deployments, and the
+ * site works under any path.
+ */
+export function assetUrl(name: string): URL {
+  return new URL(name, import.meta.url);
+}
+
+/** Resolves a path against the site's root. */
+export function siteUrl(path = ''): URL {
+  return assetUrl(`../../${path}`);
+}
+
+export function taskPageUrl(id: string): URL {
+  return siteUrl(`${taskFolder(id)}/`);
+}
+
+/** Fetches a generated file. Throws an error that can be shown to the learner. */
+export async function fetchAsset(name: string): Promise<Response> {
+  const response = await fetch(assetUrl(name)).catch(() => undefined);
+  if (response?.ok) return response;
+  throw new Error(`${name} could not be loaded. Check your connection, then reload the page.`);
+}
+
+export async function fetchJson<T>(name: string): Promise<T> {
+  return (await (await fetchAsset(name)).json()) as T;
+}
+
+let book: Promise<Book> | undefined;
+
+export function loadBook(): Promise<Book> {
+  return (book ??= fetchJson<Book>('book.json'));
+}

@@ -1,0 +1,35 @@
+import type { Task, TaskManifest } from '../../results/model.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
+
+/** The contents of the asset `book.json`. */
+export interface Book {
+  /** The numbered tasks, then the electives. */
+  readonly tasks: readonly BookTask[];
+  /** Whether a solved task shows its solutions. */
+  readonly hasSolutions: boolean;
+}
+
+export interface BookTask {
+  /** Folder name, such as `task-03-commitment`. */
+  readonly id: string;
+  readonly manifest: TaskManifest;
+  readonly starter: string;
+}
+
+/** The text of the learner's files, by task id. A task without an entry still has its starter. */
+export type Sources = Readonly<Record<string, string>>;
+
+/** The folder in which the grader sees the workbook. No such folder exists. */
+export const WORKBOOK_ROOT = '/workbook';
+
+/** Converts the book's tasks to the grader's. */
+export function tasksOf({ tasks }: Book): readonly Task[] {
+  const all = tasks.map(({ id, manifest }): Task => {
+    const folder = `${WORKBOOK_ROOT}/${taskFolder(id)}`;
+    return { id, folder, manifest, submission: `${folder}/${manifest.file}` };
+  });
+  return all.map((task) => {
+    const { own } = task.manifest;
+    return own ? { ...task, own: all.filter(({ id }) => own.includes(id)) } : task;
+  });
+}
