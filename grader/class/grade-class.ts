@@ -4,7 +4,7 @@ import { diagnose } from '../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { inspectSource } from '../workbook/inspect-source.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
-import { withDiagrams } from '../report/last-run.ts';
+import { withDiagrams } from '../report/diagram/with-diagrams.ts';
 import type { SubmittedSource, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import { missingFileProblem } from '../runner/read-source.ts';
 import type { RunListener } from '../runner/round.ts';

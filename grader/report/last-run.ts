@@ -4,9 +4,10 @@ import { lastRunFile } from '../progress/changed-files.ts';
 import { hasFuzzTest } from '../results/fuzz-test.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { toSaveFailure, type SaveFailure } from '../progress/task-store.ts';
-import type { Results, Task, TaskResult, TestResult } from '../results/model.ts';
+import type { Results, Task, TaskResult } from '../results/model.ts';
 import { isPlayableRun } from '../progress/played-run.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
+import { withDiagrams } from './diagram/with-diagrams.ts';
 
 const VERSION = 1;
 
@@ -67,22 +68,6 @@ async function save(file: string, { cached: _, ...result }: TaskResult): Promise
   } catch (error) {
     return toSaveFailure('The result was not saved for `grade hint`', file, error);
   }
-}
-
-/**
- * Replaces traces with diagrams, which are about a quarter of the size. Call it after diagnosis, which needs the
- * traces.
- */
-export async function withDiagrams(result: TaskResult): Promise<TaskResult> {
-  if (result.tests.every(({ failure }) => failure?.trace === undefined)) return result;
-  const { diagramOf } = await import('./diagram/diagram-of.ts');
-  const withDiagram = (test: TestResult): TestResult => {
-    if (!test.failure) return test;
-    const { trace: _, ...failure } = test.failure;
-    const diagram = diagramOf(test.failure, result.cause);
-    return { ...test, failure, ...(diagram && { diagram }) };
-  };
-  return { ...result, tests: result.tests.map(withDiagram) };
 }
 
 /** Validates the fields that reports use, because the file may have been edited. */

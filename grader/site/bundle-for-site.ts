@@ -2,6 +2,7 @@ import { join, relative } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import { browserAliases } from '../play/browser-aliases.ts';
 import { archivePlugin } from '../workbook/archive.ts';
+import { handlebarsPlugin } from './handlebars-plugin.ts';
 import type { SiteSource } from './site-source.ts';
 
 /** Bundles minified ES modules for the browser. Returns their text by file name. */
@@ -21,7 +22,7 @@ export async function bundleForSite(
     logLevel: 'silent',
     ...options,
     write: false,
-    plugins: [...plugins, browserAliases(root), archivePlugin(workbook)],
+    plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook)],
   });
   return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(outdir, path), text]));
 }

@@ -10,7 +10,14 @@ import { escapeText } from '../../support/escape.ts';
 import { mapView, type MapView } from '../views/map-view.ts';
 import type { Prose } from './prose-html.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
-import { runView, type DiagnosisView, type RunView, type TaskView, type TestView } from '../views/view.ts';
+import {
+  failuresFirst,
+  runView,
+  type DiagnosisView,
+  type RunView,
+  type TaskView,
+  type TestView,
+} from '../views/view.ts';
 import { taskSubpath } from '../../workbook/task-folders.ts';
 
 /** The view model of the HTML report: results, progress and study material. */
@@ -178,15 +185,12 @@ function outcomeView(
     const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
     return { ...diagnosis, mistake: mistake ? mistakeView(mistake) : null };
   });
-  const results = [true, false].flatMap((isFailure) =>
-    view.results.filter(({ tone }) => (tone === 'bad') === isFailure),
-  );
   const featured = view.counterexample && view.results[view.counterexample.testIndex];
   return {
     ...view,
     folder: result ? taskSubpath(result.task) : '',
     diagnoses,
-    results: results.map((test) => ({
+    results: failuresFirst(view.results).map((test) => ({
       ...test,
       isOpen: isOnly && test === featured,
       player: playPages.get(test.anchor) ?? '',

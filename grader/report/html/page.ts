@@ -8,6 +8,7 @@ import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
 import { pageView } from './page-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
+import { TEMPLATE_OPTIONS } from './template-options.ts';
 import { runView } from '../views/view.ts';
 
 export type PageFormat = 'html' | 'markdown';
@@ -87,6 +88,10 @@ async function htmlPage(
       style: 'report.css',
       map: 'report-map.html.hbs',
       outcome: 'report-outcome.html.hbs',
+      problem: 'report-problem.html.hbs',
+      counterexample: 'report-counterexample.html.hbs',
+      diagnoses: 'report-diagnoses.html.hbs',
+      tests: 'report-tests.html.hbs',
       // The increasingly specific hints for a mistake.
       ladder: 'report-ladder.html.hbs',
     },
@@ -122,8 +127,7 @@ export async function renderTemplate({ template, partials, helpers, view }: Page
   const { default: handlebars } = await import('handlebars');
   const load = async (name: string): Promise<TemplateDelegate> => {
     const text = await readFile(join(root, 'templates', name), 'utf8');
-    // Strict mode throws if the template uses a field that the view lacks.
-    const render = compiled.get(text) ?? handlebars.compile(text, { strict: true, preventIndent: true });
+    const render = compiled.get(text) ?? handlebars.compile(text, TEMPLATE_OPTIONS);
     compiled.set(text, render);
     return render;
   };

@@ -5,7 +5,7 @@ import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { earlyCheckView } from '../views/early-check-view.ts';
-import type { HintSequence } from '../views/hint-sequence.ts';
+import { hintTitle, type HintSequence } from '../views/hint-sequence.ts';
 import { formatTypeErrors } from '../views/type-errors-view.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
@@ -19,11 +19,12 @@ type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
  */
 export function hintLevelLines(
   result: TaskResult,
-  { hints, lastTitle, afterLastHint }: HintSequence,
+  sequence: HintSequence,
   step: number,
   options: ReportOptions,
   isWatchMode: boolean,
 ): readonly string[] {
+  const { hints, lastTitle, afterLastHint } = sequence;
   const name = shortId(result.task);
   const isFuzz = hasFuzzTest(result);
   const again = isFuzz ? `try again: npx grade fuzz ${name}` : `grade again: npx grade ${name}`;
@@ -36,8 +37,7 @@ export function hintLevelLines(
     );
     return [head, ...paragraphs([hints[2], ...afterLastHint, fix], options)];
   }
-  const title = ['a question', 'the rule'][step - 1] ?? lastTitle;
-  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${title}`, options);
+  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${hintTitle(sequence, step)}`, options);
   const next =
     step < HINT_LEVELS
       ? `The next hint: ${isWatchMode ? 'key h' : `npx grade hint ${name}${isFuzz ? ' --fuzz' : ''}`}`

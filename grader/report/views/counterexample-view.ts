@@ -1,3 +1,5 @@
+import { basename } from 'node:path';
+import type { SourceLocation } from '../../harness/cluster/fault.ts';
 import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
@@ -8,6 +10,7 @@ import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
 import { describeCulprits, formatSourceLocation } from './failure-view.ts';
 import { frameView, type FrameView } from './frame-view.ts';
+import { terminalPointers, type PointersFor } from './pointers.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 /** The one failure that a report explains. Every field describes the same table row or cluster run. */
@@ -46,19 +49,23 @@ const OUTPUT_LINES_MAX = 8;
 /** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
 const INPUT_LINES = { max: 30, start: 4, end: 10 } as const;
 
-export function counterexampleView(result: TaskResult, root: string): CounterexampleView | null {
+export function counterexampleView(
+  result: TaskResult,
+  root: string,
+  pointersFor: PointersFor = terminalPointers,
+): CounterexampleView | null {
   const test = counterexampleOf(result);
   if (!test) return null;
   const { failure } = test;
   const marks = failure.frame?.marks ?? [];
-  const shownBy = test.suite === FUZZ_TEST.suite ? 'replay' : '--details';
+  const { omittedLines } = pointersFor(result.task, test.suite);
   return {
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
     headline: escapeText(headlineOf(test)),
     setting: escapeText(settingOf(test)),
-    steps: stepsOf(failure, shownBy),
-    facts: factsOf(test, shownBy),
+    steps: stepsOf(failure, omittedLines),
+    facts: factsOf(test, omittedLines),
     missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
     frame: failure.frame
       ? frameView(withKnownCalls(failure.frame, failure), failure, result.file)
@@ -105,10 +112,10 @@ function settingOf(test: FailedTestResult): string {
 
 function stepsOf(
   { keyEvents, faultyEvent, example, frame, schedule = [] }: Failure,
-  shownBy: string,
+  omittedLines: string,
 ): readonly StepView[] {
   if (!keyEvents)
-    return withoutMiddle(example ?? schedule.map((text) => ({ text })), shownBy).map(({ call, text }) => ({
+    return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map(({ call, text }) => ({
       number: call === undefined ? '' : `${call}.`,
       text: escapeText(text),
       changes: [],
@@ -124,25 +131,25 @@ function stepsOf(
   }));
 }
 
-function withoutMiddle(lines: readonly ExampleLine[], shownBy: string): readonly ExampleLine[] {
+function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): readonly ExampleLine[] {
   const { max, start, end } = INPUT_LINES;
   if (lines.length <= max) return lines;
   return [
     ...lines.slice(0, start),
-    { text: `(${lines.length - start - end} more lines, shown by ${shownBy})` },
+    { text: `(${lines.length - start - end} more lines, ${omittedLines})` },
     ...lines.slice(-end),
   ];
 }
 
 /** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
-function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['facts'] {
+function factsOf(test: FailedTestResult, omittedLines: string): CounterexampleView['facts'] {
   const { failure } = test;
   const { rows, summary, purpose, stalledState = [], culprits, output = [] } = failure;
   const { got, expected } = describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
   const moreOutput = output.length - OUTPUT_LINES_MAX;
   const printed = [
     ...output.slice(0, OUTPUT_LINES_MAX),
-    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')}, shown by ${shownBy})`] : []),
+    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')}, ${omittedLines})`] : []),
   ];
   return Object.entries({
     expected,
@@ -156,9 +163,19 @@ function factsOf(test: FailedTestResult, shownBy: string): CounterexampleView['f
 }
 
 function locationOnly({ file, cause }: TaskResult, { location }: Failure, root: string): FrameView | null {
-  if (cause?.lines) return { location: escapeText(`${file}:${cause.lines[0]}`), rows: [] };
-  if (location) return { location: formatSourceLocation(location, root), rows: [] };
+  if (cause?.lines)
+    return { location: escapeText(`${file}:${cause.lines[0]}`), line: cause.lines[0] ?? null, rows: [] };
+  if (location) return { location: formatSourceLocation(location, root), line: lineIn(file, location), rows: [] };
   if (!cause) return null;
   const line = cause.line === undefined ? '' : `:${cause.line}`;
-  return { location: escapeText(`${file}${line}, somewhere in ${cause.function} or its helpers`), rows: [] };
+  return {
+    location: escapeText(`${file}${line}, somewhere in ${cause.function} or its helpers`),
+    line: cause.line ?? null,
+    rows: [],
+  };
+}
+
+/** Returns null if the location is in another file, such as an earlier solution that a capstone uses. */
+function lineIn(file: string, location: SourceLocation): number | null {
+  return basename(location.file) === basename(file) ? location.line : null;
 }

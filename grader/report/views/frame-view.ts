@@ -5,6 +5,8 @@ import { escapeText } from '../../support/escape.ts';
 export interface FrameView {
   /** The most likely line, such as `tasks/task-02-log-matching/log-matching.ts:20, in mergeEntries`. */
   readonly location: string;
+  /** The number of that line, if it is in the graded file. */
+  readonly line: number | null;
   readonly rows: readonly FrameRow[];
 }
 
@@ -12,6 +14,8 @@ export interface FrameRow {
   /** The marker and line number. All gutters of a frame have the same width. */
   readonly gutter: string;
   readonly text: string;
+  /** The line's number; null for a note. */
+  readonly line: number | null;
   /** `note` holds the values that were observed on the preceding line. */
   readonly kind: 'context' | 'marked' | 'note';
 }
@@ -33,15 +37,19 @@ export function frameView(
   const rows = lines.flatMap(({ line, text }): readonly FrameRow[] => {
     const mark = marks.find((one) => one.line === line);
     const code = text.slice(marginOf(line));
-    if (!mark) return [{ gutter: gutterOf(' ', line), text: code, kind: 'context' }];
-    const marked: FrameRow = { gutter: gutterOf('>', line), text: code, kind: 'marked' };
+    if (!mark) return [{ gutter: gutterOf(' ', line), text: code, line, kind: 'context' }];
+    const marked: FrameRow = { gutter: gutterOf('>', line), text: code, line, kind: 'marked' };
     if (mark.notes.length === 0) return [marked];
     const time = needsTime && mark.at !== undefined ? `${events === undefined ? 'call ' : 'event #'}${mark.at}: ` : '';
     const note = `${' '.repeat(indentOf(code))}└ ${time}${escapeText(mark.notes.join(', '))}`;
-    return [marked, { gutter: gutterOf(' ', ''), text: note, kind: 'note' }];
+    return [marked, { gutter: gutterOf(' ', ''), text: note, line: null, kind: 'note' }];
   });
   const name = best?.function || cause?.function;
-  return { location: escapeText(`${file}:${best?.line}${name === undefined ? '' : `, in ${name}`}`), rows };
+  return {
+    location: escapeText(`${file}:${best?.line}${name === undefined ? '' : `, in ${name}`}`),
+    line: best?.line ?? null,
+    rows,
+  };
 }
 
 function indentOf(text: string): number {

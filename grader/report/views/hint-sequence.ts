@@ -3,14 +3,12 @@ import type { Mistake } from '../../diagnosis/mistake.ts';
 import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
-import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
 import { stepOfFailure } from '../../results/step-of-failure.ts';
-import { shortId } from '../../workbook/task-id.ts';
 import { isWrongRow } from './counterexample-view.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
-import { taskFolder } from '../../workbook/task-folders.ts';
+import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { titleNamed, titleOf } from '../../results/test-title.ts';
 
 /** Three increasingly specific hints for one mistake. */
@@ -50,6 +48,11 @@ const TYPE_ERROR_HINTS: Readonly<
   },
 };
 
+/** Says what hint number `level`, counted from 1, offers. */
+export function hintTitle({ lastTitle }: HintSequence, level: number): string {
+  return ['a question', 'the rule'][level - 1] ?? lastTitle;
+}
+
 /** Builds the hints for a catalogued mistake. The first hint names the function at fault, if known. */
 export function hintsForMistake(
   mistake: Omit<Mistake, 'signals'>,
@@ -86,13 +89,18 @@ export function hintsForMistake(
 }
 
 /** Builds the hints for a counterexample that matches no catalogued mistake. */
-export function hintsForCounterexample({ test, others }: CounterexampleAdvice, result: TaskResult): HintSequence {
+export function hintsForCounterexample(
+  { test, others }: CounterexampleAdvice,
+  result: TaskResult,
+  pointersFor: PointersFor = terminalPointers,
+): HintSequence {
   const { cause } = result;
-  const last = lastHintFor(test, result);
+  const pointers = pointersFor(result.task, test.suite);
+  const last = lastHintFor(test, result, pointers);
   const separate = describeOtherMistakes(others, result);
   return {
     id: identifyFailure(test, cause),
-    hints: [questionFor(test, cause), ruleFor(test, result), last.text],
+    hints: [questionFor(test, cause), ruleFor(test, result, pointers), last.text],
     lastTitle: last.title,
     afterLastHint: separate,
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
@@ -163,11 +171,11 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
 }
 
-function ruleFor(test: FailedTestResult, { task, steps = [] }: TaskResult): string {
+function ruleFor(test: FailedTestResult, { steps = [] }: TaskResult, { lesson }: Pointers): string {
   const { source, verdict, failure } = test;
   const { rule, rows, summary } = failure;
   const step = stepOfFailure(test, steps);
-  const lessonPointer = `Read ${step ? `step ${step} of ` : ''}the lesson: ${taskFolder(task)}/README.md`;
+  const lessonPointer = `Read ${step ? `step ${step} of ` : ''}${lesson}`;
   if (isEndlessLoop(failure))
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;
   if (isRunaway(failure))
@@ -185,8 +193,9 @@ function ruleFor(test: FailedTestResult, { task, steps = [] }: TaskResult): stri
 
 /** Says what to change if the grader has observed that, and otherwise admits that it hasn't. */
 function lastHintFor(
-  { suite, failure }: FailedTestResult,
-  { task, cause, typeSlips = [] }: TaskResult,
+  { failure }: FailedTestResult,
+  { cause, typeSlips = [] }: TaskResult,
+  { afterPrinting }: Pointers,
 ): { readonly title: HintSequence['lastTitle']; readonly text: string } {
   const { frame } = failure;
   const typeError = cause && typeSlips.find(({ functions }) => functions?.includes(cause.function));
@@ -202,12 +211,11 @@ function lastHintFor(
       title: 'a change to try',
       text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,
     };
-  const debug = `npx grade debug ${shortId(task)}${suite === FUZZ_TEST.suite ? ' --fuzz' : ''}`;
   const sentences = [
     'The grader has no specific fix for this failure.',
     ...describeStartLine(failure),
     ...compareWithReference(failure, cause),
-    `Print the state before and after ${cause?.function ?? 'each call'} with console.log, or step through the call: ${debug}`,
+    `Print the state before and after ${cause?.function ?? 'each call'} with console.log, ${afterPrinting}`,
   ];
   return { title: 'where to look', text: sentences.join(' ') };
 }

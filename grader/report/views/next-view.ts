@@ -38,19 +38,23 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   };
 }
 
-/** Points to the current step's first stub, or in a task without steps to the first in the file. */
-function unwrittenView(result: TaskResult): NextView {
-  const { task, file, tests } = result;
-  const stubs = tests.flatMap(({ failure }) =>
+/** Returns the current step's first stub, or in a task without steps the first in the file. */
+export function nextStub(result: TaskResult): { readonly name: string; readonly line: number | undefined } {
+  const stubs = result.tests.flatMap(({ failure }) =>
     failure?.finding === 'NOT-WRITTEN' ? [{ name: failure.unwritten, line: failure.location?.line }] : [],
   );
   stubs.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
   const [name = stubs[0]?.name] = currentStep(stepProgress(result))?.stubs ?? [];
-  const line = stubs.find((stub) => stub.name === name)?.line;
+  return { name: escapeText(name ?? 'the rest'), line: stubs.find((stub) => stub.name === name)?.line };
+}
+
+function unwrittenView(result: TaskResult): NextView {
+  const { task, file } = result;
+  const { name, line } = nextStub(result);
   const { status, warning } = earlyCheckView(result);
   return {
     ...(warning.length > 0 && { warning }),
-    sentence: `${status} Next, write ${escapeText(name ?? 'the rest')}:`,
+    sentence: `${status} Next, write ${name}:`,
     commands: [
       { command: escapeText(withLineNumber(file, line)), does: 'your file' },
       { command: escapeText(`${taskFolder(task)}/README.md`), does: 'the lesson' },

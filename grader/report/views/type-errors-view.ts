@@ -5,12 +5,21 @@ import { escapeText } from '../../support/escape.ts';
 /** Further type errors usually have the same cause. */
 const TYPE_ERRORS_MAX = 3;
 
-/** Formats type errors, keeping only the first of each message, because one misspelled name can occur on many lines. */
-export function formatTypeErrors({ typeSlips = [], file }: TaskResult): readonly string[] {
+export interface TypeErrorView {
+  readonly line: number;
+  /** The message with its location. */
+  readonly text: string;
+}
+
+/** Keeps only the first error with each message, because one misspelled name can occur on many lines. */
+export function typeErrorViews({ typeSlips = [], file }: TaskResult): readonly TypeErrorView[] {
   const distinct = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
-  return distinct
-    .slice(0, TYPE_ERRORS_MAX)
-    .map(({ line, message, kind }) =>
-      escapeText(`${kind ? '' : 'TypeScript says at '}${basename(file)}:${line}: ${message}`),
-    );
+  return distinct.slice(0, TYPE_ERRORS_MAX).map(({ line, message, kind }) => ({
+    line,
+    text: escapeText(`${kind ? '' : 'TypeScript says at '}${basename(file)}:${line}: ${message}`),
+  }));
+}
+
+export function formatTypeErrors(result: TaskResult): readonly string[] {
+  return typeErrorViews(result).map(({ text }) => text);
 }

@@ -8,6 +8,7 @@ import { escapeText } from '../../support/escape.ts';
 import { counterexampleView, type CounterexampleView } from './counterexample-view.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
+import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { stepOfFailure } from '../../results/step-of-failure.ts';
@@ -65,6 +66,7 @@ export interface TaskView {
 
 export interface ProblemView {
   readonly message: string;
+  readonly line: number | null;
   /** The source lines around the error. */
   readonly frame: readonly string[];
   readonly conclusion: string;
@@ -130,7 +132,7 @@ export function runView(result: Results, root: string): RunView {
   };
 }
 
-export function taskView(task: TaskResult, root: string): TaskView {
+export function taskView(task: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
   const { tests, points, maxPoints, cause, diagnoses = [] } = task;
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
@@ -156,7 +158,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
     steps: hasResults ? stepsView(task) : null,
     results: hasResults ? resultsOf(task, root) : [],
     cause: hasResults && cause ? causeView(cause, task.file) : null,
-    counterexample: hasResults ? counterexampleView(task, root) : null,
+    counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     next: hasResults ? nextView(task, root) : null,
   };
@@ -170,6 +172,7 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
   if (!problem) return null;
   return {
     message: escapeText(problem.message),
+    line: problem.line ?? null,
     frame: (problem.frame ?? '')
       .split('\n')
       .filter((line) => line !== '')
@@ -231,6 +234,10 @@ function resultsOf(result: TaskResult, root: string): readonly TestView[] {
     const failure = failureView(test.failure, root);
     return { ...view, failure, replay: isRun(failure) ? replayCommandFor(task, test, tests) : '' };
   });
+}
+
+export function failuresFirst<Test extends TestView>(tests: readonly Test[]): readonly Test[] {
+  return [true, false].flatMap((isFailure) => tests.filter(({ tone }) => (tone === 'bad') === isFailure));
 }
 
 function replayCommandFor(task: string, test: TestResult, tests: readonly TestResult[]): string {
