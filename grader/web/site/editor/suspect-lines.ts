@@ -1,0 +1,80 @@
+import { RangeSet, StateEffect, StateField, type Extension, type Text, type Transaction } from '@codemirror/state';
+import { Decoration, EditorView, gutter, GutterMarker, WidgetType, type DecorationSet } from '@codemirror/view';
+import { html } from '../../viewer/elements.ts';
+
+export interface LineMark {
+  /** 1-based. */
+  readonly line: number;
+  readonly message: string;
+}
+
+export const setSuspectLines = StateEffect.define<readonly LineMark[]>();
+
+export const lineMarks = StateField.define<readonly LineMark[]>({
+  create: () => [],
+  update: (marks, transaction) => {
+    const given = transaction.effects.findLast((effect) => effect.is(setSuspectLines))?.value;
+    if (given) return given.filter(({ line }) => line >= 1 && line <= transaction.newDoc.lines);
+    return transaction.docChanged ? marks.flatMap((mark) => followEdit(mark, transaction)) : marks;
+  },
+});
+
+/** Moves a mark with its line, or drops it if the line's code has changed. Indentation may change. */
+function followEdit(mark: LineMark, { startState, newDoc, changes }: Transaction): readonly LineMark[] {
+  const { from, to, text } = startState.doc.line(mark.line);
+  const start = from + text.length - text.trimStart().length;
+  const moved = newDoc.lineAt(changes.mapPos(start, 1));
+  const isDeleted = changes.mapPos(start, 1) >= changes.mapPos(to, -1);
+  return moved.text.trim() === text.trim() && !isDeleted ? [{ ...mark, line: moved.number }] : [];
+}
+
+class MessageWidget extends WidgetType {
+  readonly message: string;
+
+  constructor(message: string) {
+    super();
+    this.message = message;
+  }
+
+  override eq(other: MessageWidget): boolean {
+    return other.message === this.message;
+  }
+
+  override toDOM(): HTMLElement {
+    return html('div', { class: 'cm-suspect-message' }, html('span', {}, this.message));
+  }
+}
+
+class SuspectMarker extends GutterMarker {
+  override toDOM(): HTMLElement {
+    return html('span', { class: 'cm-suspect-mark' }, '▶');
+  }
+}
+
+const marker = new SuspectMarker();
+const highlight = Decoration.line({ class: 'cm-suspect-line' });
+
+function decorate(marks: readonly LineMark[], doc: Text): DecorationSet {
+  const ranges = marks.flatMap(({ line, message }) => {
+    const { from, to } = doc.line(line);
+    const note = Decoration.widget({ widget: new MessageWidget(message), block: true, side: 1 });
+    return message === '' ? [highlight.range(from)] : [highlight.range(from), note.range(to)];
+  });
+  return Decoration.set(ranges, true);
+}
+
+/** Highlights the lines that a grading suspects, with a mark in the gutter and the message below. */
+export const suspectLines: Extension = [
+  lineMarks,
+  EditorView.decorations.compute([lineMarks], (state) => decorate(state.field(lineMarks), state.doc)),
+  gutter({
+    class: 'cm-suspect-gutter',
+    markers: ({ state }) => {
+      const lines = new Set(state.field(lineMarks).map(({ line }) => line));
+      return RangeSet.of(
+        [...lines].map((line) => marker.range(state.doc.line(line).from)),
+        true,
+      );
+    },
+  }),
+];

@@ -1,0 +1,86 @@
+import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+
+function tint(variable: string, percent: number): string {
+  return `color-mix(in srgb, var(${variable}) ${percent}%, transparent)`;
+}
+
+const BORDER = '1px solid var(--line)';
+
+const syntax = HighlightStyle.define([
+  { tag: tags.keyword, color: 'var(--link)' },
+  { tag: [tags.literal, tags.null, tags.special(tags.string)], color: 'var(--open)' },
+  { tag: tags.comment, color: 'var(--quiet)', fontStyle: 'italic' },
+  { tag: tags.function(tags.definition(tags.variableName)), fontWeight: '700' },
+]);
+
+const text = EditorView.theme({
+  '&': { height: '100%', background: 'var(--paper)', color: 'var(--ink)', fontSize: '0.875rem' },
+  '&.cm-focused': { outline: '2px solid var(--link)', outlineOffset: '-1px' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', overflow: 'auto' },
+  '.cm-content': { padding: '0.5rem 0' },
+  '.cm-content:focus-visible': { outline: 'none' },
+  '.cm-line': { padding: '0 1rem 0 0.25rem' },
+  '.cm-cursor': { borderLeft: '2px solid var(--ink)' },
+  '.cm-selectionBackground': { background: tint('--rail', 22) },
+  '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': { background: tint('--link', 20) },
+  '.cm-selectionMatch, .cm-searchMatch': { background: tint('--open', 16) },
+  '.cm-searchMatch-selected': { background: tint('--open', 16), outline: '1px solid var(--open)' },
+  '&.cm-focused .cm-matchingBracket': { background: tint('--link', 12), outline: '1px solid var(--rail)' },
+  '&.cm-focused .cm-nonmatchingBracket': { background: tint('--bad', 16) },
+  '.cm-specialChar': { color: 'var(--bad)' },
+  '.cm-gutters': { border: 'none', background: 'var(--paper)', color: 'var(--quiet)' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '2.5rem', padding: '0 0.125rem 0 0.5rem' },
+  '.cm-activeLineGutter': { background: 'none' },
+  '&.cm-focused .cm-activeLineGutter': { color: 'var(--ink)', fontWeight: '700' },
+
+  '.cm-suspect-gutter': { width: '1rem', textAlign: 'center' },
+  '.cm-suspect-mark': { color: 'var(--bad)', fontSize: '0.75em' },
+  '.cm-suspect-line, .cm-suspect-message': { background: tint('--bad', 10) },
+  // Containment keeps a long message from widening the text.
+  '.cm-suspect-message': { contain: 'inline-size', padding: '0 0.25rem 0.25rem' },
+  '.cm-suspect-message span': {
+    display: 'block',
+    maxWidth: 'min(36rem, 100vw - 7rem)',
+    color: 'var(--bad)',
+    font: '0.8125rem/1.4 var(--sans)',
+    whiteSpace: 'pre-wrap',
+  },
+});
+
+const panels = EditorView.theme({
+  '.cm-panels': { zIndex: '1', background: 'var(--card)', color: 'var(--ink)', fontFamily: 'var(--sans)' },
+  '.cm-panels-top': { borderBottom: BORDER },
+  '.cm-panels-bottom': { borderTop: BORDER },
+  '.cm-panel.cm-search label, .cm-dialog label': { fontSize: 'inherit' },
+  '.cm-panel button[name=close], .cm-dialog-close': { minWidth: '1.5rem', minHeight: '1.5rem', color: 'inherit' },
+  '.cm-textfield, .cm-button': {
+    padding: '0.2rem 0.5rem',
+    border: '1px solid var(--rail)',
+    borderRadius: '4px',
+    background: 'var(--paper)',
+    color: 'var(--ink)',
+    font: 'inherit',
+  },
+  '.cm-button:active': { background: 'var(--code)' },
+});
+
+const tooltips = EditorView.theme({
+  '.cm-tooltip': {
+    border: '1px solid var(--rail)',
+    borderRadius: '4px',
+    background: 'var(--card)',
+    color: 'var(--ink)',
+    boxShadow: '0 2px 8px rgb(0 0 0 / 0.15)',
+  },
+  '.cm-tooltip-section:not(:first-child)': { borderTop: BORDER },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { maxHeight: '15rem', fontFamily: 'var(--mono)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '0.2rem 0.6rem' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--good)', color: 'var(--on-good)' },
+  '.cm-completionMatchedText': { fontWeight: '700', textDecoration: 'none' },
+});
+
+/** Uses the site's colours, so it follows the light or dark scheme without being reconfigured. */
+export const theme: Extension = [text, panels, tooltips, syntaxHighlighting(syntax)];
