@@ -1,96 +1,32 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { counterexampleOf } from '../results/counterexample.ts';
-import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
-import type { Code } from './code.ts';
-import type { LoadedMistake } from './load-mistakes.ts';
-import { reattributeRules } from './reattribute-rules.ts';
-import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
+import type { RunResult, TypeDiagnostic } from '../results/model.ts';
 import { decodeText } from '../support/decode-text.ts';
-import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
+import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';
 
-/** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
-const SOURCE_LENGTH_MAX = 32 * 1024;
-
-export interface DiagnoseOptions extends Pick<NamingOptions, 'fromAllFailures'> {
+export interface DiagnoseOptions extends Omit<TaskDiagnosisOptions, 'typeErrors'> {
   /** The workbook root, to which the file paths in results are relative. */
   readonly root: string;
-  readonly mistakes: readonly LoadedMistake[];
-  /** Whether to analyse the source too; defaults to true. A diagnosis always needs evidence from a run. */
-  readonly withCode?: boolean;
-  /** The graded source, if it differs from the file in the workbook. */
-  readonly source?: string;
+  /** By absolute path. */
+  readonly typeErrors?: ReadonlyMap<string, readonly TypeDiagnostic[]>;
 }
 
-/**
- * Adds the counterexample, with its most likely mistakes and faulty function, to each task's result. Also corrects the
- * rule cited by a table-test row that failed because of a different rule.
- */
-export async function diagnose(result: RunResult, options: DiagnoseOptions): Promise<RunResult> {
-  return { ...result, tasks: await Promise.all(result.tasks.map((task) => diagnoseTask(task, options))) };
+/** Diagnoses each task's result. Reads the graded file from the workbook, unless `source` is given. */
+export async function diagnose(
+  result: RunResult,
+  { root, typeErrors, ...options }: DiagnoseOptions,
+): Promise<RunResult> {
+  const tasks = result.tasks.map(async (task) => {
+    const path = resolve(root, task.file);
+    const source = options.source ?? (await tryRead(path));
+    return diagnoseTask(task, { ...options, source, typeErrors: typeErrors?.get(path) });
+  });
+  return { ...result, tasks: await Promise.all(tasks) };
 }
 
-async function diagnoseTask(result: TaskResult, options: DiagnoseOptions): Promise<TaskResult> {
-  const { root, withCode = true, fromAllFailures } = options;
-  const simplest = counterexampleOf(result);
-  if (!simplest || result.problem || simplest.failure.atLoad) return { ...result, diagnoses: [] };
-  const source =
-    options.source ??
-    (await readFile(resolve(root, result.file)).then(
-      (bytes) => decodeText(bytes),
-      () => undefined,
-    ));
-  const mistakes = options.mistakes.filter(({ task }) => task === null || task === result.task);
-  const buildResult = async (code?: Code): Promise<TaskResult> => {
-    const focused = focusOnHiddenState(result, code) ?? result;
-    const counterexample = counterexampleOf(focused) ?? simplest;
-    const found = causeWithLines(counterexample.failure);
-    const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
-    return {
-      ...result,
-      tests: reattributeRules(result.tests),
-      ...(cause && { cause }),
-      counterexample: counterexample.name,
-      diagnoses: nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures }),
-    };
-  };
-  const needsCode =
-    result.tests.some(isHiddenState) ||
-    mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'));
-  try {
-    return await buildResult(withCode && needsCode && source !== undefined ? await tryParse(source) : undefined);
-  } catch (error) {
-    // Deeply nested code can overflow the stack. Fall back to the evidence from the run.
-    if (!(error instanceof RangeError)) throw error;
-    return buildResult();
-  }
-}
-
-/**
- * If the code stores data outside the node's state (G-HIDDEN-STATE) and one function is to blame, drops the other
- * failures, which are then meaningless.
- */
-function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
-  const cause = code && result.tests.some(isHiddenState) ? findHiddenStateCause(code) : undefined;
-  if (!cause) return undefined;
-  const tests = result.tests
-    .filter((test) => !test.failure || isHiddenState(test))
-    .map((test) => (test.failure ? { ...test, failure: { ...test.failure, cause } } : test));
-  return { ...result, tests };
-}
-
-function isHiddenState({ failure }: TestResult): boolean {
-  return failure?.finding === 'G-HIDDEN-STATE';
-}
-
-/** Parses the source. Returns undefined if it is too long or too deeply nested for the compiler. */
-async function tryParse(source: string): Promise<Code | undefined> {
-  try {
-    if (source.length > SOURCE_LENGTH_MAX) return undefined;
-    // Imported lazily because the compiler takes half a second to load.
-    const { readCode } = await import('./syntax/read-code.ts');
-    return readCode(source);
-  } catch {
-    return undefined;
-  }
+function tryRead(path: string): Promise<string | undefined> {
+  return readFile(path).then(
+    (bytes) => decodeText(bytes),
+    () => undefined,
+  );
 }

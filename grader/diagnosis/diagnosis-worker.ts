@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { RunResult, Task } from '../results/model.ts';
+import { needsTypeCheck, type TestOutcome } from './needs-diagnosis.ts';
 
 /** A message to the thread: either type-check a file that failed a test, or diagnose a finished run. */
 export type DiagnosisRequest = { readonly root: string } & (
@@ -16,7 +17,7 @@ export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly p
 /**
  * Runs the diagnosis in a worker thread. The thread starts at the first failure, so that loading the TypeScript
  * compiler (about a second) overlaps with the remaining tests. On one core that would only add to the peak memory, so
- * there it starts after them. A stub counts as a failure only if other code in the file has run.
+ * there it starts after them.
  */
 export interface DiagnosisWorker {
   /** Creates a listener for the test events of one run. */
@@ -45,17 +46,13 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
   return {
     listener: () => {
       const failing = new Set<string>();
-      const withStubs = new Set<string>();
-      const withCode = new Set<string>();
+      const outcomes = new Map<string, readonly TestOutcome[]>();
       return ({ submission }, line) => {
-        // `ended` carries a test's provisional verdict, and `end` its final one.
-        const outcome = line.kind === 'ended' || line.kind === 'end' ? line : undefined;
-        const failure = outcome?.failure;
-        const isStub = failure?.finding === 'NOT-WRITTEN';
-        if (isStub) withStubs.add(submission);
-        if (line.kind === 'early' || outcome?.verdict === 'pass' || failure?.passedCalls) withCode.add(submission);
-        const isPartlyWritten = withStubs.has(submission) && withCode.has(submission);
-        if (failing.has(submission) || !(isPartlyWritten || (failure && !isStub))) return;
+        const outcome = outcomeOf(line);
+        if (!outcome || failing.has(submission)) return;
+        const known = [...(outcomes.get(submission) ?? []), outcome];
+        outcomes.set(submission, known);
+        if (!needsTypeCheck(known)) return;
         failing.add(submission);
         if (thread || availableParallelism() > 1) send({ root, failing: submission });
         else deferred.push({ root, failing: submission });
@@ -76,4 +73,10 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
     },
     close: async () => thread?.terminate(),
   };
+}
+
+function outcomeOf(line: TestLine): TestOutcome | undefined {
+  if (line.kind === 'early') return { earlyCheck: line.check };
+  // `ended` carries a test's provisional verdict, and `end` its final one.
+  return line.kind === 'ended' || line.kind === 'end' ? line : undefined;
 }

@@ -4,6 +4,14 @@ import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
 /** An async function often works although the contract forbids it, so it comes last unless the failure shows it. */
 const KIND_ORDER: readonly TypeDiagnostic['kind'][] = ['missing-field', 'missing-await', undefined, 'async-function'];
 
+/** Adds type errors to a diagnosed result that has a failure. One that explains the counterexample becomes its cause. */
+export function withTypeErrors(result: TaskResult, errors: readonly TypeDiagnostic[]): TaskResult {
+  if (errors.length === 0 || !result.tests.some(({ failure }) => failure)) return result;
+  const typeSlips = rankTypeErrors(errors, result);
+  const [first] = typeSlips;
+  return { ...(first?.isCause ? blameTypeError(result, first) : result), typeSlips };
+}
+
 /** Sorts type errors by their relevance to the counterexample, and sets `isCause` on those that explain it. */
 export function rankTypeErrors(errors: readonly TypeDiagnostic[], result: TaskResult): readonly TypeDiagnostic[] {
   const failure = counterexampleOf(result)?.failure;

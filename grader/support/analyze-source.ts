@@ -1,9 +1,5 @@
-import { createContext, Script } from 'node:vm';
 import { ts } from 'ts-morph';
-
-// `vm` serves only to interrupt a synchronous call.
-const context = createContext();
-const script = new Script('analyze()');
+import { withTimeout } from './with-timeout.ts';
 
 /** Parses untrusted source without running it, and analyzes the tree. Returns undefined on a timeout or error. */
 export function analyzeSource<T>(
@@ -12,8 +8,7 @@ export function analyzeSource<T>(
   analyze: (file: ts.SourceFile) => T,
 ): T | undefined {
   try {
-    context['analyze'] = (): T => analyze(parse(source));
-    return script.runInContext(context, { timeout: timeoutMs }) as T;
+    return withTimeout(timeoutMs, () => analyze(parse(source)));
   } catch {
     // The parser clears its global state only when it finishes a file.
     parse('');

@@ -44,7 +44,7 @@ const OPTIONS: ts.CompilerOptions = {
 };
 
 /** The in-memory folder in which ts-morph keeps the standard library's types. */
-const LIBRARY = '/node_modules/typescript/lib';
+export const LIBRARY = '/node_modules/typescript/lib';
 /**
  * Matches the declarations of typed arrays and `Intl`, which make up half of the library. Their braces nest up to three
  * deep.
@@ -54,10 +54,36 @@ const RARE_DECLARATIONS =
 /** Matches the re-exports of `#harness`, which cover all protocols. */
 const RE_EXPORTS = /^export (?:type )?\{([^}]*)\} from .*$/gm;
 
-/** Type-checks a graded file, also against its task's contract. Returns only the errors that are likely to be bugs. */
-export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
+export interface TypeCheckEnvironment {
+  /** Reads the workbook's files, and the standard library's from `LIBRARY`. */
+  readonly host: ts.CompilerHost;
+  /** Has the names of Node.js's globals as keys. They are not declared, but using one is no error. */
+  readonly globals: object;
+}
+
+/**
+ * Type-checks a graded file, also against its task's contract. Returns only the errors that are likely to be bugs, and
+ * none if the compiler throws, for example on deeply nested types.
+ */
+export function findTypeErrors(path: string, environment = diskEnvironment()): readonly TypeDiagnostic[] {
+  try {
+    return checkFile(path, environment);
+  } catch {
+    return [];
+  }
+}
+
+export function diskEnvironment(): TypeCheckEnvironment {
+  const library = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
+  const host = ts.createCompilerHost(OPTIONS);
+  host.getDefaultLibLocation = () => LIBRARY;
+  host.readFile = (file) => (file.startsWith(LIBRARY) ? library : ts.sys).readFile(file);
+  return { host, globals: globalThis };
+}
+
+function checkFile(path: string, { host, globals }: TypeCheckEnvironment): readonly TypeDiagnostic[] {
   const contractPath = join(dirname(path), 'contract.ts');
-  const program = ts.createProgram([path, contractPath], OPTIONS, createTrimmedHost(path, contractPath));
+  const program = ts.createProgram([path, contractPath], OPTIONS, trimHost(host, path, contractPath));
   const source = program.getSourceFile(path);
   if (!source) return [];
   const diagnostics = program.getSemanticDiagnostics(source);
@@ -78,7 +104,7 @@ export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
       errorAt(node.getStart(), `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
     ),
     ...diagnostics.flatMap((diagnostic) => {
-      const message = reportableMessage(diagnostic, source, program);
+      const message = reportableMessage(diagnostic, source, program, globals);
       return message === undefined || isRepeated(diagnostic.code, message)
         ? []
         : errorAt(diagnostic.start ?? 0, message);
@@ -87,25 +113,23 @@ export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
 }
 
 /**
- * Creates a compiler host that drops rare library types and `#harness` re-exports unless the file or its task's
+ * Makes a compiler host drop rare library types and `#harness` re-exports unless the file or its task's
  * `contract.ts` mentions them. This leaves more CPU for the tests that are still running.
  */
-function createTrimmedHost(path: string, contractPath: string): ts.CompilerHost {
-  const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
+function trimHost(host: ts.CompilerHost, path: string, contractPath: string): ts.CompilerHost {
   const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
   // Words in the contract's comments would match unrelated type names.
-  const contract = maskComments(files.readFile(contractPath) ?? '');
-  const mentioned = new Set([...wordsIn(files.readFile(path)), ...wordsIn(contract)]);
+  const contract = maskComments(host.readFile(contractPath) ?? '');
+  const mentioned = new Set([...wordsIn(host.readFile(path)), ...wordsIn(contract)]);
   const keepIfMentioned = (declaration: string, names: string): string =>
     wordsIn(names).some((name) => mentioned.has(name)) ? declaration : '';
   const textOf = (file: string): string | undefined => {
-    const text = files.readFile(file);
+    const text = host.readFile(file);
     if (file.startsWith(LIBRARY)) return text?.replace(RARE_DECLARATIONS, keepIfMentioned);
     return file.endsWith('/grader/api/harness.ts') ? text?.replace(RE_EXPORTS, keepIfMentioned) : text;
   };
   return {
-    ...ts.createCompilerHost(OPTIONS),
-    getDefaultLibLocation: () => LIBRARY,
+    ...host,
     getSourceFile: (file, target) => {
       const text = textOf(file);
       return text === undefined ? undefined : ts.createSourceFile(file, text, target);
@@ -113,12 +137,17 @@ function createTrimmedHost(path: string, contractPath: string): ts.CompilerHost 
   };
 }
 
-function reportableMessage(diagnostic: ts.Diagnostic, source: ts.SourceFile, program: ts.Program): string | undefined {
+function reportableMessage(
+  diagnostic: ts.Diagnostic,
+  source: ts.SourceFile,
+  program: ts.Program,
+  globals: object,
+): string | undefined {
   const { code, start = 0, length = 0, messageText, relatedInformation = [] } = diagnostic;
   const message = typeof messageText === 'string' ? messageText : messageText.messageText;
   const name = source.text.slice(start, start + length);
   if (relatedInformation.some((one) => one.code === FORGOT_AWAIT)) return `${message} Did you forget to use 'await'?`;
-  if (NO_NAME.has(code)) return name in globalThis ? undefined : message;
+  if (NO_NAME.has(code)) return name in globals ? undefined : message;
   if (NO_PROPERTY.has(code)) {
     // A chained message means that only some members of a union lack the property, and the code may know which member
     // it has.

@@ -1,4 +1,4 @@
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
@@ -13,9 +13,13 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import type { Task } from '../../../results/model.ts';
+import { callHelp } from './call-help.ts';
+import { completion } from './completion.ts';
+import { hover } from './hover.ts';
 import { isReplacement, replaceSource } from './replace-source.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
+import { typeErrors } from './type-errors.ts';
 
 export type { LineMark };
 
@@ -50,6 +54,7 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     doc: source,
     extensions: [
       editing(),
+      [typeErrors, completion, hover, callHelp].map((feature) => feature(task.submission)),
       keys(onGrade),
       suspectLines,
       theme,
@@ -90,7 +95,6 @@ function editing(): Extension {
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
-    autocompletion({ icons: false }),
     search({ top: true }),
     EditorState.tabSize.of(2),
     EditorState.allowMultipleSelections.of(true),

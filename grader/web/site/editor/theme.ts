@@ -80,7 +80,38 @@ const tooltips = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '0.2rem 0.6rem' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--good)', color: 'var(--on-good)' },
   '.cm-completionMatchedText': { fontWeight: '700', textDecoration: 'none' },
+  '.cm-tooltip.cm-completionInfo': { padding: '0', whiteSpace: 'normal' },
+  '.cm-description, .cm-tooltip-lint': {
+    maxWidth: 'min(40rem, 100vw - 1rem)',
+    maxHeight: '20rem',
+    overflow: 'auto',
+    font: '0.8125rem/1.45 var(--sans)',
+  },
+  '.cm-description': { padding: '0.4rem 0.6rem' },
+  '.cm-description p': { margin: '0.4rem 0 0' },
+  '.cm-description code, .cm-signature': { font: '0.8125rem/1.45 var(--mono)' },
+  '.cm-signature': { whiteSpace: 'pre-wrap' },
+  '.cm-signature strong': { color: 'var(--link)', textDecoration: 'underline' },
+});
+
+const errors = EditorView.theme({
+  '.cm-lintRange-error': {
+    padding: '0',
+    background: 'none',
+    textDecoration: 'underline wavy var(--bad) 1px',
+    textDecorationSkipInk: 'none',
+    textUnderlineOffset: '3px',
+  },
+  '.cm-lintRange-active': { background: tint('--bad', 12) },
+  '.cm-lintPoint:after': { borderBottomColor: 'var(--bad)' },
+  '.cm-diagnostic': { padding: '0.4rem 0.6rem' },
+  '.cm-diagnostic-error': { borderLeft: '3px solid var(--bad)' },
+  '.cm-panel.cm-panel-lint ul [aria-selected], .cm-panel.cm-panel-lint ul:focus [aria-selected]': {
+    background: 'var(--line)',
+    color: 'var(--ink)',
+  },
+  '.cm-notice': { padding: '0.25rem 0.75rem', color: 'var(--quiet)' },
 });
 
 /** Uses the site's colours, so it follows the light or dark scheme without being reconfigured. */
-export const theme: Extension = [text, panels, tooltips, syntaxHighlighting(syntax)];
+export const theme: Extension = [text, panels, tooltips, errors, syntaxHighlighting(syntax)];

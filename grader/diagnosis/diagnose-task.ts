@@ -1,0 +1,88 @@
+import { counterexampleOf } from '../results/counterexample.ts';
+import type { TaskResult, TestResult, TypeDiagnostic } from '../results/model.ts';
+import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
+import type { Code } from './code.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
+import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
+import { failureToDiagnose } from './needs-diagnosis.ts';
+import { withTypeErrors } from './rank-type-errors.ts';
+import { reattributeRules } from './reattribute-rules.ts';
+
+/** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
+const SOURCE_LENGTH_MAX = 32 * 1024;
+
+export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailures'> {
+  readonly mistakes: readonly LoadedMistake[];
+  /** The graded source. Without it, the compiler is not loaded. */
+  readonly source?: string | undefined;
+  /** Whether to analyse the source too; defaults to true. A diagnosis always needs evidence from a run. */
+  readonly withCode?: boolean;
+  readonly typeErrors?: readonly TypeDiagnostic[] | undefined;
+}
+
+/**
+ * Adds the counterexample, with its most likely mistakes and faulty function, and the type errors to a task's result.
+ * Also corrects the rule cited by a table-test row that failed because of a different rule.
+ */
+export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
+  return withTypeErrors(await withMistakes(result, options), options.typeErrors ?? []);
+}
+
+async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
+  const { source, withCode = true, fromAllFailures } = options;
+  const simplest = failureToDiagnose(result);
+  if (!simplest) return { ...result, diagnoses: [] };
+  const mistakes = options.mistakes.filter(({ task }) => task === null || task === result.task);
+  const buildResult = async (code?: Code): Promise<TaskResult> => {
+    const focused = focusOnHiddenState(result, code) ?? result;
+    const counterexample = counterexampleOf(focused) ?? simplest;
+    const found = causeWithLines(counterexample.failure);
+    const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
+    return {
+      ...result,
+      tests: reattributeRules(result.tests),
+      ...(cause && { cause }),
+      counterexample: counterexample.name,
+      diagnoses: nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures }),
+    };
+  };
+  const needsCode =
+    result.tests.some(isHiddenState) ||
+    mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'));
+  try {
+    return await buildResult(withCode && needsCode && source !== undefined ? await tryParse(source) : undefined);
+  } catch (error) {
+    // Deeply nested code can overflow the stack. Fall back to the evidence from the run.
+    if (!(error instanceof RangeError)) throw error;
+    return buildResult();
+  }
+}
+
+/**
+ * If the code stores data outside the node's state (G-HIDDEN-STATE) and one function is to blame, drops the other
+ * failures, which are then meaningless.
+ */
+function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
+  const cause = code && result.tests.some(isHiddenState) ? findHiddenStateCause(code) : undefined;
+  if (!cause) return undefined;
+  const tests = result.tests
+    .filter((test) => !test.failure || isHiddenState(test))
+    .map((test) => (test.failure ? { ...test, failure: { ...test.failure, cause } } : test));
+  return { ...result, tests };
+}
+
+function isHiddenState({ failure }: TestResult): boolean {
+  return failure?.finding === 'G-HIDDEN-STATE';
+}
+
+/** Parses the source. Returns undefined if it is too long or too deeply nested for the compiler. */
+async function tryParse(source: string): Promise<Code | undefined> {
+  try {
+    if (source.length > SOURCE_LENGTH_MAX) return undefined;
+    // Imported lazily because the compiler takes half a second to load.
+    const { readCode } = await import('./syntax/read-code.ts');
+    return readCode(source);
+  } catch {
+    return undefined;
+  }
+}

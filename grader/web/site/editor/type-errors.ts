@@ -1,0 +1,38 @@
+import { linter, lintKeymap } from '@codemirror/lint';
+import { StateEffect, StateField, type Extension } from '@codemirror/state';
+import { keymap, showPanel, type Panel } from '@codemirror/view';
+import { html } from '../../viewer/elements.ts';
+import { askWorker } from '../language/connection.ts';
+
+/** Long enough not to underline a word that is still being typed. */
+const PAUSE_MS = 500;
+
+const setFailed = StateEffect.define<boolean>();
+
+const hasFailed = StateField.define<boolean>({
+  create: () => false,
+  update: (value, { effects }) => effects.find((effect) => effect.is(setFailed))?.value ?? value,
+  provide: (field) => showPanel.from(field, (failed) => (failed ? failureNotice : null)),
+});
+
+function failureNotice(): Panel {
+  const text = 'The types could not be checked. You can still edit and grade; the next edit tries again.';
+  return { dom: html('div', { class: 'cm-notice', role: 'status' }, text) };
+}
+
+/** Underlines TypeScript's errors. F8 moves to the next one, and Ctrl-Shift-M lists them. */
+export function typeErrors(path: string): Extension {
+  return [
+    hasFailed,
+    keymap.of(lintKeymap),
+    linter(
+      async (view) => {
+        const source = view.state.doc.toString();
+        const errors = await askWorker((worker) => worker.errors({ path, source })).catch(() => undefined);
+        view.dispatch({ effects: setFailed.of(!errors) });
+        return errors?.map((error) => ({ ...error, severity: 'error' })) ?? [];
+      },
+      { delay: PAUSE_MS },
+    ),
+  ];
+}

@@ -1,0 +1,36 @@
+import { failureToDiagnose, needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
+import type { RunResult, Task, TaskResult } from '../../../results/model.ts';
+import { askSpareWorker, askWorker } from './connection.ts';
+
+export { mistakesOf } from './mistakes.ts';
+
+/** On a slow connection, a diagnosis without TypeScript is better than a long wait for the download. */
+const WAIT_MS_MAX = 12_000;
+
+/** Starts the type check that `diagnoseRun` may need, so that it overlaps with the tests. */
+export function prepareDiagnosis(task: Task, source: string): void {
+  askWorker((worker) => worker.typeCheck({ path: task.submission, source })).catch(() => undefined);
+}
+
+/**
+ * Adds the cause, mistakes and type errors to a result, as the CLI does. Never rejects: if TypeScript is unavailable or
+ * too slow, only the run's evidence is used, and if that fails too, the result is unchanged.
+ */
+export async function diagnoseRun(result: RunResult, source: string): Promise<RunResult> {
+  return { ...result, tasks: await Promise.all(result.tasks.map((task) => diagnoseTask(task, source))) };
+}
+
+async function diagnoseTask(result: TaskResult, source: string): Promise<TaskResult> {
+  if (!result.tests.some(({ failure }) => failure)) return result;
+  if (!failureToDiagnose(result) && !needsTypeCheck(result.tests)) return { ...result, diagnoses: [] };
+  return withinTime(askWorker((worker) => worker.diagnose(result, source)))
+    .catch(() => askSpareWorker((worker) => worker.diagnose(result)))
+    .catch(() => result);
+}
+
+function withinTime<T>(answer: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('TypeScript has not answered.')), WAIT_MS_MAX);
+    void answer.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}

@@ -1,0 +1,3 @@
+/** The parts of the language worker that need TypeScript. They are one download. */
+export { createEditorService } from './editor-service.ts';
+export { typeCheck } from './type-check.ts';
