@@ -12,7 +12,7 @@ test.each<[string, (ms: number) => number, boolean, number]>([
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());
   const watchdog = createWatchdog(
-    { cpuTimeMs: () => cpuMsAt(nowMs), isRunnable: () => isRunnable, residentMb: () => 0, hasChildren: () => false },
+    { cpuTimeMs: () => cpuMsAt(nowMs), isRunnable: () => isRunnable },
     { startMsMax: 10_000, heartbeatTimeoutMs: 10_000 },
   );
   watchdog.setArmed(true);

@@ -25,7 +25,10 @@ export interface Watchdog {
 }
 
 /** Creates a watchdog that distinguishes a hung process from one slowed down by a busy machine. */
-export function createWatchdog(usage: ProcessUsage, { startMsMax, heartbeatTimeoutMs }: WatchdogLimits): Watchdog {
+export function createWatchdog(
+  usage: Pick<ProcessUsage, 'cpuTimeMs' | 'isRunnable'>,
+  { startMsMax, heartbeatTimeoutMs }: WatchdogLimits,
+): Watchdog {
   let isArmed = false;
   let hasStarted = false;
   /** Defers the reset to the next poll, because reading the CPU time on every heartbeat would be too slow. */

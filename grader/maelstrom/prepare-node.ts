@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CompiledNodeCode } from './host-in-realm.ts';
 import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
+import { prepareEarlierParts } from '../runner/prepare-job.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {
@@ -20,10 +21,10 @@ export interface PreparedNode {
  */
 export async function prepareNode(root: string, task: Task, toolkit: Toolkit): Promise<PreparedNode | LoadProblem> {
   // Import lazily: the compiler takes longer to load than most commands take to run.
-  const [{ stop }, { compileEarlierParts }, { compileReferences }, { compileSubmission }, { exportedNames }] =
+  const [{ stop }, { fileCompiler }, { compileReferences }, { compileSubmission }, { exportedNames }] =
     await Promise.all([
       import('esbuild'),
-      import('../runner/compile/compile-earlier-parts.ts'),
+      import('../runner/compile/file-compiler.ts'),
       import('../runner/compile/compile-references.ts'),
       import('../runner/compile/compile-submission.ts'),
       import('../runner/compile/exported-names.ts'),
@@ -40,7 +41,7 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
   const [{ problem }, references, { own, standIns }] = await Promise.all([
     compileSubmission({ ...target, task, outfile }),
     compileReferences(root, folder, target),
-    compileEarlierParts(task, join(folder, 'own'), target),
+    prepareEarlierParts(task, fileCompiler(folder, target), 'own-'),
   ]);
   // Otherwise esbuild's service process would keep running alongside the node.
   await stop();

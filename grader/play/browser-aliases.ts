@@ -4,6 +4,8 @@ import type { Plugin } from 'esbuild';
 /** Only modules without I/O have a shim, so importing `node:fs` into a page fails the build. */
 const ALIASES: Readonly<Record<string, string>> = {
   'node:crypto': 'grader/web/shims/node-crypto.ts',
+  'node:module': 'grader/web/shims/node-module.ts',
+  'node:url': 'grader/web/shims/node-url.ts',
   'node:path': 'grader/web/shims/node-path.ts',
   'node:util': 'grader/web/shims/node-util.ts',
   '#harness': 'grader/api/harness.ts',

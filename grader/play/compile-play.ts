@@ -11,10 +11,11 @@ import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
-import { compileEarlierParts } from '../runner/compile/compile-earlier-parts.ts';
 import { HARNESS_NAME, type CompiledScript } from '../runner/compile/compile-script.ts';
 import { compileSubmission } from '../runner/compile/compile-submission.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
+import { fileCompiler } from '../runner/compile/file-compiler.ts';
+import { prepareEarlierParts } from '../runner/prepare-job.ts';
 import { hasStubs, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
@@ -166,10 +167,9 @@ async function compileLearnerFiles(
     const outfile = join(folder, 'yours.json');
     const { problem } = await compileSubmission({ ...target, task: await withSource(task), outfile });
     if (problem) return problem;
-    const { own } = await compileEarlierParts(
+    const { own } = await prepareEarlierParts(
       { ...task, own: await Promise.all((task.own ?? []).map(withSource)) },
-      join(folder, 'own'),
-      target,
+      fileCompiler(folder, target),
     );
     const files = [
       [task.id, outfile] as const,

@@ -1,8 +1,5 @@
-import { existsSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import type { CaseLog } from '../harness/localize/lines/case-log.ts';
 import { stepOfFailure } from '../results/step-of-failure.ts';
-import { importCompiled } from './compile/import-compiled.ts';
 import type { Job, JobUnit } from './job.ts';
 
 /** The suite that has a task's table tests. */
@@ -41,12 +38,12 @@ export class CaseLogs {
 
   /**
    * Returns the logs that have failures. If some of the table tests were not selected, as in a replay, their rows
-   * are first collected from the compiled suite in `tableFile`.
+   * are first collected from the suite that `importTables` loads.
    */
-  async complete(tableFile: string): Promise<readonly CaseLog[]> {
+  async complete(importTables: () => Promise<void>): Promise<readonly CaseLog[]> {
     const selectedCount = this.#main.failedTests.length;
-    if (selectedCount > 0 && existsSync(tableFile)) {
-      await importCompiled(pathToFileURL(tableFile).href);
+    if (selectedCount > 0) {
+      await importTables();
       for (const body of this.#skippedTables) await body().catch(() => undefined);
       this.#main.failedTests.length = selectedCount;
     }

@@ -4,7 +4,7 @@ import { stdin } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { watchCalls, countModuleCalls, type CallObserver } from '../harness/cluster/calls.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
-import { bindUnit } from './bind-unit.ts';
+import { bindInProcess } from './bind-in-process.ts';
 import { suiteFile, type DebugMode, type Job } from './job.ts';
 import { writeLine } from './write-line.ts';
 
@@ -30,7 +30,7 @@ const testBodies: (() => Promise<void>)[] = [];
  */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   if (!job) throw new Error('There is no job yet.');
-  const { own = {}, ...binding } = bindUnit(job, unitIndex, suiteName, (_test, body) => testBodies.push(body));
+  const { own = {}, ...binding } = bindInProcess(job, unitIndex, suiteName, (_test, body) => testBodies.push(body));
   return {
     ...binding,
     submission: async (instance) => countModuleCalls(await binding.submission(instance)),

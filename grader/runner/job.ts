@@ -66,6 +66,8 @@ export interface JobUnit {
 export const GO = 'go';
 /** Command: warm up the JIT by running the tests on the reference solution until `GO` arrives. */
 export const WARM_UP = 'warm-up';
+/** A command for a process that has preloaded its job. */
+export type GateCommand = typeof GO | typeof WARM_UP;
 /** Command: report where the suite thread hangs. */
 export const REPORT_HANG = 'report-hang';
 
@@ -113,3 +115,13 @@ export type ChildLine =
 
 /** A message about one unit. */
 export type UnitLine = Extract<ChildLine, { readonly unit: number }>;
+
+/** Returns null for a line that is not a protocol message. */
+export function parseLine(text: string): ChildLine | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' && value !== null && 'kind' in value ? (value as ChildLine) : null;
+  } catch {
+    return null;
+  }
+}

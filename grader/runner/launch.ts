@@ -5,41 +5,13 @@ import { readLines } from '../isolate/read-lines.ts';
 import { createWatchdog } from '../isolate/watchdog.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import { killTree } from '../support/platform.ts';
-import { MESSAGE_FD, GO, WARM_UP, REPORT_HANG, type ChildLine, type Job } from './job.ts';
+import type { ChildExit, SuiteProcess } from './backend.ts';
+import { MESSAGE_FD, GO, parseLine, WARM_UP, REPORT_HANG, type ChildLine, type Job } from './job.ts';
 import type { Limits } from './limits.ts';
 import { spawnChild } from './spawn-child.ts';
 
 const TAIL_CHARACTERS = 2000;
 const POLL_MS = 200;
-
-/**
- * How a child process that runs test suites ended. `over` means that it sent its final message, `silent` that it timed
- * out, and `stopped` that the grader cancelled it.
- */
-export interface ChildExit {
-  readonly kind: 'over' | 'silent' | 'output-limit' | 'memory' | 'crashed' | 'stopped';
-  readonly finalMessage?: Extract<ChildLine, { kind: 'final' }>;
-  /** The tail of the child's stdout and stderr. */
-  readonly output: string;
-  /** After a timeout: where the code hung. */
-  readonly hangReport?: HangReport;
-}
-
-export interface SuiteProcess {
-  readonly pid: number | undefined;
-  /** Runs a job immediately. */
-  readonly run: (job: Job) => void;
-  /** Loads a job's suites. The child then waits for `start`, without a timeout. */
-  readonly preload: (job: Job) => void;
-  /** Warms up a preloaded child's JIT by running the tests on the reference solution. */
-  readonly warmUp: () => void;
-  /** Starts the preloaded job. */
-  readonly start: () => void;
-  /** Kills the child and everything it started. */
-  readonly stop: () => void;
-  /** Resolves when the process has exited. */
-  readonly ended: Promise<ChildExit>;
-}
 
 export interface LaunchOptions {
   /** The child's entry point. */
@@ -152,14 +124,4 @@ function watchOutput(child: ChildProcess, limits: Limits, onFlood: () => void) {
 /** Classifies an exit without a final message. V8 prints an out-of-memory error before it aborts. */
 function crashKind(output: string): 'memory' | 'crashed' {
   return /heap out of memory|ERR_WORKER_OUT_OF_MEMORY/.test(output) ? 'memory' : 'crashed';
-}
-
-/** Returns null for a line that is not a protocol message. */
-function parseLine(text: string): ChildLine | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && 'kind' in value ? (value as ChildLine) : null;
-  } catch {
-    return null;
-  }
 }

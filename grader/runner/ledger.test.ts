@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { TaskManifest } from '../results/model.ts';
-import type { ChildExit } from './launch.ts';
+import type { ChildExit } from './backend.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
 
 const timedOut: ChildExit = { kind: 'silent', output: '' };

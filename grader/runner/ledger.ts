@@ -8,7 +8,7 @@ import {
 } from '../harness/suite/termination.ts';
 import type { ManifestTest, ReplacedPart, TaskManifest, TestResult, Verdict } from '../results/model.ts';
 import type { JobSuite, JobUnit, UnitLine } from './job.ts';
-import type { ChildExit } from './launch.ts';
+import type { ChildExit } from './backend.ts';
 import type { Limits } from './limits.ts';
 import { EarlierParts } from './earlier-parts.ts';
 

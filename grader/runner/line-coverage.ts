@@ -2,7 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { UnreachedCode } from '../harness/suite/outcome.ts';
 import { freshName } from './compile/fresh-name.ts';
-import { insertProbes, withInlineSourceMap } from './compile/insert-probes.ts';
+import { insertProbes } from './compile/insert-probes.ts';
+import { withInlineSourceMap } from './compile/source-map.ts';
 
 const HITS = '$hits';
 

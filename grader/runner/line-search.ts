@@ -1,4 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs';
 import { setStepObserver } from '../harness/cluster/step-observer.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { simplestFailure } from '../harness/localize/counterexamples.ts';
@@ -7,36 +6,44 @@ import { locateLines, type InstrumentedSubmission } from '../harness/localize/li
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../harness/suite/outcome.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
-import type { ChildCodeHost } from '../isolate/child-code-host.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
-import { importCompiled } from './compile/import-compiled.ts';
-import { insertProbes, withInlineSourceMap } from './compile/insert-probes.ts';
+import { insertProbes } from './compile/insert-probes.ts';
+import { withInlineSourceMap } from './compile/source-map.ts';
+import type { Sandbox, SuiteEnvironment } from './suite-environment.ts';
 
 /** Compiled files above this length, source map included, are not searched. The longest reference has a tenth of it. */
 const COMPILED_LENGTH_MAX = 512 * 1024;
 
 export interface LineSearch {
   readonly binding: SuiteBinding;
+  readonly environment: SuiteEnvironment;
   readonly logs: readonly CaseLog[];
   /** The URL of the compiled submission. */
   readonly url: string;
   /** In isolated grading, starts a sandbox for the instrumented code. */
-  readonly openSandbox: ((code: string) => ChildCodeHost) | undefined;
+  readonly openSandbox: ((code: string) => Sandbox) | undefined;
   readonly onFindings: (test: string, findings: LineFindings) => void;
 }
 
 /** Instruments a submission and reports the faulty lines of each log's simplest failure. */
-export async function searchLines({ binding, logs, url, openSandbox, onFindings }: LineSearch): Promise<void> {
-  const text = readFileSync(new URL(url), 'utf8');
+export async function searchLines({
+  binding,
+  environment,
+  logs,
+  url,
+  openSandbox,
+  onFindings,
+}: LineSearch): Promise<void> {
+  const text = environment.readModule(url);
   if (text.length > COMPILED_LENGTH_MAX) return;
   const { code, probes, source } = openSandbox
     ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
     : insertProbes(withInlineSourceMap(text), 'module');
   const sandbox = openSandbox?.(code);
   const load: SuiteBinding['submission'] = () => {
-    const instrumented = new URL(`${url}.probed.mjs`);
-    writeFileSync(instrumented, code);
-    return importCompiled(instrumented.href);
+    const instrumented = `${url}.probed.mjs`;
+    environment.writeModule(instrumented, code);
+    return environment.importModule(instrumented);
   };
   const host = sandbox ?? new RealmCodeHost({ ...binding, submission: load, hasProbes: true });
   const submission: InstrumentedSubmission = {

@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isEqual } from '../harness/kernel/plain.ts';
 import type { Task, TestResult } from '../results/model.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { Job } from './job.ts';
@@ -54,7 +54,7 @@ export function openPreviews(
   const close = (): Promise<unknown> => (stopping = Promise.all([stopping, idle?.preview?.stop()]));
   const next = (): Preview | null => {
     const plan = tasks.map(testsOf);
-    if (!idle || !isDeepStrictEqual(idle.plan, plan)) {
+    if (!idle || !isEqual(idle.plan, plan)) {
       void close();
       idle = { plan, preview: startPreview(tasks, plan, limits, launch) };
     }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { fakeTask } from '../testing/fake-task.ts';
 import type { Job } from './job.ts';
-import type { ChildExit, SuiteProcess } from './launch.ts';
+import type { ChildExit, SuiteProcess } from './backend.ts';
 import { createLedger } from './ledger.ts';
 import { defaultLimits } from './limits.ts';
 import { startRound } from './round.ts';

@@ -1,8 +1,7 @@
-import { setMaxListeners } from 'node:events';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
-import type { SuiteProcess, ChildExit } from './launch.ts';
+import type { SuiteProcess, ChildExit } from './backend.ts';
 import type { TestLedger } from './ledger.ts';
 
 /** A submission, its task and its results so far. */
@@ -72,12 +71,11 @@ export function startRound({ units, children, launch: spawn }: RoundRequest): Ro
       for (const { attempt } of first) if (attempt.isPreloaded()) attempt.child.warmUp();
     },
     run: async (job, { signal, ...callbacks }) => {
-      const listener = { ...callbacks, signal: AbortSignal.any([stopped.signal, ...(signal ? [signal] : [])]) };
-      // Each child listens, and Node.js warns above ten listeners.
-      setMaxListeners(0, listener.signal);
       const errors: (string | null)[] = [];
       await Promise.all(
         first.map(async (batch) => {
+          // Each child has its own signal, because Node.js warns above ten listeners.
+          const listener = { ...callbacks, signal: AbortSignal.any([stopped.signal, ...(signal ? [signal] : [])]) };
           errors.push(await runBatch(launch, batch, job, listener));
           for (let next = queue.shift(); next && !listener.signal.aborted; next = queue.shift()) {
             errors.push(await runBatch(launch, { units: next, attempt: startAttempt(launch, next) }, job, listener));

@@ -1,6 +1,6 @@
 import type { RunResult } from '../results/model.ts';
 import type { RunListener } from './round.ts';
-import { openRunner, type RunnerRequest } from './runner.ts';
+import { openRunner, type RunnerRequest } from './open-runner.ts';
 
 export interface RunRequest extends RunnerRequest, RunListener {}
 

@@ -1,36 +1,26 @@
-import { rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { HostCommand } from '../isolate/sandbox.ts';
 import type { ManifestTest, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import { knownFailure } from '../results/known-failure.ts';
-import { ignoredFiles } from './ignored-files.ts';
-import { launchChild } from './launch.ts';
+import type { Backend } from './backend.ts';
 import { createLedger, type TestLedger } from './ledger.ts';
-import { defaultLimits, codeHostLimits, suiteProcessLimits, type Limits } from './limits.ts';
-import type { Preparation } from './prepare.ts';
+import { defaultLimits, suiteProcessLimits, type Limits } from './limits.ts';
+import type { Preparation } from './prepare-job.ts';
 import { openPreviews, testsToPreview } from './preview.ts';
 import { startRound, type RunListener, type Round, type RoundRequest } from './round.ts';
 import { taskResult } from './task-result.ts';
-import type { Toolkit } from './toolkit.ts';
-import { newWorkFolder, removeAbandoned } from './work-folder.ts';
 
 /** A unit is one submission with a group of its tests, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
 
-export interface RunnerRequest {
+export interface RunnerSettings {
   /** The workbook's folder. */
   readonly root: string;
   /** A task may appear several times with different submissions. */
   readonly tasks: readonly Task[];
   readonly options: SuiteOptions;
-  readonly toolkit: Toolkit;
   readonly limits?: Partial<Limits>;
-  /**
-   * The command that starts an isolated process for a submission. If absent, submissions run in the same process as the
-   * suites.
-   */
-  readonly host?: HostCommand;
+  /** Whether submissions run in sandboxes instead of beside the suites. */
+  readonly isIsolated?: boolean;
   /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
   /**
@@ -59,12 +49,15 @@ export interface Runner {
   readonly close: () => Promise<void>;
 }
 
-export function openRunner(request: RunnerRequest): Runner {
-  const { root, tasks, options, toolkit, host, wanted, runsSeparately = defaultSeparation(tasks) } = request;
-  const requestedLimits = { ...defaultLimits, ...request.limits };
-  const limits = suiteProcessLimits(requestedLimits, host !== undefined);
-  if (host) removeAbandoned();
-  const folder = newWorkFolder();
+export function createRunner(request: RunnerSettings, backend: Backend): Runner {
+  const {
+    tasks,
+    options,
+    isIsolated = false,
+    wanted,
+    runsSeparately = defaultSeparation(tasks, backend.cores),
+  } = request;
+  const limits = suiteProcessLimits({ ...defaultLimits, ...request.limits }, isIsolated);
   const newUnits = (): Round['units'] =>
     tasks.flatMap((task, index) =>
       splitTests(task, runsSeparately, wanted).map((filter) => ({
@@ -73,9 +66,11 @@ export function openRunner(request: RunnerRequest): Runner {
         ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, filter),
       })),
     );
-  const launch: RoundRequest['launch'] = (onLine) => launchChild({ file: toolkit.child, folder, limits, onLine });
+  const launch: RoundRequest['launch'] = (onLine) => backend.launch(limits, onLine);
   const layout = newUnits();
-  const children = runsSeparately ? layout.length : (request.children ?? defaultChildCount(layout.length));
+  const children = runsSeparately
+    ? layout.length
+    : (request.children ?? defaultChildCount(layout.length, backend.cores));
   const newRound = (): Round => startRound({ units: newUnits(), children, launch });
   const previews = openPreviews(tasks, limits, launch, (task) =>
     request.lastResults ? testsToPreview(request.lastResults(task), leadingTests(layout, children, task)) : [],
@@ -84,17 +79,8 @@ export function openRunner(request: RunnerRequest): Runner {
 
   // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
-  // Imported lazily, so that esbuild loads while the children start.
-  const compiler = import('./prepare.ts').then(({ prepare }) =>
-    prepare({
-      root,
-      tasks,
-      folder,
-      toolkit,
-      options,
-      ...(host && { isolation: { host, limits: codeHostLimits(requestedLimits, options.seeds) } }),
-    }),
-  );
+  // Opened last, so that the compiler loads while the children start.
+  const compiler = backend.openCompiler();
   const compile = async (): Promise<Preparation | { readonly graderError: string }> => {
     try {
       return await (
@@ -111,7 +97,7 @@ export function openRunner(request: RunnerRequest): Runner {
     idleRound ??= newRound();
     const round = idleRound;
     const preview = previews.next();
-    if (host) return;
+    if (isIsolated) return;
     const prepared = await (preparation ??= compile());
     if ('job' in prepared && round === idleRound)
       await Promise.all([round.preload(prepared.job), preview?.preload(prepared.job)]);
@@ -125,7 +111,7 @@ export function openRunner(request: RunnerRequest): Runner {
       preparation = compile();
       const prepared = await preparation;
       const resultOf = (units: Round['units'], graderError: string | null): RunResult => ({
-        ...runResult(request, units, 'job' in prepared ? prepared : {}, graderError),
+        ...runResult(request, backend, units, 'job' in prepared ? prepared : {}, graderError),
         ...(signal?.aborted && { interrupted: true }),
       });
       if ('graderError' in prepared) return resultOf(newUnits(), prepared.graderError);
@@ -161,14 +147,14 @@ export function openRunner(request: RunnerRequest): Runner {
     preload,
     warmUp: async () => {
       await preload();
-      if (host || !idleRound) return;
+      if (isIsolated || !idleRound) return;
       idleRound.warmUp();
       previews.next()?.warmUp();
     },
     close: async () => {
       await Promise.all([preparation, idleRound?.stop(), previews.close()]);
       idleRound = null;
-      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+      backend.close();
     },
   };
 }
@@ -198,8 +184,8 @@ function withTaskEvents(
 /** Splits a task's selected tests into one or two groups, and returns a filter for each. */
 function splitTests(
   { manifest }: Task,
-  runsSeparately: RunnerRequest['runsSeparately'],
-  wanted: NonNullable<RunnerRequest['wanted']> = () => true,
+  runsSeparately: RunnerSettings['runsSeparately'],
+  wanted: NonNullable<RunnerSettings['wanted']> = () => true,
 ): readonly ((test: string) => boolean)[] {
   const tests = manifest.tests.filter(({ name }) => wanted(name));
   const separate = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
@@ -209,8 +195,8 @@ function splitTests(
 }
 
 /** A task's exhaustive suite takes as long as all its other tests, so it runs in parallel if there is a second core. */
-function defaultSeparation(tasks: readonly Task[]): RunnerRequest['runsSeparately'] {
-  return tasks.length === 1 && availableParallelism() > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
+function defaultSeparation(tasks: readonly Task[], cores: number): RunnerSettings['runsSeparately'] {
+  return tasks.length === 1 && cores > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
 }
 
 /** Returns the tests of a task with which the round's processes begin. */
@@ -232,7 +218,8 @@ function mergeResults(groupLedgers: readonly TestLedger[]): readonly TestResult[
 }
 
 function runResult(
-  { root, tasks, options, host }: RunnerRequest,
+  { root, tasks, options }: RunnerSettings,
+  { ignoredFiles }: Backend,
   units: Round['units'],
   { problems, remarks, replacedAtCompileTime }: Partial<Preparation>,
   graderError: string | null,
@@ -251,10 +238,11 @@ function runResult(
       );
       const replacedParts = [...(replacedAtCompileTime?.get(index) ?? []), ...replaced.values()];
       const remark = remarks?.get(index);
+      const ignored = ignoredFiles(task);
       return {
         ...taskResult(root, task, mergeResults(ledgers), problems?.get(index), replacedParts),
         ...(remark !== undefined && { remark }),
-        ...ignoredField(task, host !== undefined),
+        ...(ignored.length > 0 && { ignored }),
       };
     }),
     ...(errors.size > 0 && { graderError: [...errors].join('\n') }),
@@ -262,11 +250,6 @@ function runResult(
 }
 
 /** A process takes almost a second to start, so each should get several tasks. */
-function defaultChildCount(units: number): number {
-  return Math.max(1, Math.min(availableParallelism(), Math.floor(units / UNITS_PER_CHILD_MIN)));
-}
-
-function ignoredField(task: Task, isIsolated: boolean): Pick<TaskResult, 'ignored'> {
-  const ignored = ignoredFiles(task, isIsolated);
-  return ignored.length > 0 ? { ignored } : {};
+function defaultChildCount(units: number, cores: number): number {
+  return Math.max(1, Math.min(cores, Math.floor(units / UNITS_PER_CHILD_MIN)));
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import { parentPort } from 'node:worker_threads';
-import type { Job } from './job.ts';
+import { parentPort, receiveMessageOnPort } from 'node:worker_threads';
+import type { GateCommand, Job } from './job.ts';
+import type { CommandSource } from './suite-environment.ts';
 
 let job: Job | undefined;
 
@@ -16,3 +17,15 @@ export function currentJob(): Job {
   if (!job) throw new Error('The suite thread has not received its job.');
   return job;
 }
+
+/** The commands that the child's main thread forwards to the suite thread. */
+export const threadCommands: CommandSource = {
+  listen: (onCommand) => {
+    parentPort?.on('message', onCommand);
+    return () => void parentPort?.off('message', onCommand);
+  },
+  poll: () => {
+    const next = parentPort && receiveMessageOnPort(parentPort);
+    return next ? [next.message as GateCommand, ...threadCommands.poll()] : [];
+  },
+};

@@ -9,7 +9,7 @@ import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
 import { run } from '../runner/run.ts';
-import type { RunnerRequest } from '../runner/runner.ts';
+import type { RunnerRequest } from '../runner/open-runner.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { discover } from '../workbook/discover.ts';
 

@@ -2,6 +2,7 @@ import { isEqual } from '../kernel/plain.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { short } from '../kernel/short.ts';
 import { locate } from './fault.ts';
+import { stackTraceOf } from './stack-trace.ts';
 import type { Effect } from './hosted-node.ts';
 import type { CallAction } from './trial-data.ts';
 
@@ -50,7 +51,7 @@ export class CallRecorder {
     const description = this.#lastSnapshot && this.#isInCall ? describeEffect(effect) : undefined;
     if (description === undefined) return;
     this.#recordChanges();
-    const at = locate(String(new Error('Where is this?').stack), this.#files);
+    const at = locate(stackTraceOf(new Error()), this.#files);
     this.#actions.push({ kind: effect.kind === 'persist' ? 'write' : 'leave', says: description, ...(at && { at }) });
   }
 

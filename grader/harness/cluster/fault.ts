@@ -1,6 +1,7 @@
 import { NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
 import { ExitError, NondeterminismError, printable, SearchError, StepLimitError } from './guard.ts';
+import { stackTraceOf } from './stack-trace.ts';
 
 /** A position in the learner's file. Lines and columns are 1-based. */
 export interface SourceLocation {
@@ -172,7 +173,7 @@ function describe(thrown: unknown): string {
 
 function stackOf(thrown: unknown): string {
   try {
-    return thrown instanceof Error ? String(thrown.stack) : '';
+    return thrown instanceof Error ? stackTraceOf(thrown) : '';
   } catch {
     // The `stack` getter threw, so there is no location.
     return '';

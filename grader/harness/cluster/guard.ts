@@ -1,5 +1,6 @@
 import { setLearnerFiles } from './console/format-values.ts';
 import { nodeConsole, nodeOutputStream } from './console/node-console.ts';
+import { stackTraceOf } from './stack-trace.ts';
 
 /**
  * Guards determinism. Node code (the protocol code that runs on a simulated node) must get time and randomness from its
@@ -194,7 +195,7 @@ export function installGuard(files: readonly string[]): void {
 
 function isNodeCode(): boolean {
   if (depth === 0) return false;
-  const stack = new Error().stack ?? '';
+  const stack = stackTraceOf(new Error());
   return nodeFiles.length === 0 || nodeFiles.some((file) => stack.includes(file));
 }
 

@@ -12,7 +12,7 @@ export function codeFrame({ location }: Pick<Message, 'location'>, source: strin
   const lines = source.split(/\r\n|\r|\n/);
   const text = lines[location.line - 1] ?? '';
   // esbuild counts bytes.
-  const column = Buffer.from(text).subarray(0, location.column).toString().length;
+  const column = new TextDecoder().decode(new TextEncoder().encode(text).subarray(0, location.column)).length;
   const first = Math.max(1, location.line - 2);
   const last = Math.min(lines.length, location.line + 1);
   const gutter = String(last).length;

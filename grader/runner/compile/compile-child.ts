@@ -1,5 +1,6 @@
 import { transform } from 'esbuild';
-import { compileSubmission, type CompileResult, type SubmissionTarget } from './compile-submission.ts';
+import type { CompileResult } from './compile-source.ts';
+import { compileSubmission, type SubmissionTarget } from './compile-submission.ts';
 
 /** The compiler process's reply for one submission. */
 export type CompilerReply = CompileResult | { readonly error: string };

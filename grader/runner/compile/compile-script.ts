@@ -1,5 +1,6 @@
 import { transform } from 'esbuild';
 import { escapeForCompartment, hasCensoredText } from './escape-for-compartment.ts';
+import { inlineSourceMap } from './source-map.ts';
 
 /** A module that Node.js imports, or a script that an isolated process evaluates. */
 export type CompiledForm = 'module' | 'script';
@@ -21,8 +22,7 @@ export function harnessShimSource(names: readonly string[]): string {
 
 /** Converts a compiled module to a script that can't import anything. */
 export async function toScript(module: string, map: string, name: string): Promise<CompiledScript> {
-  const inlined = `//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}\n`;
-  const script = await transform(module + inlined, {
+  const script = await transform(inlineSourceMap({ code: module, map }), {
     loader: 'js',
     format: 'iife',
     globalName: '$exports',

@@ -6,7 +6,8 @@ import { wrapModuleFunctions, type Callable, type Module } from '../../harness/c
 import type { LoadProblem, TaskManifest } from '../../results/model.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
-import { compileSubmission, type CompileResult } from './compile-submission.ts';
+import type { CompileResult } from './compile-source.ts';
+import { compileSubmission } from './compile-submission.ts';
 
 const root = scratchFolder();
 mkdirSync(join(root, 'tasks'));

@@ -5,7 +5,7 @@ import type { Task } from '../../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { openCompiler, type Compiler } from './compiler-process.ts';
-import type { CompileResult } from './compile-submission.ts';
+import type { CompileResult } from './compile-source.ts';
 
 /** A fake compiler process. The submitted source selects its behaviour. */
 const file = join(scratchFolder(), 'compiler.mjs');

@@ -1,11 +1,10 @@
 import { fork, type ChildProcess } from 'node:child_process';
-import { pathIn } from '../../support/path-in.ts';
 import { killTree, processTreeOptions } from '../../support/platform.ts';
 import type { CompilerReply } from './compile-child.ts';
-import type { CompileResult, SubmissionTarget } from './compile-submission.ts';
+import type { CompileResult } from './compile-source.ts';
+import type { SubmissionTarget } from './compile-submission.ts';
+import { COMPILE_MS_MAX, compilerFailure, type CompilerFailure } from './compiler-failure.ts';
 
-/** About a thousand times the compile time of the longest solution. */
-const COMPILE_MS_MAX = 15_000;
 /** A crash or timeout is retried, since the machine may have caused it. */
 const ATTEMPTS_MAX = 2;
 const STDERR_LENGTH_MAX = 10_000;
@@ -15,14 +14,6 @@ export interface Compiler {
   readonly compile: (target: SubmissionTarget) => Promise<CompileResult>;
   readonly close: () => void;
 }
-
-type CompilerFailure = 'too deep' | 'too slow' | 'died';
-
-const failureMessages: Readonly<Record<CompilerFailure, string>> = {
-  'too deep': 'it nests too deeply (thousands of brackets or blocks). Reduce the nesting',
-  'too slow': `the compiler had not finished after ${COMPILE_MS_MAX / 1000} seconds. Shorten or simplify the file`,
-  died: 'the compiler crashed twice. Shorten or simplify the file',
-};
 
 /**
  * Compiles files one at a time in a child process, which is replaced if it dies. A crafted file can crash or hang the
@@ -69,13 +60,7 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
     let result: CompilerReply | CompilerFailure = 'died';
     for (let i = 0; i < ATTEMPTS_MAX && isOpen && (result === 'died' || result === 'too slow'); i++)
       result = await attempt({ ...settings, task });
-    if (typeof result === 'string')
-      return {
-        problem: {
-          kind: 'syntax',
-          message: `${pathIn(settings.root, task.submission)} can't be compiled: ${failureMessages[result]}.`,
-        },
-      };
+    if (typeof result === 'string') return compilerFailure(result, settings.root, task);
     if ('error' in result) throw new Error(result.error);
     return result;
   };

@@ -16,15 +16,18 @@ export function importCompiled(url: string): Promise<LoadedModule> {
  * Creates lazy loaders that import these modules into the current process. Each `instance` of a learner's module is
  * evaluated separately.
  */
-export function loadersOf({ references, own = {} }: CompiledParts): Required<Pick<SuiteBinding, 'references' | 'own'>> {
+export function loadersOf(
+  { references, own = {} }: CompiledParts,
+  importModule = importCompiled,
+): Required<Pick<SuiteBinding, 'references' | 'own'>> {
   return {
     references: Object.fromEntries(
-      Object.entries(references).map(([folder, url]) => [folder, () => importCompiled(url)]),
+      Object.entries(references).map(([folder, url]) => [folder, () => importModule(url)]),
     ),
     own: Object.fromEntries(
       Object.entries(own).map(([folder, { file, url }]) => [
         folder,
-        { file, load: (instance) => importCompiled(urlOfInstance(url, instance)) },
+        { file, load: (instance) => importModule(urlOfInstance(url, instance)) },
       ]),
     ),
   };

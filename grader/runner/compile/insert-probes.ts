@@ -1,4 +1,3 @@
-import { SourceMap } from 'node:module';
 import { parse, type AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
@@ -7,6 +6,7 @@ import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
 import { fieldPathOf, scopeFields } from './probe-scope.ts';
+import { parseSourceMap } from './source-map.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -78,11 +78,6 @@ export function insertProbes(
   return { code: output.toString(), probes, source };
 }
 
-/** Pairs a compiled module with the source map at its end. */
-export function withInlineSourceMap(code: string): CompiledScript {
-  return { code, map: Buffer.from(code.slice(code.lastIndexOf(',') + 1), 'base64').toString() };
-}
-
 type Details = Omit<Probe, 'line' | 'function' | 'text'>;
 type Target = readonly [AnyNode, Details];
 
@@ -96,15 +91,13 @@ function readSourceMap(json: string): {
   readonly source: readonly string[];
   readonly positionOf: (node: AnyNode) => Position | undefined;
 } {
-  const payload = JSON.parse(json) as ConstructorParameters<typeof SourceMap>[0];
-  const map = new SourceMap(payload);
+  const map = parseSourceMap(json);
   // The bundle's entry point comes last, after the `#harness` module that it imports.
-  const source = (payload.sourcesContent.at(-1) ?? '').split(/\r\n|[\r\n\u2028\u2029]/);
+  const source = (map.sourcesContent.at(-1) ?? '').split(/\r\n|[\r\n\u2028\u2029]/);
   const positionOf = ({ loc }: AnyNode): Position | undefined => {
     const { line = 0, column = 0 } = loc?.start ?? {};
-    const entry = map.findEntry(line - 1, column);
-    if (!('originalLine' in entry) || entry.generatedLine !== line - 1) return undefined;
-    return { line: entry.originalLine + 1, rest: source[entry.originalLine]?.slice(entry.originalColumn) ?? '' };
+    const found = map.find(line, column);
+    return found && { line: found.line, rest: source[found.line - 1]?.slice(found.column) ?? '' };
   };
   return { source, positionOf };
 }

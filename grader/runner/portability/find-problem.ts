@@ -1,5 +1,6 @@
-import { isBuiltin, SourceMap, type SourceMapPayload } from 'node:module';
+import { isBuiltin } from 'node:module';
 import { parseExpressionAt, type AnyNode, type MemberExpression, type Program } from 'acorn';
+import { parseSourceMap, type SourceMap } from '../compile/source-map.ts';
 import {
   availableGlobals,
   iteratorHelpers,
@@ -32,11 +33,8 @@ export function findPortabilityProblem(program: Program, map: string): Portabili
       const description = describeSyntax(path) ?? describeChange(path, index) ?? describeUse(path, index);
       if (description === undefined) continue;
       const { line = 0, column = 0 } = path[0].loc?.start ?? {};
-      sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
-      const entry = sourceMap.findEntry(line - 1, column);
-      // esbuild's own helper functions have no source position.
-      if ('originalLine' in entry && entry.generatedLine === line - 1)
-        return { description, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+      const found = (sourceMap ??= parseSourceMap(map)).find(line, column);
+      if (found) return { description, line: found.line, column: found.column + 1 };
     }
   } catch (error) {
     // Deeply nested code can overflow the stack.

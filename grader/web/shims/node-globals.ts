@@ -3,6 +3,7 @@
 type Listener = (error: unknown, promise: Promise<unknown>) => void;
 
 const process = {
+  env: {},
   listeners: (): readonly Listener[] => [],
   removeAllListeners: (): void => undefined,
   on: (_event: 'unhandledRejection', listener: Listener): void =>

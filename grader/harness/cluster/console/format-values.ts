@@ -1,4 +1,5 @@
 import { formatWithOptions, inspect, type InspectOptions } from 'node:util';
+import { stackTraceOf } from '../stack-trace.ts';
 
 /** Formats printed values with Node.js's own formatter. */
 
@@ -25,21 +26,23 @@ export function formatValue(value: unknown, options: InspectOptions): string {
 }
 
 /**
- * Returns the stack's frames in the learner's files. They have no line numbers, because those of isolated code refer to
+ * Returns an error's stack frames in the learner's files. They have no line numbers, because those of isolated code refer to
  * the compiled file.
  */
-export function learnerFramesOf(stack: string): readonly string[] {
-  return stack.split('\n').flatMap((line) => {
-    const [, name = '<anonymous>', location] = FRAME_PATTERN.exec(line) ?? [];
-    if (!learnerFiles.some((file) => location?.includes(file))) return [];
-    return [`    at ${name.replace(/^(Object|Module)\./, '').replace(/ \[as .*\]$/, '')}`];
-  });
+export function learnerFramesOf(error: Error): readonly string[] {
+  return stackTraceOf(error)
+    .split('\n')
+    .flatMap((line) => {
+      const [, name = '<anonymous>', location] = FRAME_PATTERN.exec(line) ?? [];
+      if (!learnerFiles.some((file) => location?.includes(file))) return [];
+      return [`    at ${name.replace(/^(Object|Module)\./, '').replace(/ \[as .*\]$/, '')}`];
+    });
 }
 
 /** Copies an error without the grader's stack frames. Other values are returned unchanged. */
 function withPrintableStack(value: unknown): unknown {
   if (!(value instanceof Error)) return value;
-  const frames = learnerFramesOf(String(value.stack));
+  const frames = learnerFramesOf(value);
   return Object.create(Object.getPrototypeOf(value) as object, {
     ...Object.getOwnPropertyDescriptors(value),
     stack: { value: [`${value.name}: ${value.message}`, ...frames].join('\n') },

@@ -75,7 +75,7 @@ export const nodeConsole: Readonly<Record<string, ConsoleMethod>> = {
   trace: (...args) =>
     printLine(() => {
       const heading = args.length > 0 ? `Trace: ${formatArguments(args)}` : 'Trace';
-      return [heading, ...learnerFramesOf(new Error().stack ?? '')].join('\n');
+      return [heading, ...learnerFramesOf(new Error())].join('\n');
     }),
   assert: (condition, ...args) => {
     if (condition) return;

@@ -92,6 +92,8 @@ function effectEvents({ at, node, effect }: Emission, entries: EntryTracker): La
   }
 }
 
+const utf8 = new TextEncoder();
+
 function bytesOf(message: unknown): number {
-  return Buffer.byteLength(canonicalText(message));
+  return utf8.encode(canonicalText(message)).length;
 }
