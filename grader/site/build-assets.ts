@@ -2,10 +2,12 @@ import glob from 'fast-glob';
 import { loadStarter } from '../authoring/starter-of.ts';
 import type { Book } from '../web/site/book.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { gradingAssets } from './grading-assets.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
 const BUILDERS: readonly ((source: SiteSource) => Promise<SiteFiles>)[] = [
   bookAsset,
+  gradingAssets,
 
   pageScripts,
 ];

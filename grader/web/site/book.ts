@@ -33,3 +33,10 @@ export function tasksOf({ tasks }: Book): readonly Task[] {
     return own ? { ...task, own: all.filter(({ id }) => own.includes(id)) } : task;
   });
 }
+
+/** Throws if the book has no such task. */
+export function taskOf(book: Book, taskId: string): Task {
+  const task = tasksOf(book).find(({ id }) => id === taskId);
+  if (!task) throw new Error(`This site has no task ${taskId}.`);
+  return task;
+}

@@ -1,6 +1,12 @@
+import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult } from '../../../results/model.ts';
-import type { Sources } from '../book.ts';
+import { createRunner, type Runner } from '../../../runner/runner.ts';
+import { taskOf, WORKBOOK_ROOT, type Book, type Sources } from '../book.ts';
+import { loadWorkerBackend } from './worker-backend.ts';
+
+/** The defaults of `grade <task>`. */
+const OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1 };
 
 export interface GradingRequest {
   /** Must include the earlier tasks that a capstone uses. */
@@ -14,10 +20,45 @@ export interface GradingRequest {
   readonly onPreview?: (line: TestLine) => void;
 }
 
-/** Grades one task in web workers, one run at a time. */
+/** Grades one task in web workers. Runs take turns. Both functions reject if the grader can't be downloaded. */
 export interface TaskGrader {
   /** Returns the result before diagnosis. Afterwards, the workers for the next run start by themselves. */
   readonly grade: (request: GradingRequest) => Promise<RunResult>;
   /** Starts the workers ahead of the first run. */
   readonly preload: (sources: Sources) => Promise<void>;
+}
+
+export function openGrader(book: Book, taskId: string): TaskGrader {
+  const task = taskOf(book, taskId);
+  let latest: GradingRequest = { sources: {} };
+  let runner: Runner | undefined;
+  let queue: Promise<unknown> = Promise.resolve();
+  const enqueue = <T>(request: GradingRequest, use: (runner: Runner) => Promise<T>): Promise<T> => {
+    const result = queue.then(async () => {
+      latest = request;
+      runner ??= createRunner(
+        { root: WORKBOOK_ROOT, tasks: [task], options: OPTIONS, lastResults: () => latest.lastResult?.tests ?? [] },
+        await loadWorkerBackend({ book, task, options: OPTIONS, currentSources: () => latest.sources }),
+      );
+      return use(runner);
+    });
+    queue = result.catch(() => undefined);
+    return result;
+  };
+  return {
+    preload: (sources) => enqueue({ ...latest, sources }, (ready) => ready.preload()),
+    grade: (request) =>
+      enqueue(request, async (ready) => {
+        const { sources, signal, onTest, onPreview } = request;
+        const result = await ready.grade({
+          ...(signal && { signal }),
+          onTest: (_, line) => onTest?.(line),
+          onPreview: (_, line) => onPreview?.(line),
+        });
+        // Not awaited: the next run may begin while the workers are still loading.
+        latest = { sources, lastResult: result.interrupted ? request.lastResult : result.tasks[0] };
+        void ready.preload();
+        return result;
+      }),
+  };
 }

@@ -1,0 +1,19 @@
+import { expose } from 'comlink';
+import { initialize } from 'esbuild-wasm';
+import { compileSource } from '../../../runner/compile/compile-source.ts';
+import { fetchAsset } from '../assets.ts';
+import { COMPILER_WASM } from './asset-names.ts';
+
+/** Entry point of the web worker that compiles learners' files. The build replaces esbuild with esbuild-wasm. */
+const api = {
+  start: async (): Promise<void> => {
+    // Not streamed, because some hosts serve WebAssembly with the wrong media type.
+    const wasmModule = await WebAssembly.compile(await (await fetchAsset(COMPILER_WASM)).arrayBuffer());
+    await initialize({ wasmModule, worker: false });
+  },
+  compileSource,
+};
+
+export type CompilerApi = typeof api;
+
+expose(api);

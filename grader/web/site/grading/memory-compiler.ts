@@ -1,0 +1,30 @@
+import type { Task } from '../../../results/model.ts';
+import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
+import type { PartCompiler } from '../../../runner/prepare-job.ts';
+import type { Book, Sources } from '../book.ts';
+import { moduleUrl } from './asset-names.ts';
+import { compileInWorker } from './compiler-client.ts';
+
+/** Creates a compiler that reads the learner's `sources`, and stores its output in `modules` by URL. */
+export function memoryCompiler(
+  book: Book,
+  sources: Sources,
+  form: CompiledForm,
+  modules: Map<string, string>,
+): PartCompiler {
+  const starterOf = (task: Task): string => book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
+  const sourceOf = (task: Task): string => sources[task.id] ?? starterOf(task);
+  return {
+    compile: async (task, name) => {
+      const { output, ...result } = await compileInWorker(task, sourceOf(task), form);
+      const url = moduleUrl(name);
+      if (output !== undefined) modules.set(url, output);
+      return { ...result, url };
+    },
+    hasStubs: async (task) => sourceOf(task) === starterOf(task) || hasStubs(sourceOf(task)),
+  };
+}
+
+export async function hasStubs(source: string): Promise<boolean> {
+  return source.includes('notWritten(');
+}

@@ -1,0 +1,75 @@
+// Must come first: the harness uses these globals while it loads.
+import '../../shims/node-globals.ts';
+import * as harness from '../../../api/harness.ts';
+import * as suiteApi from '../../../api/suite.ts';
+import { setStackTranslator } from '../../../harness/cluster/stack-trace.ts';
+import { bindUnit, type RegisterTest } from '../../../runner/bind-unit.ts';
+import type { ChildLine, GateCommand, Job } from '../../../runner/job.ts';
+import { StartGate } from '../../../runner/start-gate.ts';
+import type { SuiteEnvironment } from '../../../runner/suite-environment.ts';
+import { removeWebApis } from '../../shims/remove-web-apis.ts';
+import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
+import { ModuleLoader } from './module-loader.ts';
+import type { WorkerRequest } from './suite-worker-process.ts';
+
+/** Entry point of the web worker that runs one job's suites. */
+
+const post = self.postMessage.bind(self);
+/** JSON, as in a pipe: a line may hold values that can't be cloned. */
+const send = (line: ChildLine): void => post(JSON.stringify(line));
+const loader = new ModuleLoader();
+const commandListeners = new Set<(command: GateCommand) => void>();
+const gate = new StartGate(
+  {
+    listen: (onCommand) => {
+      commandListeners.add(onCommand);
+      for (const command of earlyCommands.splice(0)) queueMicrotask(() => onCommand(command));
+      return () => void commandListeners.delete(onCommand);
+    },
+    // Each step of a node yields to the event loop.
+    poll: () => [],
+  },
+  () => send({ kind: 'preloaded' }),
+);
+/** Commands that arrived while the suites were loading. */
+const earlyCommands: GateCommand[] = [];
+
+async function runJob(job: Job): Promise<void> {
+  const tests: (() => Promise<void>)[] = [];
+  const registerTest = (_name: string, body: () => Promise<void>): void => void tests.push(body);
+  const harnessUrl = loader.provide(harness);
+  const environment: SuiteEnvironment = {
+    send,
+    importModule: (url) => loader.import(url, HARNESS_URL, () => harnessUrl),
+    readModule: (url) => loader.read(url),
+    writeModule: (url, code) => loader.write(url, code),
+    importSuite: async (unitIndex, suite) => {
+      if (!loader.has(suiteUrl(suite))) return;
+      await loader.import(suiteUrl(suite), SUITE_API, () => {
+        const bind = (register: RegisterTest): ReturnType<typeof bindUnit> =>
+          bindUnit({ job, unitIndex, environment }, suite, register);
+        const binding = job.waitsForStart ? gate.guard(bind, registerTest) : bind(registerTest);
+        return loader.provide({ ...suiteApi, ...suiteApi.bindSuite(binding) });
+      });
+    },
+  };
+  const suiteLoadErrors: { unit: number; suite: string; message: string }[] = [];
+  for (const [unit, { suites }] of job.units.entries())
+    for (const { name } of suites)
+      await environment.importSuite(unit, name).catch((error: unknown) => {
+        suiteLoadErrors.push({ unit, suite: name, message: error instanceof Error ? error.message : String(error) });
+      });
+  for (const test of tests) await test();
+  send({ kind: 'final', suiteLoadErrors });
+}
+
+self.addEventListener('message', ({ data: { modules, job, command } }: MessageEvent<WorkerRequest>) => {
+  for (const [url, code] of modules) loader.write(url, code);
+  if (job) runJob(job).catch(() => send({ kind: 'final', died: 'crashed', suiteLoadErrors: [] }));
+  if (command && commandListeners.size === 0) earlyCommands.push(command);
+  if (command) for (const listener of commandListeners) listener(command);
+});
+// The harness reports stray errors from the code under test. They must not end the worker.
+self.addEventListener('error', (event) => event.preventDefault());
+setStackTranslator((stack) => loader.translateStack(stack));
+removeWebApis();

@@ -1,0 +1,48 @@
+import type { SuiteOptions } from '../../../harness/suite/binding.ts';
+import type { Task } from '../../../results/model.ts';
+import type { Backend } from '../../../runner/backend.ts';
+import { prepareUnits } from '../../../runner/prepare-job.ts';
+import { fetchAsset, fetchJson } from '../assets.ts';
+import type { Book, Sources } from '../book.ts';
+import { MODULE_FOLDER, moduleUrl, SUITE_WORKER, suitesAsset, suiteUrl } from './asset-names.ts';
+import { loadSharedModules, startCompiler } from './compiler-client.ts';
+import { memoryCompiler } from './memory-compiler.ts';
+import { blobUrlOf } from './module-loader.ts';
+import { launchWorker } from './suite-worker-process.ts';
+
+export interface BackendRequest {
+  readonly book: Book;
+  readonly task: Task;
+  readonly options: SuiteOptions;
+  /** Called before each compilation. */
+  readonly currentSources: () => Sources;
+}
+
+/** Downloads what grading a task needs, and returns a backend that runs its suites in web workers. */
+export async function loadWorkerBackend({ book, task, options, currentSources }: BackendRequest): Promise<Backend> {
+  const [script, suites, shared] = await Promise.all([
+    fetchAsset(SUITE_WORKER).then((response) => response.text()),
+    fetchJson<Readonly<Record<string, string>>>(suitesAsset(task.id)),
+    loadSharedModules(),
+    startCompiler(),
+  ]);
+  const scriptUrl = blobUrlOf(script);
+  const modules = new Map(Object.entries(suites).map(([name, code]) => [suiteUrl(name), code]));
+  const references: Record<string, string> = {};
+  for (const [id, code] of Object.entries(shared.references))
+    modules.set((references[id] = moduleUrl(`references/${id}.mjs`)), code);
+  return {
+    cores: navigator.hardwareConcurrency,
+    launch: (limits, onLine) => launchWorker({ scriptUrl, modules, limits, onLine }),
+    openCompiler: () =>
+      Promise.resolve(async () => {
+        const { units, ...findings } = await prepareUnits(
+          [task],
+          memoryCompiler(book, currentSources(), 'module', modules),
+        );
+        return { job: { folder: MODULE_FOLDER, options, references, units }, ...findings };
+      }),
+    ignoredFiles: () => [],
+    close: () => URL.revokeObjectURL(scriptUrl),
+  };
+}
