@@ -53,12 +53,23 @@ export interface OpenedPage {
   readonly problems: readonly string[];
 }
 
-/** Opens a page from disk and closes it when the test ends. One browser serves a test file. */
+/** Returns the browser that serves the current test file. */
+export function sharedBrowser(): Promise<Browser> {
+  return (started ??= launchBrowser());
+}
+
+/** Opens a page from disk and closes it when the test ends. */
 export async function openPage(file: string, options: BrowserContextOptions = {}): Promise<OpenedPage> {
-  started ??= launchBrowser();
-  const page = await (await started).newPage(options);
+  const page = await (await sharedBrowser()).newPage(options);
   onTestFinished(() => page.close());
   const url = pathToFileURL(file).href;
+  const problems = collectProblems(page, (request) => request.split('#')[0] === url);
+  await page.goto(url);
+  return { page, problems };
+}
+
+/** Returns a list that grows with the page's problems. */
+export function collectProblems(page: Page, isOwnUrl: (url: string) => boolean): readonly string[] {
   const problems: string[] = [];
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && problems.push(message.text()));
   page.on('pageerror', (error) => problems.push(String(error)));
@@ -66,12 +77,9 @@ export async function openPage(file: string, options: BrowserContextOptions = {}
   page.on(
     'request',
     (request) =>
-      request.url().split('#')[0] !== url &&
-      !request.url().startsWith('blob:') &&
-      problems.push(`asks for ${request.url()}`),
+      !isOwnUrl(request.url()) && !request.url().startsWith('blob:') && problems.push(`asks for ${request.url()}`),
   );
-  await page.goto(url);
-  return { page, problems };
+  return problems;
 }
 
 /** Runs axe and returns each violation with its rule and element. */

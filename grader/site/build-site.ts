@@ -1,0 +1,62 @@
+import { createHash } from 'node:crypto';
+import { buildAssets } from './build-assets.ts';
+import { listPages, type SitePage } from './list-pages.ts';
+import { COMPARISONS, readDocuments } from './read-documents.ts';
+import { linkBetween, pageFile } from './site-paths.ts';
+import type { SiteFiles, SiteSource } from './site-source.ts';
+import { renderSiteTemplate } from './site-template.ts';
+
+/** The header's links, by page. */
+const NAVIGATION = {
+  '': 'Tasks',
+  'introduction/': 'Introduction',
+  'puzzles/': 'Puzzles',
+  'interview/': 'Interview',
+  'ctx/': 'ctx reference',
+  'glossary/': 'Glossary',
+  [COMPARISONS]: 'Comparisons',
+  'work/': 'Your work',
+};
+
+/** Builds every file of the site. The same source always gives the same files. */
+export async function buildSite(source: SiteSource): Promise<SiteFiles> {
+  const [assets, documents] = await Promise.all([buildAssets(source), readDocuments(source)]);
+  const assetFolder = `assets/${contentHash(assets)}/`;
+  const pages = await listPages(source, documents);
+  const files: Record<string, string | Uint8Array> = { ...documents.figures };
+  for (const [name, contents] of Object.entries(assets)) files[assetFolder + name] = contents;
+  for (const page of pages) {
+    const links = (extension: string): readonly string[] =>
+      ['site', page.entry]
+        .map((entry) => `${entry ?? ''}.${extension}`)
+        .filter((name) => name in assets)
+        .map((name) => linkBetween(page.path, assetFolder + name));
+    const view = {
+      ...page.view,
+      title: page.title,
+      home: linkBetween(page.path, ''),
+      navigation: navigationOf(page, pages),
+      styles: links('css'),
+      scripts: links('js'),
+    };
+    const partials = { main: `site/${page.template}.html.hbs` };
+    files[pageFile(page.path)] = await renderSiteTemplate(source, 'layout', view, partials);
+  }
+  // Without `.nojekyll`, GitHub Pages would leave out files whose names start with an underscore.
+  return { ...files, '.nojekyll': '' };
+}
+
+function navigationOf(page: SitePage, pages: readonly SitePage[]): readonly object[] {
+  return Object.entries(NAVIGATION)
+    .filter(([target]) => pages.some(({ path }) => path === target))
+    .map(([target, text]) => ({ text, link: linkBetween(page.path, target), isCurrent: target === page.path }));
+}
+
+function contentHash(files: SiteFiles): string {
+  const hash = createHash('sha256');
+  for (const path of Object.keys(files).sort()) {
+    const contents = files[path] ?? '';
+    hash.update(`${path}\0${contents.length}\0`).update(contents);
+  }
+  return hash.digest('hex').slice(0, 12);
+}

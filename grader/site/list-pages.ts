@@ -1,0 +1,107 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { taskStatuses } from '../progress/task-status.ts';
+import { mapView } from '../report/views/map-view.ts';
+import type { Task } from '../results/model.ts';
+import { isElective, taskNumber } from '../workbook/task-id.ts';
+import { highlightTypeScript } from './highlight.ts';
+import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
+import type { RenderedMarkdown } from './render-markdown.ts';
+import type { SiteSource } from './site-source.ts';
+
+export interface SitePage {
+  readonly path: string;
+  readonly title: string;
+  /** The name of the template for the page's `<main>`. */
+  readonly template: string;
+  /** The name of the page's own script and style sheet in `web/site/pages`, if it has them. */
+  readonly entry?: string;
+  readonly view: object;
+}
+
+/** The titles of the pages that a script fills, by name. */
+const APPS = {
+  play: 'Play',
+  puzzles: 'Puzzles',
+  interview: 'Interview practice',
+  work: 'Your work',
+  solutions: 'Solutions',
+};
+
+export async function listPages(source: SiteSource, { pages }: Documents): Promise<readonly SitePage[]> {
+  const lessons = new Set(source.tasks.map(({ id }) => taskPage(id)));
+  const articles = [...pages].filter(([path]) => !lessons.has(path));
+  const comparisons = articles.filter(([path]) => path.startsWith(COMPARISONS));
+  return [
+    {
+      path: '',
+      title: 'Learn Raft, Paxos and Byzantine fault tolerance',
+      template: 'home',
+      entry: 'home',
+      view: { map: mapView(taskStatuses(source.tasks, {})), hasIntroduction: pages.has('introduction/') },
+    },
+    ...articles.map(([path, article]) => articlePage(path, article)),
+    {
+      path: COMPARISONS,
+      title: 'Comparisons',
+      template: 'comparisons',
+      view: { comparisons: comparisons.map(([path, { title }]) => ({ path, title })) },
+    },
+    ...(await Promise.all(source.tasks.map((task) => taskPages(source, task, pages.get(taskPage(task.id)))))).flat(),
+    ...Object.entries(APPS).map(([name, title]) => ({
+      path: `${name}/`,
+      title,
+      template: 'app',
+      entry: name,
+      view: {},
+    })),
+  ];
+}
+
+function articlePage(path: string, { title, html, headings }: RenderedMarkdown): SitePage {
+  const sections = headings.filter(({ level }) => level === 2);
+  const kind = path.slice(0, path.indexOf('/'));
+  return { path, title, template: 'article', view: { html, kind, sections: sections.length > 2 ? sections : [] } };
+}
+
+/** Returns a task's page, and its contract's page if it has a contract. */
+async function taskPages(
+  { tasks, hasSolutions }: SiteSource,
+  task: Task,
+  lesson: RenderedMarkdown | undefined,
+): Promise<readonly SitePage[]> {
+  const contract = await readFile(join(task.folder, 'contract.ts'), 'utf8').catch(() => null);
+  const peers = tasks.filter(({ id }) => isElective(id) === isElective(task.id));
+  const neighbour = (offset: number): object | null => {
+    const other = peers[peers.indexOf(task) + offset];
+    return other ? { path: taskPage(other.id), title: fullTitle(other) } : null;
+  };
+  const page: SitePage = {
+    path: taskPage(task.id),
+    title: fullTitle(task),
+    template: 'task',
+    entry: 'task',
+    view: {
+      id: task.id,
+      heading: task.manifest.title,
+      label: isElective(task.id) ? label(task) : `${label(task)} · ${task.manifest.subtrack}`,
+      html: lesson?.html ?? '',
+      steps: lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [],
+      hasContract: contract !== null,
+      hasSolutions,
+      previous: neighbour(-1),
+      next: neighbour(1),
+    },
+  };
+  if (contract === null) return [page];
+  const view = { lesson: fullTitle(task), html: highlightTypeScript(contract) };
+  return [page, { path: contractPage(task.id), title: `Contract: ${task.manifest.title}`, template: 'contract', view }];
+}
+
+function label({ id }: Task): string {
+  return isElective(id) ? 'Elective' : `Task ${taskNumber(id) ?? id}`;
+}
+
+function fullTitle(task: Task): string {
+  return `${label(task)}: ${task.manifest.title}`;
+}

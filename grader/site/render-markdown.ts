@@ -1,0 +1,130 @@
+import type { MarkdownIt, Token } from 'markdown-it';
+import { createParser } from '../support/markdown.ts';
+import { highlightTypeScript } from './highlight.ts';
+
+/** A Markdown file as HTML. */
+export interface RenderedMarkdown {
+  /** The plain text of the first heading, which `html` leaves out. */
+  readonly title: string;
+  readonly headings: readonly Heading[];
+  readonly html: string;
+}
+
+export interface Heading {
+  readonly level: number;
+  readonly id: string;
+  readonly text: string;
+}
+
+export interface MarkdownContext {
+  /** Returns the address of a link's or image's target on the site, or null if the site lacks it. */
+  readonly resolveLink: (target: string) => string | null;
+  /** Returns the link to a puzzle, or null if there is none of that name. */
+  readonly puzzleLink: (name: string) => string | null;
+  /** HTML to insert before the first block that mentions a terminal command. */
+  readonly terminalNote: string;
+}
+
+const COMMAND = 'npx grade';
+const PUZZLE_COMMAND = /^(?:npx grade play )?--puzzle (\S+)$/;
+
+const parser = createSiteParser();
+
+/** Renders a file of the workbook. Its HTML, such as `<details>`, is kept. */
+export function renderMarkdown(markdown: string, context: MarkdownContext): RenderedMarkdown {
+  const tokens = parser.parse(markdown.replace(/^\uFEFF/, ''), {});
+  const title = tokens[0]?.tag === 'h1' ? plainText(tokens.splice(0, 3)[1]) : '';
+  for (const { children } of tokens) if (children) rewriteLinks(children, context);
+  labelCells(tokens);
+  const headings = addAnchors(tokens);
+  const noteIndex = firstCommandBlock(tokens);
+  const render = (part: Token[]): string => parser.renderer.render(part, parser.options, {});
+  const html =
+    noteIndex < 0
+      ? render(tokens)
+      : render(tokens.slice(0, noteIndex)) + context.terminalNote + render(tokens.slice(noteIndex));
+  return { title, headings, html };
+}
+
+function createSiteParser(): MarkdownIt {
+  const markdown = createParser().set({ html: true });
+  const { rules } = markdown.renderer;
+  // What can scroll must be reachable by keyboard.
+  rules['fence'] = (tokens, i) => {
+    const { info = '', content = '' } = tokens[i] ?? {};
+    const code = ['ts', 'js'].includes(info) ? highlightTypeScript(content) : markdown.utils.escapeHtml(content);
+    return `<pre tabindex="0"><code>${code}</code></pre>\n`;
+  };
+  rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
+  rules['table_close'] = () => '</table></div>\n';
+  return markdown;
+}
+
+function plainText(inline: Token | undefined): string {
+  return (inline?.children ?? []).map(({ content }) => content).join('');
+}
+
+function rewriteLinks(tokens: readonly Token[], { resolveLink, puzzleLink }: MarkdownContext): void {
+  for (const [i, token] of tokens.entries()) {
+    if (token.type === 'link_open') {
+      const address = resolveLink(String(token.attrGet('href')));
+      const close = tokens.slice(i).find(({ type }) => type === 'link_close');
+      if (address !== null) token.attrSet('href', address);
+      else if (close) token.hidden = close.hidden = true;
+    } else if (token.type === 'image') {
+      const address = resolveLink(String(token.attrGet('src')));
+      // The content security policy blocks images from other hosts.
+      if (address === null || URL.canParse(address)) token.type = 'text';
+      else token.attrSet('src', address);
+    } else if (token.type === 'code_inline') {
+      const name = PUZZLE_COMMAND.exec(token.content)?.[1] ?? token.content;
+      const address = puzzleLink(name);
+      if (address === null) continue;
+      const { escapeHtml } = parser.utils;
+      token.type = 'html_inline';
+      token.content = `<a href="${escapeHtml(address)}">${escapeHtml(name)}</a>`;
+    }
+  }
+}
+
+/** Gives each cell its column's name, for narrow screens. An empty corner is not a header. */
+function labelCells(tokens: readonly Token[]): void {
+  let columns: string[] = [];
+  let column = 0;
+  for (const [i, token] of tokens.entries()) {
+    if (token.type === 'table_open') columns = [];
+    else if (token.type === 'tr_open') column = 0;
+    else if (token.type === 'td_open') token.attrSet('data-column', columns[column++] ?? '');
+    else if (token.type === 'th_open') {
+      columns.push(plainText(tokens[i + 1]));
+      const close = tokens[i + 2];
+      if (close && columns.at(-1) === '') token.tag = close.tag = 'td';
+    }
+  }
+}
+
+/** Gives the headings the ids that GitHub would, so that the workbook's links keep working. */
+function addAnchors(tokens: readonly Token[]): readonly Heading[] {
+  const counts = new Map<string, number>();
+  return tokens.flatMap((token, i) => {
+    if (token.type !== 'heading_open') return [];
+    const text = plainText(tokens[i + 1]);
+    const slug = text
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-');
+    const count = counts.get(slug) ?? 0;
+    counts.set(slug, count + 1);
+    const id = count === 0 ? slug : `${slug}-${count}`;
+    token.attrSet('id', id);
+    return [{ level: Number(token.tag.slice(1)), id, text }];
+  });
+}
+
+/** Returns the index at which the first top-level block with a terminal command starts, or -1. */
+function firstCommandBlock(tokens: readonly Token[]): number {
+  const mention = tokens.findIndex(({ children }) =>
+    children?.some(({ type, content }) => type === 'code_inline' && content.startsWith(COMMAND)),
+  );
+  return tokens.findLastIndex(({ level, nesting }, i) => i < mention && level === 0 && nesting === 1);
+}

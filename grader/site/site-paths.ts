@@ -1,0 +1,13 @@
+import { posix } from 'node:path';
+
+// A page's path is its folder relative to the site's root, with a trailing slash. The home page's path is empty.
+
+/** Returns the relative link from a page to another page or a file. */
+export function linkBetween(page: string, target: string): string {
+  const link = posix.relative(`/${page}`, `/${target}`) || '.';
+  return target === '' || target.endsWith('/') ? `${link}/` : link;
+}
+
+export function pageFile(page: string): string {
+  return `${page}index.html`;
+}

@@ -1,0 +1,59 @@
+import { fileURLToPath } from 'node:url';
+import type { BrowserContext, BrowserContextOptions } from 'playwright-core';
+import { onTestFinished } from 'vitest';
+import { serveSite, type SiteServer } from '../site/serve-site.ts';
+import { writeSite } from '../site/write-site.ts';
+import { discover } from '../workbook/discover.ts';
+import { collectProblems, sharedBrowser, type OpenedPage } from './browser.ts';
+import { onFileFinished } from './cleanup.ts';
+import { scratchFolder } from './scratch.ts';
+
+const repository = fileURLToPath(new URL('../..', import.meta.url));
+
+export interface TestSiteOptions {
+  /** Full ids, such as `task-01-log-replication`. By default, the site has all tasks. */
+  readonly tasks?: readonly string[];
+  readonly hasSolutions?: boolean;
+}
+
+/** Builds a site and returns its folder, which is removed when the test file finishes. Call it once, in `beforeAll`. */
+export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSiteOptions = {}): Promise<string> {
+  const folder = scratchFolder('site-');
+  const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);
+  await writeSite({ root: repository, workbook: repository, tasks, hasSolutions }, folder);
+  return folder;
+}
+
+/** Serves a site on loopback, under a sub-path, until the test file finishes. */
+export async function serveTestSite(folder: string, base = '/course/book/'): Promise<SiteServer> {
+  const server = await serveSite(folder, 0, base);
+  onFileFinished(server.close);
+  return server;
+}
+
+/**
+ * Creates a browser profile with empty storage, which is closed when the test ends. It has no service workers unless
+ * `serviceWorkers` is `allow`, because caching the whole site takes time.
+ */
+export async function newProfile({ serviceWorkers, ...options }: BrowserContextOptions = {}): Promise<BrowserContext> {
+  const profile = await (await sharedBrowser()).newContext(options);
+  onTestFinished(() => profile.close());
+  // Playwright's own way to block them prints a warning.
+  if (serviceWorkers !== 'allow') await profile.addInitScript('delete Navigator.prototype.serviceWorker');
+  return profile;
+}
+
+/**
+ * Opens a page such as `tasks/task-01-log-replication/`, in a new profile. For a second tab, pass `page.context()`
+ * instead of options.
+ */
+export async function openSitePage(
+  { url }: Pick<SiteServer, 'url'>,
+  path = '',
+  profile: BrowserContext | BrowserContextOptions = {},
+): Promise<OpenedPage> {
+  const page = await ('newPage' in profile ? profile : await newProfile(profile)).newPage();
+  const problems = collectProblems(page, (request) => request.startsWith(url));
+  await page.goto(url + path);
+  return { page, problems };
+}
