@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Progress, Task } from '../results/model.ts';
-import type { ByTask } from './task-store.ts';
+import type { ByTask } from './task-records.ts';
 
 /** Hashes the learner's files. Call it before grading, so that a save during the run counts as a change. */
 export async function hashSubmissions(tasks: readonly Task[]): Promise<ByTask<string>> {

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { RunResult, Task, TestResult } from '../results/model.ts';
-import { progressAfterRun, checkProgressFile, setCurrentTask, readProgress, saveProgress } from './progress.ts';
+import { progressAfterRun } from './scores.ts';
+import { checkProgressFile, setCurrentTask, readProgress, saveProgress } from './progress.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 

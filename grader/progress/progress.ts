@@ -1,7 +1,9 @@
 import { join } from 'node:path';
-import { isConclusive, isInterruptedPass } from '../results/is-conclusive.ts';
-import { openTaskStore, toSaveFailure, type ByTask, type SaveFailure } from './task-store.ts';
-import type { Progress, RunResult, Task, TaskProgress, TaskResult } from '../results/model.ts';
+import { isConclusive } from '../results/is-conclusive.ts';
+import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts';
+import type { ByTask } from './task-records.ts';
+import { isTaskProgress, mergedProgress, progressAfterRun, withCurrentTask } from './scores.ts';
+import type { Progress, RunResult, Task } from '../results/model.ts';
 import { currentElective, electiveStatuses, numberedStatuses, taskStatuses } from './task-status.ts';
 import { isElective } from '../workbook/task-id.ts';
 
@@ -53,68 +55,10 @@ async function updateProgress(root: string, transform: (progress: Progress) => P
   }
 }
 
-/**
- * Merges another workbook's progress, keeping the higher best score and the local latest score. Throws if saving fails.
- */
+/** Merges another workbook's progress into this one's. Throws if saving fails. */
 export async function mergeProgress(root: string, other: Progress): Promise<void> {
   if (Object.keys(other).length === 0) return;
-  await openTaskStore(progressFile(root), isTaskProgress).update((progress) => {
-    const merged = { ...other, ...progress };
-    for (const [task, entry] of Object.entries(merged))
-      merged[task] = { ...entry, best: Math.max(progress[task]?.best ?? 0, other[task]?.best ?? 0) };
-    return merged;
-  });
-}
-
-/** Returns `progress` with the scores of these results and the hashes of the graded files. */
-export function withGraded(progress: Progress, graded: readonly TaskResult[], hashes: ByTask<string> = {}): Progress {
-  const merged = { ...progress };
-  for (const result of graded) {
-    const { task, points } = result;
-    const [stored, sourceHash] = [merged[task], hashes[task]];
-    if (stored && points < stored.last && isInterruptedPass(result)) continue;
-    merged[task] = {
-      ...stored,
-      best: Math.max(points, stored?.best ?? 0),
-      last: points,
-      ...(sourceHash !== undefined && { sourceHash }),
-    };
-  }
-  return merged;
-}
-
-/** Like `withGraded`, but an unfinished task also becomes current if it was graded alone and earned points. */
-export function progressAfterRun(
-  tasks: readonly Task[],
-  progress: Progress,
-  graded: readonly TaskResult[],
-  hashes: ByTask<string> = {},
-): Progress {
-  const merged = withGraded(progress, graded, hashes);
-  const [one, ...more] = graded;
-  if (!one || one.points === 0 || more.length > 0) return merged;
-  const wasUnfinished = taskStatuses(tasks, progress).some(({ task, isDone }) => task.id === one.task && !isDone);
-  return wasUnfinished ? withCurrentTask(merged, one.task) : merged;
-}
-
-/**
- * Moves the `here` flag, which marks the learner's current task, to `taskId`. During an elective, the numbered task keeps
- * its flag too, so that the learner continues there afterwards.
- */
-function withCurrentTask(progress: Progress, taskId: string): Progress {
-  const others = Object.entries(progress)
-    .filter(([task]) => isElective(task) || !isElective(taskId))
-    .map(([task, { here: _, ...entry }]) => [task, entry] as const);
-  return {
-    ...progress,
-    ...Object.fromEntries(others),
-    [taskId]: { best: 0, last: 0, ...progress[taskId], here: true },
-  };
-}
-
-function isTaskProgress(value: unknown): value is TaskProgress {
-  const { best, last } = (value ?? {}) as { best?: unknown; last?: unknown };
-  return typeof best === 'number' && typeof last === 'number';
+  await openTaskStore(progressFile(root), isTaskProgress).update((progress) => mergedProgress(progress, other));
 }
 
 function progressFile(root: string): string {

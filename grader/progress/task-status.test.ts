@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TaskResult } from '../results/model.ts';
-import { progressAfterRun } from './progress.ts';
+import { progressAfterRun } from './scores.ts';
 import { currentElective, unmetPrerequisites, nextTask, taskStatuses } from './task-status.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 

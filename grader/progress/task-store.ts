@@ -3,12 +3,9 @@ import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { retryWhileLocked } from '../support/platform.ts';
 import { replaceFile } from '../support/replace-file.ts';
+import { formatTaskRecords, parseTaskRecords, type ByTask } from './task-records.ts';
 
-const VERSION = 1;
 const STALE_LOCK_MS = 10_000;
-
-/** Entries keyed by task id. */
-export type ByTask<T> = Readonly<Record<string, T>>;
 
 /** A small JSON document in `.grade/` with an entry for each task. */
 export interface TaskStore<T> {
@@ -24,15 +21,7 @@ export interface TaskStore<T> {
 }
 
 export function openTaskStore<T>(file: string, isEntry: (value: unknown) => value is T): TaskStore<T> {
-  const parse = (text: string): ByTask<T> | null => {
-    try {
-      const value = JSON.parse(text) as { version?: unknown; tasks?: unknown } | null;
-      if (value?.version !== VERSION || typeof value.tasks !== 'object' || value.tasks === null) return null;
-      return Object.values(value.tasks).every(isEntry) ? (value.tasks as ByTask<T>) : null;
-    } catch {
-      return null;
-    }
-  };
+  const parse = (text: string): ByTask<T> | null => parseTaskRecords(text, isEntry);
   return {
     read: async () => parse(await readFile(file, 'utf8').catch(() => '')) ?? {},
     isDamaged: async () => {
@@ -43,7 +32,7 @@ export function openTaskStore<T>(file: string, isEntry: (value: unknown) => valu
       withLock(file, async () => {
         await removeDrafts(file);
         const { entries, backupPath } = await readOrBackUp(file, parse);
-        await replaceFile(file, `${JSON.stringify({ version: VERSION, tasks: change(entries) }, null, 2)}\n`);
+        await replaceFile(file, formatTaskRecords(change(entries)));
         return backupPath;
       }),
   };

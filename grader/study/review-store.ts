@@ -1,10 +1,8 @@
 import { join } from 'node:path';
+import { getOwn } from '../progress/task-records.ts';
 import { openTaskStore, toSaveFailure } from '../progress/task-store.ts';
 import type { Question } from './questions.ts';
-import { isReview, type Review } from './review.ts';
-
-/** Keyed by question slug. */
-type ReviewsOfTask = Readonly<Record<string, Review>>;
+import { isReviewsOfTask, type Review } from './review.ts';
 
 /** The review state of all answered questions, from `.grade/interview.json`. */
 export interface StoredReviews {
@@ -18,7 +16,7 @@ export async function readReviews(root: string): Promise<StoredReviews> {
   const document = openTaskStore(file, isReviewsOfTask);
   const [reviews, broken] = await Promise.all([document.read(), document.isDamaged()]);
   return {
-    reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id) ?? {}, slug),
+    reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id), slug),
     problem: broken
       ? `${file} can't be read, so every question counts as new. Your next answer moves that file to a backup and starts a new one.`
       : null,
@@ -41,14 +39,6 @@ export async function writeReview(root: string, { task, slug }: Question, review
   } catch (error) {
     return toSaveFailure('The review schedule was not saved', file, error).sentence;
   }
-}
-
-function isReviewsOfTask(value: unknown): value is ReviewsOfTask {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isReview);
-}
-
-function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
-  return Object.hasOwn(record, key) ? record[key] : undefined;
 }
 
 function reviewsPath(root: string): string {

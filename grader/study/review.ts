@@ -20,6 +20,9 @@ export interface Review {
   readonly lapses: number;
 }
 
+/** Keyed by question slug. */
+export type ReviewsOfTask = Readonly<Record<string, Review>>;
+
 /** Computes the review state after an answer. `review` is undefined for a new question. */
 export type ReviewScheduler = (review: Review | undefined, grade: Grade, now: Date) => Review;
 
@@ -35,6 +38,10 @@ export function isReview(value: unknown): value is Review {
     isBetween(stability, 0.001, 36_500) &&
     isBetween(difficulty, 1, 10)
   );
+}
+
+export function isReviewsOfTask(value: unknown): value is ReviewsOfTask {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isReview);
 }
 
 function isDate(value: unknown): boolean {

@@ -1,7 +1,7 @@
 import { saveLastRun } from '../../report/last-run.ts';
 import type { RunResult } from '../../results/model.ts';
 import { saveProgress } from '../../progress/progress.ts';
-import type { ByTask } from '../../progress/task-store.ts';
+import type { ByTask } from '../../progress/task-records.ts';
 import type { Session } from '../session.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { adviceFor, type Advice } from '../../diagnosis/advice.ts';
-import { advanceHintLevel } from '../../progress/hint-level.ts';
+import { advanceHintLevel } from '../../progress/hint-store.ts';
 import { readLastRunOf, type LastRun } from '../../report/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task, TaskResult } from '../../results/model.ts';

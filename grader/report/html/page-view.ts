@@ -1,7 +1,7 @@
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { Results, TaskResult } from '../../results/model.ts';
-import { withGraded } from '../../progress/progress.ts';
+import { withGraded } from '../../progress/scores.ts';
 import type { Comparison } from '../../study/comparison.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { advanceHintLevel } from './hint-level.ts';
+import { advanceHintLevel } from './hint-store.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
 const advanceFor = async (root: string, task: string, ...mistakes: string[]): Promise<number[]> => {

@@ -1,0 +1,29 @@
+import { join } from 'node:path';
+import { openTaskStore, toSaveFailure } from './task-store.ts';
+import { isHintRecord, nextLevel } from './hint-level.ts';
+
+export interface HintAdvance {
+  readonly step: number;
+  /** A warning if the level could not be saved; otherwise null. */
+  readonly saveWarning: string | null;
+}
+
+/** Advances and saves a task's hint level. */
+export async function advanceHintLevel(root: string, task: string, mistake: string): Promise<HintAdvance> {
+  const file = join(root, '.grade', 'hints.json');
+  const store = openTaskStore(file, isHintRecord);
+  let step = 1;
+  try {
+    await store.update((records) => {
+      step = nextLevel(records[task], mistake);
+      return { ...records, [task]: { mistake, step } };
+    });
+    return { step, saveWarning: null };
+  } catch (error) {
+    step = nextLevel((await store.read())[task], mistake);
+    return {
+      step,
+      saveWarning: toSaveFailure('The next call repeats this hint (--all shows them all)', file, error).sentence,
+    };
+  }
+}

@@ -1,0 +1,148 @@
+import { nextLevel } from '../../../progress/hint-level.ts';
+import { withSolved } from '../../../progress/puzzle-scores.ts';
+import { progressAfterRun } from '../../../progress/scores.ts';
+import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
+import { isConclusive } from '../../../results/is-conclusive.ts';
+import { databaseOpener } from './database.ts';
+import { hashText } from './hash-text.ts';
+import { LocalStore } from './local-store.ts';
+import { mergeRecords } from './merge-records.ts';
+import { requestPersistenceQuietly } from './persistence.ts';
+import { openSourceStore } from './source-store.ts';
+import { openVersionStore } from './version-store.ts';
+import { collectRecords, ENTRY_CHECKS, RECORD_NAMES, type RecordEntries, type RecordName } from './work.ts';
+import type { Grading, Workspace, WorkspaceChange } from './workspace-types.ts';
+
+/** `site` names the database and starts every key in `localStorage`. */
+export function createWorkspace(site: string): Workspace {
+  const listeners = new Set<(change: WorkspaceChange) => void>();
+  const emit = (change: WorkspaceChange): void => {
+    for (const listener of [...listeners]) {
+      try {
+        listener(change);
+      } catch (error) {
+        reportError(error);
+      }
+    }
+  };
+  const local: LocalStore = new LocalStore(site, () => {
+    emit({ kind: 'problem' });
+    // Some browsers count both kinds of storage against one quota.
+    if (local.problem === 'full') void dropGradings().then(() => local.flush());
+  });
+  const database = databaseOpener(site, () => !local.hasNewerFormat);
+  const dropGradings = (): Promise<void> => orUndefined(async () => (await database()).clear('gradings'));
+  const versions = openVersionStore(local, database, emit);
+  const sources = openSourceStore(local, (version) => void versions.keep(version), emit);
+  const unstoredGradings = new Map<string, Grading>();
+
+  const read = <Name extends RecordName>(name: Name): ByTask<RecordEntries[Name]> =>
+    local.read(name, (text) => parseTaskRecords(text, ENTRY_CHECKS[name])) ?? {};
+  const write = <Name extends RecordName>(name: Name, entries: ByTask<RecordEntries[Name]>): void => {
+    local.write(name, formatTaskRecords(entries));
+    emit({ kind: 'records' });
+  };
+
+  const storeGrading = async (grading: Grading): Promise<void> => {
+    const { task } = grading.result;
+    unstoredGradings.set(task, grading);
+    try {
+      await (await database()).put('gradings', grading, task);
+      if (unstoredGradings.get(task) === grading) unstoredGradings.delete(task);
+    } catch {
+      await orUndefined(async () => (await database()).delete('gradings', task));
+    }
+  };
+
+  const refresh = (): void => {
+    sources.refresh();
+    local.flush();
+    emit({ kind: 'records' });
+  };
+  local.watch(refresh);
+  // A page in the back-forward cache gets no storage events.
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) refresh();
+  });
+  addEventListener('beforeunload', (event) => {
+    if (local.hasUnsaved) refresh();
+    if (local.hasUnsaved) event.preventDefault();
+  });
+  local.flush();
+  void versions.moveLeftovers();
+
+  return {
+    sources: () => Object.fromEntries(sources.files().map(({ task, text }) => [task, text])),
+    saveSource: ({ id, manifest }, source) => sources.save(id, manifest.file, source),
+    resetSource: ({ id, manifest }) => sources.replace(id, manifest.file, null, 'reset'),
+    restoreVersion: ({ task, file, text }) => sources.replace(task, file, text, 'restore'),
+    versions: versions.list,
+
+    recordGrading: async (tasks, grading) => {
+      const { source: text, result } = grading;
+      const { task, points, maxPoints } = result;
+      const file = result.file.slice(result.file.lastIndexOf('/') + 1);
+      const score = isConclusive(result) && { score: { points, maxPoints } };
+      const kept = versions.keep({ task, file, text, reason: 'graded', savedAt: new Date().toISOString(), ...score });
+      if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: hashText(text) }));
+      requestPersistenceQuietly();
+      await Promise.all([kept, score && storeGrading(grading)]);
+    },
+    lastGrading: async (taskId) =>
+      unstoredGradings.get(taskId) ?? orUndefined(async () => (await database()).get('gradings', taskId)),
+    progress: () => read('progress'),
+    changedTasks: () => {
+      const texts = new Map(sources.files().map(({ task, text }) => [task, text]));
+      return Object.entries(read('progress')).flatMap(([task, { sourceHash, last }]) => {
+        const text = texts.get(task);
+        // Without a text, the task has its starter, which earns no points.
+        const isChanged = text === undefined ? last > 0 : sourceHash !== undefined && sourceHash !== hashText(text);
+        return isChanged ? task : [];
+      });
+    },
+
+    hintLevel: (taskId, mistake) => {
+      const record = read('hints')[taskId];
+      return record?.mistake === mistake ? record.step : 0;
+    },
+    advanceHintLevel: (taskId, mistake) => {
+      const hints = read('hints');
+      const step = nextLevel(hints[taskId], mistake);
+      write('hints', { ...hints, [taskId]: { mistake, step } });
+      return step;
+    },
+    reviewOf: (taskId, slug) => getOwn(read('interview')[taskId], slug),
+    saveReview: (taskId, slug, review) => {
+      const reviews = read('interview');
+      write('interview', { ...reviews, [taskId]: { ...reviews[taskId], [slug]: review } });
+    },
+    bestSteps: ({ task, name }) => getOwn(read('puzzles')[task], name),
+    saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
+
+    exportWork: async () => ({
+      versions: await versions.list(),
+      files: sources.files(),
+      records: collectRecords(read),
+      damaged: local.damagedTexts(),
+    }),
+    importWork: async (work) => {
+      for (const { task, file, text } of work.files) sources.replace(task, file, text, 'import');
+      const merged = mergeRecords(collectRecords(read), work.records);
+      for (const name of RECORD_NAMES) write(name, merged[name]);
+      for (const version of work.versions) await versions.keep(version);
+      requestPersistenceQuietly();
+    },
+
+    problem: () => local.problem,
+    hasDamagedRecords: () => local.hasFoundDamage,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+  };
+}
+
+/** For dispensable data, whose loss is not reported. */
+function orUndefined<T>(access: () => Promise<T>): Promise<T | undefined> {
+  return access().catch(() => undefined);
+}

@@ -1,0 +1,82 @@
+import { isRecord } from '../../../harness/kernel/plain.ts';
+import { isHintRecord, type HintRecord } from '../../../progress/hint-level.ts';
+import { isPuzzleScores, type PuzzleScores } from '../../../progress/puzzle-scores.ts';
+import { isTaskProgress } from '../../../progress/scores.ts';
+import type { ByTask } from '../../../progress/task-records.ts';
+import type { TaskProgress } from '../../../results/model.ts';
+import { isReviewsOfTask, type ReviewsOfTask } from '../../../study/review.ts';
+
+/** What a download contains and an import adds. */
+export interface Work {
+  readonly files: readonly TaskFile[];
+  readonly versions: readonly Version[];
+  readonly records: Records;
+  /** The text of stored records that could not be read. */
+  readonly damaged?: readonly string[];
+}
+
+/** It names its file, because a later deployment of the site may lack the task. */
+export interface TaskFile {
+  readonly task: string;
+  readonly file: string;
+  readonly text: string;
+}
+
+/** Why a text was kept: it was graded, it was about to be replaced, or it is an imported workbook's backup. */
+export const VERSION_REASONS = ['graded', 'reset', 'restore', 'import', 'conflict', 'backup'] as const;
+
+/** An earlier text of a task's file. Identical texts are one version. */
+export interface Version extends TaskFile {
+  readonly reason: (typeof VERSION_REASONS)[number];
+  /** ISO 8601 in UTC. */
+  readonly savedAt: string;
+  /** From the text's last conclusive grading. */
+  readonly score?: { readonly points: number; readonly maxPoints: number };
+}
+
+/** The type of a task's entry in each `.grade/<name>.json`. */
+export interface RecordEntries {
+  readonly progress: TaskProgress;
+  readonly hints: HintRecord;
+  readonly interview: ReviewsOfTask;
+  readonly puzzles: PuzzleScores;
+}
+
+export type RecordName = keyof RecordEntries;
+export type Records = { readonly [Name in RecordName]: ByTask<RecordEntries[Name]> };
+
+export const ENTRY_CHECKS: { readonly [Name in RecordName]: (value: unknown) => value is RecordEntries[Name] } = {
+  progress: isTaskProgress,
+  hints: isHintRecord,
+  interview: isReviewsOfTask,
+  puzzles: isPuzzleScores,
+};
+
+export const RECORD_NAMES = Object.keys(ENTRY_CHECKS) as readonly RecordName[];
+
+export function collectRecords(read: <Name extends RecordName>(name: Name) => ByTask<RecordEntries[Name]>): Records {
+  return { progress: read('progress'), hints: read('hints'), interview: read('interview'), puzzles: read('puzzles') };
+}
+
+export function isVersion(value: unknown): value is Version {
+  if (!isRecord(value)) return false;
+  const { task, file, text, reason, savedAt, score } = value;
+  return (
+    [task, file, text].every((field) => typeof field === 'string') &&
+    VERSION_REASONS.some((one) => one === reason) &&
+    typeof savedAt === 'string' &&
+    !Number.isNaN(Date.parse(savedAt)) &&
+    (score === undefined ||
+      (isRecord(score) && Number.isFinite(score['points']) && Number.isFinite(score['maxPoints'])))
+  );
+}
+
+/** Returns the value of a JSON text if it passes the check; otherwise null. */
+export function parseChecked<T>(text: string, isValid: (value: unknown) => value is T): T | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return isValid(value) ? value : null;
+  } catch {
+    return null;
+  }
+}
