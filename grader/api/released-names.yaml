@@ -23,6 +23,7 @@ commands:
   - init
   - class
   - handout
+  - site
   - dev
 entryPoints:
   '#harness':

@@ -20,6 +20,9 @@ import { withoutElectives } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
 
+/** The sources of `grade site`, which need packages that a hand-out doesn't install. */
+const SITE_FILES = ['grader/site/**', 'grader/web/site/**', 'grader/web/shims/node-path.ts', 'templates/site/**'];
+
 /**
  * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
  * notes, is left out.
@@ -40,7 +43,7 @@ const LEARNER_FILES: FilePatterns = {
     'tasks/comparisons/*.md',
     `${TASK_FOLDERS}/{README.md,contract.ts,interview.md}`,
   ],
-  ignore: [...MAINTAINER_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
+  ignore: [...MAINTAINER_FILES, ...SITE_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
 };
 
 export interface HandoutOptions {
@@ -99,7 +102,7 @@ function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[])
   return { points: maxPointsOf(withoutElectives(publishedTasks)), allPoints: maxPointsOf(withoutElectives(tasks)) };
 }
 
-function withPublicTests(task: Task): Task {
+export function withPublicTests(task: Task): Task {
   const { tests, publicSuites = PUBLIC_SUITES } = task.manifest;
   return { ...task, manifest: { ...task.manifest, tests: tests.filter(({ suite }) => publicSuites.includes(suite)) } };
 }
@@ -114,7 +117,7 @@ async function collectPlainFiles(
   // A package has no development files, lock file or .gitignore.
   const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
-  if (!isPackage) await findFiles(root, { required: MAINTAINER_FILES });
+  if (!isPackage) await findFiles(root, { required: [...MAINTAINER_FILES, ...SITE_FILES] });
   const paths = await findFiles(root, LEARNER_FILES);
   const files = new Map<string, string | Buffer>(
     await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
@@ -124,7 +127,8 @@ async function collectPlainFiles(
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
-  else await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text, manifest.workspaces));
+  else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
+  files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts')));
   const adaptPage = await createPageAdapter(root, workbookPoints(tasks, publishedTasks), solutions);
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
     await edit(page, adaptPage);

@@ -44,12 +44,16 @@ interface Manifest {
   readonly bin?: unknown;
   readonly files?: unknown;
   readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
+  readonly dependencies: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
 }
 
+/** The packages that only `grade site` needs. */
+const SITE_PACKAGE = /^(?:@codemirror\/.*|@lezer\/.*|comlink|esbuild-wasm|idb|pathe|sirv)$/;
+
 /**
- * Keeps only the compiler and type definitions as development tools, because the grader's own tests and lint rules are
- * not handed out.
+ * Leaves out the site's packages. Keeps only the compiler and type definitions as development tools, because the
+ * grader's own tests and lint rules are not handed out.
  */
 export function manifestForLearners(text: string): Manifest {
   const { bin: _bin, files: _files, ...manifest } = JSON.parse(text) as Manifest;
@@ -62,6 +66,7 @@ export function manifestForLearners(text: string): Manifest {
     // can't install such a package globally from a git URL.
     workspaces: ['grader'],
     scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
+    dependencies: Object.fromEntries(Object.entries(manifest.dependencies).filter(([name]) => !SITE_PACKAGE.test(name))),
     devDependencies: Object.fromEntries(tools),
   };
 }

@@ -13,12 +13,19 @@ interface Lock {
   readonly packages: Readonly<Record<string, LockedPackage>>;
 }
 
-/** Replaces the root's `devDependencies` and `workspaces` in an npm lock file, and removes unreachable packages. */
-export function pruneLockFile(devDependencies: Dependencies, text: string, workspaces?: readonly string[]): string {
+/** The fields of package.json that the lock file repeats. */
+interface Requirements {
+  readonly dependencies: Dependencies;
+  readonly devDependencies: Dependencies;
+  readonly workspaces?: readonly string[];
+}
+
+/** Replaces the root's requirements in an npm lock file, and removes unreachable packages. */
+export function pruneLockFile({ dependencies, devDependencies, workspaces }: Requirements, text: string): string {
   const lock = JSON.parse(text) as Lock;
   const { name, version, license } = lock.packages[''] ?? {};
   // The keys are in npm's order, so that an install doesn't change the file. A hand-out has no `bin`.
-  const root = { name, version, license, workspaces, ...lock.packages[''], bin: undefined, devDependencies };
+  const root = { name, version, license, workspaces, ...lock.packages[''], bin: undefined, dependencies, devDependencies };
   const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
   for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);

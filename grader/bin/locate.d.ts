@@ -1,3 +1,4 @@
 export function isInstalledPackage(root: string): boolean;
 export function findEnclosingWorkbook(folder: string): string | null;
 export function installCommand(root: string): string;
+export function ignoresEnclosingWorkbook(argv: readonly string[]): boolean;

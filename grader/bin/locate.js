@@ -13,6 +13,11 @@ export function findEnclosingWorkbook(folder) {
   return dirname(folder) === folder ? null : findEnclosingWorkbook(dirname(folder));
 }
 
+/** Whether the command ignores the workbook that it is run in: it creates a new one, or builds a named one's site. */
+export function ignoresEnclosingWorkbook(argv) {
+  return argv[0] === 'init' || (argv[0] === 'site' && argv.some((word) => /^--from(=|$)/.test(word)));
+}
+
 /** npm leaves lock files out of packages, so a workbook that was created from one has none at first. */
 export function installCommand(root) {
   return existsSync(join(root, 'package-lock.json')) ? 'npm ci' : 'npm install';

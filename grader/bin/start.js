@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
-import { findEnclosingWorkbook, installCommand, isInstalledPackage } from './locate.js';
+import { findEnclosingWorkbook, ignoresEnclosingWorkbook, installCommand, isInstalledPackage } from './locate.js';
 
 /** Locates the workbook, builds the grader if necessary and runs the CLI. */
 export async function start() {
@@ -32,7 +32,7 @@ export async function start() {
 
 /** An instructor may be in a student's workbook, whose grader is untrusted too. */
 function canDelegate(argv) {
-  return argv[0] !== 'init' && !argv.some((word) => word === 'class' || word.startsWith('--isolated'));
+  return !ignoresEnclosingWorkbook(argv) && !argv.some((word) => word === 'class' || word.startsWith('--isolated'));
 }
 
 function fail(message) {

@@ -1,3 +1,4 @@
+import { ignoresEnclosingWorkbook } from '../bin/locate.js';
 import { isCommand } from '../workbook/command-words.ts';
 import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
@@ -32,7 +33,7 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    if (argv[0] !== 'init') {
+    if (!ignoresEnclosingWorkbook(argv)) {
       requireWorkbook(environment, argv);
       rejectOtherWorkbook(environment);
     }

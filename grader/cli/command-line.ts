@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import yargs, { type Argv } from 'yargs';
 import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
@@ -26,6 +27,7 @@ import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addReset } from './commands/reset.ts';
 import type { AddCommand, Session } from './session.ts';
+import { addSite } from './commands/site.ts';
 import { addSolution } from './commands/solution.ts';
 import { addWatch } from './commands/watch.ts';
 import { version } from '../../package.json';
@@ -52,6 +54,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   init: addInit,
   class: addClass,
   handout: addHandout,
+  site: addSite,
   dev: addDev,
 };
 
@@ -62,7 +65,9 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
   const available = availableCommands(hasArchive(session.root));
   if (isCommand(word) && !available.includes(word)) {
     throw new UsageError(
-      `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources.`,
+      word === 'site'
+        ? `\`grade site\` is not available in the edition for learners. In the full workbook, or where its package is installed, run: npx grade site <folder> --from "${resolve(session.root)}"`
+        : `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources.`,
     );
   }
   let code: ExitCode = exitCodes.passed;

@@ -1,5 +1,8 @@
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
+import { SERVICE_WORKER, type Deployment } from '../web/site/offline/deployment.ts';
 import { buildAssets } from './build-assets.ts';
+import { bundleForSite } from './bundle-for-site.ts';
 import { listPages, type SitePage } from './list-pages.ts';
 import { COMPARISONS, readDocuments } from './read-documents.ts';
 import { linkBetween, pageFile } from './site-paths.ts';
@@ -35,6 +38,7 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       ...page.view,
       title: page.title,
       home: linkBetween(page.path, ''),
+      assets: linkBetween(page.path, assetFolder),
       navigation: navigationOf(page, pages),
       styles: links('css'),
       scripts: links('js'),
@@ -43,7 +47,17 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
     files[pageFile(page.path)] = await renderSiteTemplate(source, 'layout', view, partials);
   }
   // Without `.nojekyll`, GitHub Pages would leave out files whose names start with an underscore.
-  return { ...files, '.nojekyll': '' };
+  return { ...files, ...(await buildServiceWorker(source, files, assetFolder)), '.nojekyll': '' };
+}
+
+function buildServiceWorker(source: SiteSource, files: SiteFiles, assetFolder: string): Promise<SiteFiles> {
+  const paths = Object.keys(files).map((path) => path.replace(/(?<=^|\/)index\.html$/, ''));
+  const deployment: Deployment = { version: contentHash(files), assetFolder, paths: paths.sort() };
+  return bundleForSite(source, {
+    entryPoints: { [basename(SERVICE_WORKER, '.js')]: 'grader/web/site/offline/service-worker.ts' },
+    format: 'iife',
+    define: { DEPLOYMENT: JSON.stringify(deployment) },
+  });
 }
 
 function navigationOf(page: SitePage, pages: readonly SitePage[]): readonly object[] {

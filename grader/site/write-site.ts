@@ -22,8 +22,13 @@ export async function writeSite(source: SiteSource, folder: string): Promise<num
   const paths = Object.keys(files).sort();
   const obsolete = (previous ?? []).filter((path) => !(path in files));
   const write = async (path: string, contents: string | Uint8Array): Promise<void> => {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), contents);
+    try {
+      await mkdir(dirname(join(folder, path)), { recursive: true });
+      await writeFile(join(folder, path), contents);
+    } catch (error) {
+      const reason = (error as Error).message;
+      throw new UsageError(`Could not write the site to ${folder} (${reason}). Fix that, or choose another folder.`);
+    }
   };
   // After an interruption, the list still covers every file that is there.
   await write(FILE_LIST, [...paths, ...obsolete, ''].join('\n'));

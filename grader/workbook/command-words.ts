@@ -21,7 +21,7 @@ const learnerCommands = [
 ] as const;
 
 /** These need the sources of the solutions and hidden tests, which the learner edition lacks. */
-const sourceCommands = ['init', 'class', 'handout', 'dev'] as const;
+const sourceCommands = ['init', 'class', 'handout', 'site', 'dev'] as const;
 
 /** Every command's name, in the order that `--help` lists them. */
 export const commandWords = [...learnerCommands, ...sourceCommands] as const;

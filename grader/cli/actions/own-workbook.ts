@@ -7,7 +7,8 @@ type Folders = Pick<Environment, 'root' | 'cwd'>;
 
 /** Throws if the command needs a workbook, but the grader is an installed package. */
 export function requireWorkbook({ root, cwd }: Folders, argv: readonly string[]): void {
-  if (!isInstalledPackage(root) || argv.some((word) => ['--help', '-h', '--version'].includes(word))) return;
+  const needsNone = argv[0] === 'site' || argv.some((word) => ['--help', '-h', '--version'].includes(word));
+  if (needsNone || !isInstalledPackage(root)) return;
   const current = findEnclosingWorkbook(cwd);
   throw new UsageError(
     current === null

@@ -13,7 +13,7 @@ import type { AddCommand, Session } from '../session.ts';
 export const COMPLETE_FLAG = '--complete-line';
 
 /** Commands whose positional arguments are not tasks. */
-const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init']);
+const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init', 'site']);
 
 const shells = ['bash', 'zsh', 'fish'] as const;
 type Shell = (typeof shells)[number];

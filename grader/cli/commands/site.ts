@@ -1,0 +1,105 @@
+import { resolve } from 'node:path';
+import { wrap } from '../../report/terminal/wrap.ts';
+import { exitCodes } from '../../results/exit-code.ts';
+import type { SiteSource } from '../../site/site-source.ts';
+import { plural } from '../../support/plural.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { shutdownSignals } from '../terminal/interruptible.ts';
+
+// Hand-outs get `templates/hand-out/site-command.ts` in place of this file, so no other file may import from `site`.
+
+/** An uncommon port, because the site's service worker would also answer for the next program that uses it. */
+const DEFAULT_PORT = 8317;
+const MAX_PORT = 65_535;
+
+interface SourceOptions {
+  readonly from: string | undefined;
+  readonly publicOnly: boolean | undefined;
+  readonly solutions: boolean | undefined;
+}
+
+export const addSite: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'site <folder>',
+    'Build the workbook as a static website, with an editor and the grader',
+    (command) =>
+      command
+        .positional('folder', {
+          type: 'string',
+          demandOption: true,
+          describe: 'A new folder, or an earlier site to update',
+        })
+        .option('public-only', { type: 'boolean', describe: 'Include only the public tests' })
+        .option('solutions', {
+          type: 'boolean',
+          describe: 'Show the solutions of a solved task (the default); --no-solutions leaves them out',
+        })
+        .option('from', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Use the tasks, tests and choice of solutions of this hand-out',
+        })
+        .option('serve', { type: 'boolean', describe: 'Then preview the site on this machine, until Ctrl-C' })
+        .option('port', {
+          type: 'number',
+          requiresArg: true,
+          describe: `The preview's port (default: ${DEFAULT_PORT}); 0 picks a free one`,
+        })
+        .example([
+          ['$0 site ../site --serve', 'Build the site and preview it'],
+          ['$0 site ../site --public-only --no-solutions', 'Withhold the other tests and the solutions'],
+          ['$0 site ../site --from ../for-students', 'Build the site of a hand-out'],
+        ]),
+    async ({ folder, serve, port, ...options }) => {
+      if (folder === '') throw new UsageError('Name a folder for the site, such as `npx grade site ../site`.');
+      if (port !== undefined && !serve) throw new UsageError('--port is the port of the preview. Add --serve.');
+      if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= MAX_PORT))
+        throw new UsageError(`--port must be a whole number from 0 to ${MAX_PORT}.`);
+      const { cwd, terminal } = session;
+      const say = (text: string): void => terminal.print(wrap(text, terminal.width));
+      const source = await chooseSource(session, options);
+      // Listening first reports a busy port before anything is written.
+      const server = serve
+        ? await (await import('../../site/serve-site.ts')).serveSite(resolve(cwd, folder), port ?? DEFAULT_PORT)
+        : null;
+      try {
+        terminal.status('Building the site…');
+        const files = await (await import('../../site/write-site.ts')).writeSite(source, resolve(cwd, folder));
+        say(`The site is in ${folder}: ${plural(files, 'file')}, with ${describeContents(source)}.`);
+        if (!server) say('Copy the folder to any static web host, or add --serve to preview it.');
+        else await waitForShutdown(() => terminal.print([`Open ${server.url}`, 'Press Ctrl-C to stop.']));
+      } finally {
+        await server?.close();
+      }
+      finish(exitCodes.passed);
+    },
+  );
+
+async function chooseSource(session: Session, { from, publicOnly, solutions }: SourceOptions): Promise<SiteSource> {
+  const { sourceOfHandout, sourceOfWorkbook } = await import('../../site/choose-source.ts');
+  if (from === undefined) {
+    const tasks = await resolveTasksOrEverything(session);
+    return sourceOfWorkbook(session.root, tasks, { publicOnly: publicOnly ?? false, solutions: solutions ?? true });
+  }
+  if (typeof from !== 'string') throw new UsageError('Give --from only once.');
+  if (publicOnly !== undefined || solutions !== undefined)
+    throw new UsageError(
+      'With --from, the hand-out decides which tests and solutions the site has. Leave out --public-only and --no-solutions.',
+    );
+  return sourceOfHandout(session.root, resolve(session.cwd, from));
+}
+
+function describeContents({ tasks, hasSolutions }: SiteSource): string {
+  const tests = tasks.flatMap(({ manifest }) => manifest.tests);
+  return `${plural(tasks.length, 'lesson')}, ${plural(tests.length, 'test')} and ${hasSolutions ? 'the' : 'no'} solutions`;
+}
+
+/** Calls `onReady` once Ctrl-C is handled. */
+function waitForShutdown(onReady: () => void): Promise<void> {
+  return new Promise((done) => {
+    for (const signal of shutdownSignals) process.once(signal, () => done());
+    onReady();
+  });
+}

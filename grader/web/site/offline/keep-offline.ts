@@ -1,0 +1,43 @@
+import { html } from '../../viewer/elements.ts';
+import { assetUrl, siteUrl } from '../assets.ts';
+import { SERVICE_WORKER, type OfflineStatus } from './deployment.ts';
+
+/** Saves the site for offline use once the page has loaded. Reports that, and any new deployment, in `status`. */
+export function keepOffline(status: HTMLElement): void {
+  // Browsers offer service workers only with HTTPS or on loopback, and some not in private windows.
+  if (!('serviceWorker' in navigator)) return;
+  // The service worker keeps this page's assets while the lock is held, which is until the page closes.
+  navigator.locks.request(assetUrl('./').href, { mode: 'shared' }, () => new Promise(() => {})).catch(() => {});
+  const { serviceWorker } = navigator;
+  const script = siteUrl(SERVICE_WORKER).href;
+  // A site in a parent folder controls this page until its own worker is installed.
+  const ownController = (): ServiceWorker | null =>
+    serviceWorker.controller?.scriptURL === script ? serviceWorker.controller : null;
+  let firstController = ownController();
+  const isOutdated = (): boolean => firstController !== ownController();
+
+  serviceWorker.addEventListener('controllerchange', () => {
+    firstController ??= ownController();
+    if (isOutdated()) status.replaceChildren('The site was updated. ', reloadButton());
+    else firstController?.postMessage(null);
+  });
+  serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineStatus>) => {
+    if (data.isComplete && !isOutdated()) status.textContent = 'Available offline';
+  });
+
+  // Without a connection or with blocked storage, these requests fail, and the page works as before.
+  const register = async (): Promise<void> => {
+    firstController?.postMessage(null);
+    const registration = await serviceWorker.register(script);
+    document.addEventListener('visibilitychange', () => {
+      if (!document.hidden) registration.update().catch(() => {});
+    });
+  };
+  addEventListener('load', () => void register().catch(() => {}));
+}
+
+function reloadButton(): HTMLElement {
+  const button = html('button', { type: 'button' }, 'Reload');
+  button.addEventListener('click', () => location.reload());
+  return button;
+}

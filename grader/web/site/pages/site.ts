@@ -1,0 +1,4 @@
+import { keepOffline } from '../offline/keep-offline.ts';
+
+const status = document.getElementById('site-status');
+if (status) keepOffline(status);

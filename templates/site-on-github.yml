@@ -1,0 +1,43 @@
+# Publishes the workbook as a site on GitHub Pages. Copy this file to .github/workflows/ in a repository that contains
+# the workbook. Then choose "GitHub Actions" as the source under Settings, Pages. See grader/docs/SITE.md.
+name: Publish the site
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+# A deployment that has started is never cancelled.
+concurrency:
+  group: pages
+  cancel-in-progress: false
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm ci
+      # Anyone who can open the site can download its tests and solutions. To withhold them, add --public-only and
+      # --no-solutions.
+      - run: node grader/bin/grade.js site _site
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: _site
+  deploy:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4
