@@ -66,7 +66,9 @@ export function manifestForLearners(text: string): Manifest {
     // can't install such a package globally from a git URL.
     workspaces: ['grader'],
     scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
-    dependencies: Object.fromEntries(Object.entries(manifest.dependencies).filter(([name]) => !SITE_PACKAGE.test(name))),
+    dependencies: Object.fromEntries(
+      Object.entries(manifest.dependencies).filter(([name]) => !SITE_PACKAGE.test(name)),
+    ),
     devDependencies: Object.fromEntries(tools),
   };
 }

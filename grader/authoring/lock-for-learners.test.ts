@@ -17,7 +17,12 @@ test('removes the packages that only a removed tool depends on', () => {
     'node_modules/tool': { dependencies: { shared: '1' } },
     'node_modules/kept': { peerDependencies: { a: '1' } },
   };
-  const lock = JSON.parse(pruneLockFile({ dependencies: { a: '1' }, devDependencies: { kept: '1' } }, JSON.stringify({ lockfileVersion: 3, packages }))) as {
+  const lock = JSON.parse(
+    pruneLockFile(
+      { dependencies: { a: '1' }, devDependencies: { kept: '1' } },
+      JSON.stringify({ lockfileVersion: 3, packages }),
+    ),
+  ) as {
     lockfileVersion: number;
     packages: typeof packages;
   };

@@ -25,7 +25,16 @@ export function pruneLockFile({ dependencies, devDependencies, workspaces }: Req
   const lock = JSON.parse(text) as Lock;
   const { name, version, license } = lock.packages[''] ?? {};
   // The keys are in npm's order, so that an install doesn't change the file. A hand-out has no `bin`.
-  const root = { name, version, license, workspaces, ...lock.packages[''], bin: undefined, dependencies, devDependencies };
+  const root = {
+    name,
+    version,
+    license,
+    workspaces,
+    ...lock.packages[''],
+    bin: undefined,
+    dependencies,
+    devDependencies,
+  };
   const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
   for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);

@@ -21,6 +21,8 @@ const NAVIGATION = {
   'work/': 'Your work',
 };
 
+const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report-stations.html.hbs' };
+
 /** Builds every file of the site. The same source always gives the same files. */
 export async function buildSite(source: SiteSource): Promise<SiteFiles> {
   const [assets, documents] = await Promise.all([buildAssets(source), readDocuments(source)]);
@@ -43,7 +45,7 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       styles: links('css'),
       scripts: links('js'),
     };
-    const partials = { main: `site/${page.template}.html.hbs` };
+    const partials = { main: `site/${page.template}.html.hbs`, ...HOME_PARTIALS };
     files[pageFile(page.path)] = await renderSiteTemplate(source, 'layout', view, partials);
   }
   // Without `.nojekyll`, GitHub Pages would leave out files whose names start with an underscore.

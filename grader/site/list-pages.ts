@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { taskStatuses } from '../progress/task-status.ts';
-import { mapView } from '../report/views/map-view.ts';
 import type { Task } from '../results/model.ts';
+import { homeView } from '../web/site/home/home-view.ts';
 import { isElective, taskNumber } from '../workbook/task-id.ts';
 import { highlightTypeScript } from './highlight.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
@@ -38,7 +38,7 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
       title: 'Learn Raft, Paxos and Byzantine fault tolerance',
       template: 'home',
       entry: 'home',
-      view: { map: mapView(taskStatuses(source.tasks, {})), hasIntroduction: pages.has('introduction/') },
+      view: { ...homeView(taskStatuses(source.tasks, {}), []), hasIntroduction: pages.has('introduction/') },
     },
     ...articles.map(([path, article]) => articlePage(path, article)),
     {

@@ -87,6 +87,7 @@ async function htmlPage(
     partials: {
       style: 'report.css',
       map: 'report-map.html.hbs',
+      stations: 'report-stations.html.hbs',
       outcome: 'report-outcome.html.hbs',
       problem: 'report-problem.html.hbs',
       counterexample: 'report-counterexample.html.hbs',

@@ -1,0 +1,33 @@
+import stations from '../../../../templates/report-stations.html.hbs';
+import standing from '../../../../templates/site/home-standing.html.hbs';
+import { taskStatuses } from '../../../progress/task-status.ts';
+import { loadBook } from '../assets.ts';
+import { tasksOf } from '../book.ts';
+import { homeView } from '../home/home-view.ts';
+import { openWorkspace } from '../storage/workspace.ts';
+
+const workspace = await openWorkspace();
+
+async function showProgress(): Promise<void> {
+  const edited = Object.keys(workspace.sources());
+  // The page already shows a newcomer's progress.
+  if (edited.length === 0 && Object.keys(workspace.progress()).length === 0) return;
+  const statuses = taskStatuses(tasksOf(await loadBook()), workspace.progress(), workspace.changedTasks());
+  const view = homeView(statuses, edited);
+  replaceContent('standing', standing(view));
+  replaceContent('stations', stations({ ...view, lessonFile: '' }));
+}
+
+/** Keeps the keyboard's focus on the link with the same address. */
+function replaceContent(id: string, markup: string): void {
+  const element = document.getElementById(id);
+  if (!element) return;
+  const focused = element.querySelector<HTMLAnchorElement>('a:focus')?.href;
+  element.innerHTML = markup;
+  [...element.querySelectorAll('a')].find(({ href }) => href === focused)?.focus();
+}
+
+workspace.subscribe(() => void showProgress());
+// The Back button can restore the page as it was before a grading.
+addEventListener('pageshow', ({ persisted }) => persisted && void showProgress());
+await showProgress();
