@@ -82,7 +82,7 @@ test('has no dead links and mentions no command that the edition lacks', async (
   expect(read('README.md')).toContain('## This edition');
   expect(read('tasks/ctx.md')).toContain('`ctx.id`');
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
-    expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class)|--reveal|npm cit/);
+    expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class|site)|--reveal|npm cit/);
 });
 
 test('gives a learner starters, grading, hints and replays', async () => {
@@ -110,12 +110,12 @@ test('gives a learner starters, grading, hints and replays', async () => {
   expect((await grade('fuzz', 'task-03', '--seed', '1', '--seeds', '5', '--jobs', '1')).out).toContain(
     '5 generated cases passed',
   );
-  for (const command of ['class', 'dev', 'handout']) {
+  for (const command of ['class', 'dev', 'handout', 'site']) {
     const { code, err } = await grade(command, 'task-03');
     expect(code).toBe(2);
     expect(err).toContain('edition for learners');
   }
-  expect((await grade('--help')).out).not.toMatch(/grade (dev|handout|class)/);
+  expect((await grade('--help')).out).not.toMatch(/grade (dev|handout|class|site)/);
   expect((await grade('reset', 'task-03', '--yes')).code).toBe(0);
   expect(read(file)).toBe(starter);
 });

@@ -15,7 +15,7 @@ const NAVIGATION = {
   'introduction/': 'Introduction',
   'puzzles/': 'Puzzles',
   'interview/': 'Interview',
-  'ctx/': 'ctx reference',
+  'ctx/': 'ctx',
   'glossary/': 'Glossary',
   [COMPARISONS]: 'Comparisons',
   'work/': 'Your work',

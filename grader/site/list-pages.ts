@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { playableTasks } from '../harness/protocol/registry.ts';
 import { taskStatuses } from '../progress/task-status.ts';
 import type { Task } from '../results/model.ts';
 import { homeView } from '../web/site/home/home-view.ts';
@@ -89,6 +90,7 @@ async function taskPages(
       steps: lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [],
       hasContract: contract !== null,
       hasSolutions,
+      isPlayable: playableTasks().includes(task.id),
       previous: neighbour(-1),
       next: neighbour(1),
     },

@@ -49,12 +49,12 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
 function createSiteParser(): MarkdownIt {
   const markdown = createParser().set({ html: true });
   const { rules } = markdown.renderer;
-  // What can scroll must be reachable by keyboard.
   rules['fence'] = (tokens, i) => {
     const { info = '', content = '' } = tokens[i] ?? {};
     const code = ['ts', 'js'].includes(info) ? highlightTypeScript(content) : markdown.utils.escapeHtml(content);
-    return `<pre tabindex="0"><code>${code}</code></pre>\n`;
+    return `<pre><code>${code}</code></pre>\n`;
   };
+  // A wide table scrolls, so the keyboard must reach it.
   rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
   rules['table_close'] = () => '</table></div>\n';
   return markdown;

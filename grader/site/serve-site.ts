@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { unescape } from 'node:querystring';
 import sirv from 'sirv';
 import { UsageError } from '../support/usage-error.ts';
 
@@ -11,6 +12,8 @@ export interface SiteServer {
 }
 
 const HOST = '127.0.0.1';
+/** Matches a path through a folder such as `.git`. */
+const HIDDEN = /[/\\]\./;
 
 /** Serves a folder to this machine only, as a static host would. Port 0 stands for any free port. */
 export async function serveSite(folder: string, port: number, base = '/'): Promise<SiteServer> {
@@ -18,7 +21,7 @@ export async function serveSite(folder: string, port: number, base = '/'): Promi
   const serveFile = sirv(folder, { dev: true, etag: true });
   const server = createServer((request, response) => {
     const [path = '', query] = (request.url ?? '').split('?');
-    if (!`${path}/`.startsWith(base) || path.includes('/.')) response.writeHead(404).end();
+    if (!`${path}/`.startsWith(base) || HIDDEN.test(unescape(path))) response.writeHead(404).end();
     // A page's relative links need the trailing slash.
     else if (/^(?:\/[\w-]+)+$/.test(path))
       response.writeHead(302, { location: `${path}/${query ? `?${query}` : ''}` }).end();

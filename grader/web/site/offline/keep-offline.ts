@@ -6,8 +6,7 @@ import { SERVICE_WORKER, type OfflineStatus } from './deployment.ts';
 export function keepOffline(status: HTMLElement): void {
   // Browsers offer service workers only with HTTPS or on loopback, and some not in private windows.
   if (!('serviceWorker' in navigator)) return;
-  // The service worker keeps this page's assets while the lock is held, which is until the page closes.
-  navigator.locks.request(assetUrl('./').href, { mode: 'shared' }, () => new Promise(() => {})).catch(() => {});
+  addEventListener('pageshow', holdAssets);
   const { serviceWorker } = navigator;
   const script = siteUrl(SERVICE_WORKER).href;
   // A site in a parent folder controls this page until its own worker is installed.
@@ -34,6 +33,15 @@ export function keepOffline(status: HTMLElement): void {
     });
   };
   addEventListener('load', () => void register().catch(() => {}));
+}
+
+/**
+ * The service worker keeps this page's assets while the lock is held. A page that kept it when hidden could not be
+ * restored by the Back button.
+ */
+function holdAssets(): void {
+  const hidden = new Promise((release) => addEventListener('pagehide', release, { once: true }));
+  navigator.locks.request(assetUrl('./').href, { mode: 'shared' }, () => hidden).catch(() => {});
 }
 
 function reloadButton(): HTMLElement {

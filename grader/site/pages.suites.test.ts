@@ -1,0 +1,105 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import glob from 'fast-glob';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { accessibilityProblems, hasBrowser, openPage } from '../testing/browser.ts';
+import { buildTestSite, openSitePage, serveTestSite } from '../testing/site.ts';
+import type { SiteServer } from './serve-site.ts';
+
+const FIRST_TASK = 'tasks/task-01-log-replication/';
+const PHONE = { width: 360, height: 740 };
+
+let folder: string;
+let server: SiteServer;
+let pages: readonly string[];
+
+beforeAll(async () => {
+  folder = await buildTestSite();
+  server = await serveTestSite(folder);
+  pages = await glob('**/index.html', { cwd: folder });
+});
+
+test('every link leads to a file of the site and to an anchor in it', () => {
+  const read = (file: string) => readFileSync(file, 'utf8');
+  const links = pages.flatMap((page) =>
+    [...read(join(folder, page)).matchAll(/ (?:href|src)="(?!https:|data:)([^"]*)"/g)].map(([, link = '']) => ({
+      page,
+      link,
+    })),
+  );
+  const dead = links.filter(({ page, link }) => {
+    const url = new URL(link, pathToFileURL(join(folder, page)));
+    const file = fileURLToPath(url).replace(/[/\\]$/, '/index.html');
+    if (!file.startsWith(folder) || !existsSync(file)) return true;
+    return url.hash !== '' && !read(file).includes(` id="${decodeURIComponent(url.hash.slice(1))}"`);
+  });
+  expect(links.length).toBeGreaterThan(1500);
+  expect(dead).toEqual([]);
+  const orphans = pages.filter((page) => !links.some(({ link }) => link.includes(page.split('/').at(-2) ?? '')));
+  expect(orphans).toEqual([]);
+});
+
+describe.runIf(hasBrowser())('in a browser', () => {
+  test('a visitor without JavaScript reaches the first lesson in one click', async () => {
+    const { page, problems } = await openSitePage(server, '', { javaScriptEnabled: false });
+    await page.getByRole('link', { name: 'Start task 1' }).click();
+    await page.getByRole('heading', { name: 'Step 1: Start as leader' }).waitFor();
+    expect(await page.getByRole('note').innerText()).toContain('log-replication.ts');
+    expect(await page.getByRole('link', { name: 'hasty-leader' }).getAttribute('href')).toBe(
+      '../../play/?task=task-01-log-replication&puzzle=hasty-leader',
+    );
+    await page.getByRole('link', { name: 'Next Task 2' }).click();
+    expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('Log matching');
+    expect(problems).toEqual([]);
+  });
+
+  test('no lesson or reference is wider than a phone', async () => {
+    const { page } = await openSitePage(server, '', { javaScriptEnabled: false, viewport: PHONE });
+    const tooWide = [];
+    for (const path of pages) {
+      await page.goto(server.url + path);
+      if ((await page.evaluate<number>('document.documentElement.scrollWidth')) > PHONE.width) tooWide.push(path);
+    }
+    expect(tooWide).toEqual([]);
+  });
+
+  test.each([
+    ['light', { width: 1400, height: 900 }],
+    ['dark', PHONE],
+  ] as const)('axe finds nothing in the %s theme', async (colorScheme, viewport) => {
+    const { page, problems } = await openSitePage(server, '', { colorScheme, viewport });
+    for (const path of [
+      '',
+      'introduction/',
+      'comparisons/',
+      'comparisons/crash-byzantine/',
+      `${FIRST_TASK}contract/`,
+    ]) {
+      await page.goto(server.url + path);
+      expect([path, await accessibilityProblems(page)]).toEqual([path, []]);
+    }
+    expect(problems).toEqual([]);
+  });
+
+  test('the home page follows the work in another tab', async () => {
+    const home = await openSitePage(server);
+    const { page } = await openSitePage(server, FIRST_TASK, home.page.context());
+    const reference = new URL('../../solutions/task-01-log-replication/log-replication.ts', import.meta.url);
+    await page.locator('.cm-content').fill(readFileSync(reference, 'utf8'));
+    await home.page.getByRole('link', { name: 'Continue task 1' }).waitFor();
+    await page.keyboard.press('Control+Enter');
+    await home.page.getByRole('link', { name: 'Start task 2' }).waitFor({ timeout: 0 });
+    await home.page.reload();
+    await home.page.getByText('1 of 20 tasks done').waitFor();
+    await home.page.locator('.map .done a').click();
+    expect(home.page.url()).toBe(server.url + FIRST_TASK);
+    expect(home.problems).toEqual([]);
+  });
+
+  test('a page that is opened from disk says that it needs a server', async () => {
+    const { page } = await openPage(join(folder, 'index.html'));
+    expect(await page.getByRole('alert').innerText()).toContain("can't run from a file");
+    expect(await (await openSitePage(server)).page.getByRole('alert').count()).toBe(0);
+  });
+});

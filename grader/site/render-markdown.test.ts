@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { renderMarkdown } from './render-markdown.ts';
+
+function render(markdown: string) {
+  return renderMarkdown(markdown, {
+    resolveLink: (target) => (target.startsWith('gone') ? null : target.replace('.md', '/')),
+    puzzleLink: (name) => (name === 'figure-8' ? 'play/?task=3&puzzle=figure-8' : null),
+    terminalNote: '<p>NOTE</p>',
+  });
+}
+
+test('takes the title out, and gives headings the anchors of GitHub', () => {
+  const { title, headings, html } = render('\uFEFF# The `ctx`\r\n\r\n## 3f+1\n\n### Step 1: `a.b` (PBFT)\n\n## 3f+1');
+  expect(title).toBe('The ctx');
+  expect(html).not.toContain('<h1');
+  expect(headings.map(({ id }) => id)).toEqual(['3f1', 'step-1-ab-pbft', '3f1-1']);
+});
+
+test('rewrites links, and keeps only the text of those that lead nowhere', () => {
+  expect(render('[a](a.md#b), [*c*](gone.md), ![d](gone.svg), ![e](https://example.org/e.png)').html).toBe(
+    '<p><a href="a/#b">a</a>, <em>c</em>, d, e</p>\n',
+  );
+});
+
+test.each(['npx grade play --puzzle figure-8', '--puzzle figure-8', 'figure-8'])('links `%s` to the puzzle', (code) => {
+  expect(render(`\`${code}\``).html).toBe('<p><a href="play/?task=3&amp;puzzle=figure-8">figure-8</a></p>\n');
+});
+
+test('puts one note before the first block with a terminal command', () => {
+  expect(render('Text\n\n- a\n- `npx grade 3`\n\n`npx grade 4`').html).toMatch(
+    /^<p>Text<\/p>\n<p>NOTE<\/p><ul>(?!.*NOTE)/s,
+  );
+  expect(render('`npx grade 3`').html).toMatch(/^<p>NOTE/);
+  expect(render('No `command`').html).not.toContain('NOTE');
+});
+
+test('highlights TypeScript and escapes it', () => {
+  const { html } = render('```ts\nconst a = "<b>";\n```\n\n```\n<i>\n```');
+  expect(html).toContain('<span class="tok-keyword">const</span>');
+  expect(html).not.toMatch(/<[bi]>/);
+});
