@@ -1,6 +1,6 @@
 import type { TaskResult } from '../results/model.ts';
 import { anchorOf } from '../report/views/view.ts';
-import type { FailedRun } from './compile-play.ts';
+import type { FailedRun } from './play-setup.ts';
 
 /** Returns a task's replayable failures, each named after its anchor in the HTML report. */
 export function failedRuns({ task, tests }: TaskResult): readonly FailedRun[] {

@@ -5,7 +5,8 @@ import { escapeText } from '../support/escape.ts';
 import { renderTemplate } from '../report/html/page.ts';
 import { policyHash, scriptData } from '../report/html/pictures.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
-import { compilePlay, type PlayOptions } from './compile-play.ts';
+import { compilePlay } from './compile-play.ts';
+import type { PlayOptions } from './play-setup.ts';
 
 /**
  * Renders the `grade play` page, in which the user schedules a cluster's events by hand. Returns a problem if the
@@ -19,16 +20,8 @@ export async function renderPlay(
 ): Promise<string | LoadProblem> {
   const scripts = await compilePlay(root, task, toolkit, options);
   if ('message' in scripts) return scripts;
-  const { engine, page, player } = scripts;
-  const { title, file } = task.manifest;
-  const introduction = options.puzzle
-    ? 'This cluster runs code with a deliberate bug. You control the network.'
-    : {
-        'yours': `The cluster runs your ${file}, with reference solutions for the other parts.`,
-        'all yours': `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven’t written.`,
-        'reference': `${file} isn’t written yet, so the cluster runs the reference solution.`,
-      }[player];
-  const { outputFiles } = await build({
+  const { engine, page, introduction } = scripts;
+    const { outputFiles } = await build({
     entryPoints: [join(root, 'grader/web/play/play.css')],
     bundle: true,
     write: false,
@@ -36,7 +29,7 @@ export async function renderPlay(
     logLevel: 'silent',
   });
   const view = {
-    title: escapeText(title),
+    title: escapeText(task.manifest.title),
     who: escapeText(introduction),
     css: outputFiles[0]?.text ?? '',
     engine: scriptData(engine),

@@ -107,8 +107,8 @@ export function readPlayedRun(
   text: string,
   sourceName: string,
   { task, nodes, puzzle, stage }: ReplayTarget,
+  advice = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`,
 ): Schedule | string {
-  const advice = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`;
   const saved = tryParseJson(text);
   if (
     !isRecord(saved) ||

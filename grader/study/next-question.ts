@@ -24,6 +24,17 @@ export function nextDue(questions: readonly Question[], reviewOf: ReviewLookup):
   return dates.length === 0 ? null : new Date(Math.min(...dates));
 }
 
+/** Counts the interview questions that are due for review, new, and scheduled for later. */
+export function countsOf(
+  questions: readonly Question[],
+  reviewOf: ReviewLookup,
+  now: Date,
+): { readonly due: number; readonly fresh: number; readonly later: number } {
+  const due = questions.filter((one) => isDue(reviewOf(one), now)).length;
+  const fresh = questions.filter((one) => !reviewOf(one)).length;
+  return { due, fresh, later: questions.length - due - fresh };
+}
+
 export function shuffleQuestions(questions: readonly Question[], seed: number): readonly Question[] {
   return shuffle(questions, randomFor(seed, 'interview'));
 }

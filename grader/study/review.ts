@@ -23,6 +23,11 @@ export interface Review {
 /** Computes the review state after an answer. `review` is undefined for a new question. */
 export type ReviewScheduler = (review: Review | undefined, grade: Grade, now: Date) => Review;
 
+/** Returns the review state that each rating would lead to. */
+export function reviewsByGrade(schedule: ReviewScheduler, review: Review | undefined, now: Date): Readonly<Record<Grade, Review>> {
+  return Object.fromEntries(grades.map((grade) => [grade, schedule(review, grade, now)])) as Record<Grade, Review>;
+}
+
 /** Validates every field and its range, because the stored file may have been edited by hand. */
 export function isReview(value: unknown): value is Review {
   if (typeof value !== 'object' || value === null) return false;

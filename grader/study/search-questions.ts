@@ -1,10 +1,8 @@
 import { selectTasks } from '../workbook/select.ts';
 import type { Task } from '../results/model.ts';
-import { shortId, slugOf } from '../workbook/task-id.ts';
+import { shortId } from '../workbook/task-id.ts';
 import type { Question } from './questions.ts';
-import { correctTypo, mentions, wordsOf } from './words.ts';
-
-const WORD_LENGTH_MIN = 4;
+import { isAbout, suggestTopic } from './topics.ts';
 
 /** The folders needed to resolve a topic that is a path to a task. */
 interface PathContext {
@@ -27,8 +25,7 @@ export function searchQuestions(
     const taskQuestions = questions.filter(({ task }) => ids.includes(task.id));
     return taskQuestions.length > 0 ? taskQuestions : `${ids.map(shortId).join(', ')} has no interview questions.`;
   }
-  const keywords = wordsOf(topic);
-  const found = questions.filter((question) => searchableTexts(question).some((text) => mentions(text, keywords)));
+  const found = questions.filter((question) => isAbout(question, topic));
   return found.length > 0 ? found : notFoundMessage(topic, tasks, questions);
 }
 
@@ -50,16 +47,8 @@ function resolveTaskIds(
   return unknown.length > 0 ? [] : ids;
 }
 
-function searchableTexts({ task, question }: Question): readonly string[] {
-  return [question, task.manifest.subtrack, ...task.manifest.concepts];
-}
-
 function notFoundMessage(topic: string, tasks: readonly Task[], questions: readonly Question[]): string {
-  const names = tasks.flatMap(({ id, manifest }) => [shortId(id), slugOf(id), manifest.subtrack, ...manifest.concepts]);
-  const words = questions
-    .flatMap(({ question }) => wordsOf(question))
-    .filter(({ length }) => length >= WORD_LENGTH_MIN);
-  const suggestion = correctTypo(topic, [...names, ...words]);
+  const suggestion = suggestTopic(topic, tasks, questions);
   const hint = suggestion === null ? '`npx grade interview --list` shows them all.' : `Did you mean \`${suggestion}\`?`;
   return `There are no interview questions about \`${topic}\`. ${hint}`;
 }

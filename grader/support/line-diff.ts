@@ -40,3 +40,31 @@ function diffByLcs(a: string[], b: string[]): readonly DiffLine[] {
   if (!changes) return [...tagLines('first', a), ...tagLines('second', b)];
   return changes.flatMap(({ added, removed, value }) => tagLines(added ? 'second' : removed ? 'first' : 'both', value));
 }
+
+/** Number of unchanged lines shown around each difference. */
+const CONTEXT_LINES = 3;
+
+export interface Hunk {
+  /** The hunk's 1-based starting line in the first file; `second` is that in the second file. */
+  readonly first: number;
+  readonly second: number;
+  readonly lines: readonly DiffLine[];
+}
+
+/** Splits a diff into hunks with context lines. */
+export function hunksOf(diff: readonly DiffLine[]): readonly Hunk[] {
+  const isNear = diff.map((_, i) =>
+    diff.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ of }) => of !== 'both'),
+  );
+  const hunks: (Hunk & { lines: DiffLine[] })[] = [];
+  let [first, second] = [1, 1];
+  for (const [i, line] of diff.entries()) {
+    if (isNear[i]) {
+      if (i === 0 || !isNear[i - 1]) hunks.push({ first, second, lines: [] });
+      hunks.at(-1)?.lines.push(line);
+    }
+    if (line.of !== 'second') first += 1;
+    if (line.of !== 'first') second += 1;
+  }
+  return hunks;
+}

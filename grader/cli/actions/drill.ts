@@ -1,6 +1,7 @@
-import { isDue, nextDue, nextQuestion, type ReviewLookup } from '../../study/next-question.ts';
+import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../study/drill-queue.ts';
+import type { ReviewLookup } from '../../study/next-question.ts';
 import type { Question } from '../../study/questions.ts';
-import { grades, type Grade, type Review, type ReviewScheduler } from '../../study/review.ts';
+import { grades, reviewsByGrade, type Grade, type Review, type ReviewScheduler } from '../../study/review.ts';
 import {
   answerLines,
   drillSummaryLines,
@@ -25,56 +26,31 @@ export interface DrillContext {
   readonly saveReview: (question: Question, review: Review) => Promise<void>;
 }
 
-/** New questions are due again the next day, so this limit keeps that day's drill short. */
-const NEW_QUESTIONS_MAX = 10;
-
 /**
  * Runs a spaced-repetition drill: asks the due questions, then some new ones, until none is left or the learner quits.
  */
 export async function drill(context: DrillContext, options: ReportOptions): Promise<'done' | 'interrupted'> {
   const { now, print, saveReview } = context;
-  const unseen = context.questions.filter((one) => !context.reviewOf(one));
-  const deferred = new Set(unseen.slice(NEW_QUESTIONS_MAX));
-  const questions = context.questions.filter((one) => !deferred.has(one));
-  const answered = new Map<Question, RatedAnswer>();
-  const ratings: Grade[] = [];
-  const reviewOf: ReviewLookup = (question) => answered.get(question)?.review ?? context.reviewOf(question);
-  /** A question rated "again" is repeated before the drill ends, even if it is not due yet. */
-  const isForgotten = (question: Question): boolean => answered.get(question)?.grade === 'again';
-  const next = (): Question | null => nextQuestion(questions, reviewOf, now()) ?? questions.find(isForgotten) ?? null;
-  const remaining = (): number =>
-    questions.filter((one) => !reviewOf(one) || isDue(reviewOf(one), now()) || isForgotten(one)).length;
-  const first = next();
-  const due = nextDue(questions, reviewOf);
+  const queue = new DrillQueue(context.questions, context.reviewOf);
+  const first = queue.next(now());
+  const { deferred, next: due } = queue.summary(now());
   if (!first) {
-    if (due) print(nothingDueLines(questions, due, now(), options));
+    if (due) print(nothingDueLines(context.questions, due, now(), options));
     return 'done';
   }
-  print(welcomeLines(context.questions, reviewOf, now(), options, deferred.size > 0 ? NEW_QUESTIONS_MAX : null));
+  print(welcomeLines(context.questions, queue.reviewOf, now(), options, deferred > 0 ? NEW_QUESTIONS_MAX : null));
   let interrupted = false;
-  for (let question: Question | null = first; question; question = next()) {
-    const answer = await askQuestion(context, question, reviewOf(question), remaining(), options);
+  for (let question: Question | null = first; question; question = queue.next(now())) {
+    const answer = await askQuestion(context, question, queue.reviewOf(question), queue.summary(now()).left, options);
     if (typeof answer === 'string') {
       interrupted = answer === 'interrupted';
       break;
     }
-    ratings.push(answer.grade);
-    answered.set(question, answer);
+    queue.record(question, answer);
     await saveReview(question, answer.review);
   }
-  print(
-    drillSummaryLines(
-      { answers: ratings, left: remaining(), deferred: deferred.size, next: nextDue(questions, reviewOf) },
-      now(),
-      options,
-    ),
-  );
+  print(drillSummaryLines(queue.summary(now()), now(), options));
   return interrupted ? 'interrupted' : 'done';
-}
-
-interface RatedAnswer {
-  readonly grade: Grade;
-  readonly review: Review;
 }
 
 /** Shows a question, waits for any input, shows the model answer and asks the learner for a rating. */
@@ -91,13 +67,8 @@ async function askQuestion(
   if (isQuit(reply.text)) return 'quit';
   print(answerLines(question, options));
   const at = now();
-  const [again, hard, good, easy] = grades.map((grade) => schedule(review, grade, at)) as [
-    Review,
-    Review,
-    Review,
-    Review,
-  ];
-  print(gradeLines({ again, hard, good, easy }, at, options));
+  const reviews = reviewsByGrade(schedule, review, at);
+  print(gradeLines(reviews, at, options));
   for (;;) {
     const input = await ask(
       '  How did it go? 1 to 4, q to quit> ',
@@ -106,7 +77,7 @@ async function askQuestion(
     if (input.kind !== 'line') return input.kind === 'interrupted' ? 'interrupted' : 'quit';
     if (isQuit(input.text)) return 'quit';
     const grade = parseGrade(input.text);
-    if (grade) return { grade, review: { again, hard, good, easy }[grade] };
+    if (grade) return { grade, review: reviews[grade] };
     print(
       wrap(
         "Type 1, 2, 3 or 4 (or the rating's name), or q to quit without rating this question.",

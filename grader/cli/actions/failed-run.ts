@@ -1,7 +1,7 @@
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRunOf } from '../../report/last-run.ts';
 import type { Task, TestResult } from '../../results/model.ts';
-import type { PlayOptions } from '../../play/compile-play.ts';
+import type { PlayOptions } from '../../play/play-setup.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { suiteOptions } from '../options.ts';

@@ -1,7 +1,7 @@
 import { manualRunNodes } from '../../harness/protocol/manual-run.ts';
-import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { nodeFactoryOf, playableTasks } from '../../harness/protocol/registry.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
+import { serversMinOf, supportsByzantine, withByzantineServer } from '../../play/cluster-options.ts';
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
 import { compareTaskIds, shortId, taskNumber } from '../../workbook/task-id.ts';
@@ -39,9 +39,8 @@ export function resolveStage(
   { servers: count, byzantine }: StageArguments,
 ): RunSetup | undefined {
   const { part } = task.manifest;
-  const { serversMin = 1 } = nodeFactoryOf(part).byHand?.(part) ?? {};
   const size: RunSetup | undefined =
-    count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMin, NODES_MAX) };
+    count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMinOf(part), NODES_MAX) };
   return byzantine === undefined ? size : { ...size, ...byzantineStage(task, byzantine, size) };
 }
 
@@ -54,8 +53,6 @@ function byzantineStage(
   byzantineServer: string,
   size: RunSetup | undefined,
 ): RunSetup {
-  // `shell` configures the wrapper that makes a node Byzantine. Only protocols with signed messages qualify.
-  const supportsByzantine = ({ shell }: NodeFactory): boolean => shell?.isSigned === true;
   if (!supportsByzantine(nodeFactoryOf(part)))
     throw new UsageError(
       `${shortId(id)} has no Byzantine servers, only crashes. Use --byzantine with tasks ${formatTaskNumbers(playableTasks(supportsByzantine))}.`,
@@ -63,5 +60,5 @@ function byzantineStage(
   const { servers = [] } = manualRunNodes(part, size) ?? {};
   if (!servers.includes(byzantineServer))
     throw new UsageError(`There is no server “${byzantineServer}”. Choose from ${servers.join(', ')}.`);
-  return { adversaries: { [byzantineServer]: { do: 'equivocate', to: [] } } };
+  return withByzantineServer(byzantineServer);
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { toSaveFailure } from '../../progress/task-store.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
-import type { PlayOptions } from '../../play/compile-play.ts';
+import type { PlayOptions } from '../../play/play-setup.ts';
 import { parOf } from '../../workbook/puzzle.ts';
 import { withPuzzle } from '../../play/with-puzzle.ts';
 import { writeFileWithParents } from '../../support/replace-file.ts';

@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '../../support/decode-text.ts';
 import { designsIn, designText, REFERENCE } from '../../workbook/designs-in.ts';
-import { lineDiff } from '../../support/line-diff.ts';
+import { hunksOf, lineDiff } from '../../support/line-diff.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonError } from '../../report/json.ts';
 import { plural } from '../../support/plural.ts';
-import { hunksOf, solutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
+import { solutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { shortId } from '../../workbook/task-id.ts';

@@ -1,4 +1,5 @@
-import { isDue, type ReviewLookup } from '../../study/next-question.ts';
+import type { ReviewLookup } from '../../study/next-question.ts';
+import type { DrillSummary } from '../../study/drill-queue.ts';
 import type { Question } from '../../study/questions.ts';
 import { grades, type Grade, type Review } from '../../study/review.ts';
 import { inlineText } from '../../support/inline-text.ts';
@@ -7,22 +8,12 @@ import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
+import { describeAnswers, describeCounts, describeReview } from '../views/review-texts.ts';
 import { formatTimeUntil } from '../views/time-until.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
 const STATE_WIDTH = 15;
-
-/** Counts the interview questions that are due for review, new, and scheduled for later. */
-export function countsOf(
-  questions: readonly Question[],
-  reviewOf: ReviewLookup,
-  now: Date,
-): { readonly due: number; readonly fresh: number; readonly later: number } {
-  const due = questions.filter((one) => isDue(reviewOf(one), now)).length;
-  const fresh = questions.filter((one) => !reviewOf(one)).length;
-  return { due, fresh, later: questions.length - due - fresh };
-}
 
 function countsText(
   questions: readonly Question[],
@@ -30,14 +21,7 @@ function countsText(
   now: Date,
   { paint }: ReportOptions,
 ): string {
-  const { due, fresh, later } = countsOf(questions, reviewOf, now);
-  const counts = [
-    [due, 'due'],
-    [fresh, 'new'],
-    [later, 'for later'],
-  ] as const;
-  const parts = counts.filter(([count]) => count > 0).map(([count, word]) => `${count} ${word}`);
-  return `${paint.strong(plural(questions.length, 'question'))}: ${parts.join(', ')}.`;
+  return `${paint.strong(plural(questions.length, 'question'))}: ${describeCounts(questions, reviewOf, now)}.`;
 }
 
 /** Formats the introduction to an interview drill. `newLimit` is null if all new questions will be asked. */
@@ -102,36 +86,19 @@ export function gradeLines(
   return widthOf(line) <= width ? [line] : keys.map((key) => `  ${key}`);
 }
 
-export interface DrillSummary {
-  readonly answers: readonly Grade[];
-  /** Number of questions remaining when the learner stopped. */
-  readonly left: number;
-  /** Number of new questions deferred to a later drill. */
-  readonly deferred: number;
-  /** The earliest due date among the questions asked. */
-  readonly next: Date | null;
-}
-
 /** Formats the summary at the end of a drill. */
 export function drillSummaryLines(
   { answers, left, deferred, next }: DrillSummary,
   now: Date,
   { width }: ReportOptions,
 ): readonly string[] {
-  const counts = grades
-    .map((grade) => [grade, answers.filter((one) => one === grade).length] as const)
-    .filter(([, count]) => count > 0);
-  const answered =
-    answers.length === 0
-      ? 'No questions answered.'
-      : `${plural(answers.length, 'answer')}: ${counts.map(([grade, count]) => `${count} ${grade}`).join(', ')}.`;
   const remaining = left > 0 ? `${left} more to go: run the same command to continue.` : 'That is all for now.';
   const later = left === 0 && next !== null ? ` The next is due in ${formatTimeUntil(next, now)}.` : '';
   const more =
     left === 0 && deferred > 0
       ? ` ${deferred} new ones are left for another day; run the same command to continue now.`
       : '';
-  return ['', ...wrap(`${answered} ${remaining}${later}${more}`, readingWidth(width))];
+  return ['', ...wrap(`${describeAnswers(answers)} ${remaining}${later}${more}`, readingWidth(width))];
 }
 
 /** Formats the message shown when no question is due or new. */
@@ -173,7 +140,7 @@ function listEntryLines(
   now: Date,
   { width, paint }: ReportOptions,
 ): readonly string[] {
-  const state = !review ? 'new' : isDue(review, now) ? 'due' : `in ${formatTimeUntil(new Date(review.due), now)}`;
+  const state = describeReview(review, now);
   const lines = wrap(inlineText(question), readingWidth(width) - STATE_WIDTH - 2);
   return lines
     .map((line, i) => `  ${padTo(i === 0 ? state : '', STATE_WIDTH)}${line}`)

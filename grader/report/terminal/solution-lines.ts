@@ -1,11 +1,9 @@
-import type { DiffLine } from '../../support/line-diff.ts';
+import { hunksOf, type DiffLine } from '../../support/line-diff.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-/** Number of unchanged lines shown around each difference. */
-const CONTEXT_LINES = 3;
 const INDENT = '  ';
 
 export interface Solution {
@@ -84,27 +82,3 @@ function alternativesLines({ others }: Solution, width: number): readonly string
   return ['', 'Other correct solutions:', ...lines];
 }
 
-interface Hunk {
-  /** The hunk's 1-based starting line in the first file; `second` is that in the second file. */
-  readonly first: number;
-  readonly second: number;
-  readonly lines: readonly DiffLine[];
-}
-
-/** Splits a diff into hunks with context lines. */
-export function hunksOf(diff: readonly DiffLine[]): readonly Hunk[] {
-  const isNear = diff.map((_, i) =>
-    diff.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ of }) => of !== 'both'),
-  );
-  const hunks: (Hunk & { lines: DiffLine[] })[] = [];
-  let [first, second] = [1, 1];
-  for (const [i, line] of diff.entries()) {
-    if (isNear[i]) {
-      if (i === 0 || !isNear[i - 1]) hunks.push({ first, second, lines: [] });
-      hunks.at(-1)?.lines.push(line);
-    }
-    if (line.of !== 'second') first += 1;
-    if (line.of !== 'first') second += 1;
-  }
-  return hunks;
-}

@@ -22,12 +22,14 @@ export class ChoicesPanel {
   ]);
   readonly #next = html('div', { class: 'choices', tabindex: -1 });
   readonly #board: Board;
+  readonly #adviceAfterFailure: string;
   readonly #onChoice: (option: StepOption) => void;
   #position: PlayPosition | undefined;
   #areFaultsShown = false;
 
-  constructor(board: Board, onChoice: (option: StepOption) => void) {
+  constructor(board: Board, adviceAfterFailure: string, onChoice: (option: StepOption) => void) {
     this.#board = board;
+    this.#adviceAfterFailure = adviceAfterFailure;
     this.#onChoice = onChoice;
     this.#faults.addEventListener('click', () => this.toggleFaults());
     this.element = html('section', { 'class': 'what-next', 'aria-labelledby': 'next' }, [
@@ -85,7 +87,7 @@ export class ChoicesPanel {
         : 'Choose the next step';
     this.#faults.hidden = ending !== undefined;
     this.#faults.setAttribute('aria-pressed', String(this.#areFaultsShown));
-    this.#next.replaceChildren(...(ending ? [renderEnding(ending)] : this.#sections()));
+    this.#next.replaceChildren(...(ending ? [renderEnding(ending, this.#adviceAfterFailure)] : this.#sections()));
     if (hadFocus) this.#next.focus({ preventScroll: true });
   }
 
@@ -113,17 +115,13 @@ export class ChoicesPanel {
   }
 }
 
-function renderEnding({ summary, rule, got, expected }: NonNullable<PlayPosition['ending']>): HTMLElement {
+function renderEnding({ summary, rule, got, expected }: NonNullable<PlayPosition['ending']>, advice: string): HTMLElement {
   return html('div', { class: 'ending', role: 'alert' }, [
     ...renderFailure(summary, [
       ['Rule', rule && `${rule.name}, ${rule.source}`],
       ['Got', got],
       ['Expected', expected],
     ]),
-    html(
-      'p',
-      { class: 'advice' },
-      'Undo to try a different step. Or save the run to replay it in the terminal or a debugger.',
-    ),
+    html('p', { class: 'advice' }, advice),
   ]);
 }

@@ -13,7 +13,7 @@ import { findCause } from '../../harness/localize/cause/find-cause.ts';
 import { repeatRun } from '../../harness/localize/cause/repeat-run.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
-import type { EngineSetup } from '../../play/compile-play.ts';
+import type { EngineSetup } from '../../play/play-setup.ts';
 import { positionOf, type PlayPosition } from '../../play/position.ts';
 import '../../protocols/index.ts';
 

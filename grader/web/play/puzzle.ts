@@ -1,10 +1,12 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
+import type { Cause } from '../../harness/suite/outcome.ts';
 import type { PlayPosition } from '../../play/position.ts';
+import { causeView, type CauseView } from '../../report/views/cause-view.ts';
 import { parOf, type PuzzleView } from '../../workbook/puzzle.ts';
-import { shortId } from '../../workbook/task-id.ts';
 import { html } from '../viewer/elements.ts';
 import type { EngineResult } from './engine-thread.ts';
+import type { PlayHost } from './play-host.ts';
 
 /** How many steps of the solution each hint reveals. */
 const STEPS_PER_HINT = 4;
@@ -18,6 +20,7 @@ export class PuzzlePanel {
   /** The success message, displayed next to the violation. */
   readonly solved = html('section', { 'class': 'solved', 'role': 'status', 'aria-label': 'Result' });
   readonly #puzzle: PuzzleView;
+  readonly #host: PlayHost;
   readonly #score = html('p');
   readonly #hints = html('ol', { 'aria-live': 'polite' });
   readonly #hintButton = html('button', { 'type': 'button', 'aria-keyshortcuts': '?' }, [html('kbd', {}, '?'), 'Hint']);
@@ -26,8 +29,9 @@ export class PuzzlePanel {
   /** How many steps of the solution have been revealed, including the fixed initial steps (`opening`). */
   #revealed: number;
 
-  constructor(puzzle: PuzzleView, runSchedule: (schedule: Schedule) => Promise<EngineResult>, onHint: () => void) {
+  constructor(puzzle: PuzzleView, host: PlayHost, runSchedule: (schedule: Schedule) => Promise<EngineResult>, onHint: () => void) {
     this.#puzzle = puzzle;
+    this.#host = host;
     this.#runSchedule = runSchedule;
     this.#revealed = puzzle.opening;
     this.#hintButton.addEventListener('click', onHint);
@@ -40,16 +44,16 @@ export class PuzzlePanel {
 
   /** `encodedRun` is the value for `grade replay --schedule`. */
   show({ schedule, ending }: PlayPosition, encodedRun: string): void {
-    const { name, task, opening } = this.#puzzle;
+    const { name, opening } = this.#puzzle;
     const par = parOf(this.#puzzle);
     const steps = schedule.length - opening;
-    const best = bestStepCount(name);
+    const best = this.#host.bestStepCount(name);
     this.#score.textContent = `Par ${par} (shortest known solution) · ${stepsText(steps)}${best === undefined ? '' : ` · solved in ${best}`}`;
     const isSolved = ending?.rule !== undefined;
     this.solved.hidden = !isSolved;
     this.#hints.hidden = this.#hintButton.hidden = isSolved;
     if (!isSolved) return;
-    saveBest(name, Math.min(steps, best ?? steps));
+    this.#host.saveBest(name, Math.min(steps, best ?? steps));
     const praise =
       steps < par
         ? 'That is shorter than the best known solution.'
@@ -58,8 +62,7 @@ export class PuzzlePanel {
           : 'A shorter solution exists.';
     this.solved.replaceChildren(
       html('p', {}, [html('strong', {}, `Solved: par ${par}, you took ${steps}.`), ` ${praise}`]),
-      html('p', {}, 'Run this command in your terminal. It shows where the bug is and records the puzzle as solved.'),
-      renderCopyableCommand(`npx grade replay ${shortId(task)} --schedule=${encodedRun}`),
+      ...this.#host.afterSolving(encodedRun),
     );
   }
 
@@ -93,43 +96,13 @@ export class PuzzlePanel {
   }
 }
 
-/** Renders a command with a copy button. */
-function renderCopyableCommand(line: string): HTMLElement {
-  const copy = html('button', { type: 'button' }, 'Copy');
-  const code = html('code', { 'tabindex': 0, 'role': 'region', 'aria-label': 'Terminal command' }, line);
-  copy.addEventListener('click', () => {
-    navigator.clipboard.writeText(line).then(
-      () => (copy.textContent = 'Copied'),
-      // Without clipboard access, select the text for manual copying.
-      () => window.getSelection()?.selectAllChildren(code),
-    );
-  });
-  return html('div', { class: 'tools' }, [copy, code]);
+/** Describes the faulty call of a puzzle, whose code is not the learner's. */
+export function puzzleCauseView(cause: Cause): CauseView {
+  const view = causeView(cause);
+  return { ...view, facts: view.facts.map((fact) => (fact.label === 'Your code' ? { ...fact, label: 'The bug' } : fact)) };
 }
 
 function stepsText(steps: number): string {
   return steps === 1 ? '1 step taken' : `${steps} steps taken`;
 }
 
-const STORAGE_KEY = 'the-consensus puzzles';
-
-/** The best step count stored in this browser. Some browsers have no storage for `file:` pages. */
-function bestStepCount(name: string): number | undefined {
-  return readBest().get(name);
-}
-
-function saveBest(name: string, steps: number): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify([...readBest().set(name, steps)]));
-  } catch {
-    // Storage is optional: `grade replay` records the result too.
-  }
-}
-
-function readBest(): Map<string, number> {
-  try {
-    return new Map(JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as [string, number][]);
-  } catch {
-    return new Map();
-  }
-}

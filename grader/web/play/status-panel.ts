@@ -2,7 +2,6 @@ import type { Schedule } from '../../harness/cluster/schedule.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import { causeView } from '../../report/views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
-import { shortId } from '../../workbook/task-id.ts';
 import { html } from '../viewer/elements.ts';
 import { renderTranscriptLines } from '../viewer/transcript.ts';
 import type { ChoicesPanel } from './choices.ts';
@@ -37,11 +36,8 @@ export class StatusPanel {
     this.element.replaceChildren(html('p', { class: 'wrong' }, message));
   }
 
-  showSaved(task: string): void {
-    const command = `npx grade replay ${shortId(task)} --schedule run.json`;
-    this.element.replaceChildren(
-      html('p', {}, ['Saved as run.json. To replay it in the terminal: ', html('code', {}, command)]),
-    );
+  showNotice(notice: HTMLElement): void {
+    this.element.replaceChildren(notice);
   }
 
   /**

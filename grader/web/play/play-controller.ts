@@ -1,7 +1,7 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
-import type { StartingPoint, PlaySetup } from '../../play/compile-play.ts';
+import type { StartingPoint, PlaySetup } from '../../play/play-setup.ts';
 import { readRunSetup, readPlayedRun, type PlayedRun, type ReplayTarget } from '../../progress/played-run.ts';
 import type { PlayPosition } from '../../play/position.ts';
 import { causeView } from '../../report/views/cause-view.ts';
@@ -10,17 +10,12 @@ import { encodeFragment, decodeFragment } from './url-fragment.ts';
 import { Board } from './board.ts';
 import { ChoicesPanel, FAULTS_KEY } from './choices.ts';
 import type { EngineRequest } from './engine.ts';
-import { EngineThread, type EngineResult } from './engine-thread.ts';
+import type { EngineThread, EngineResult } from './engine-thread.ts';
 import { FullState } from './full-state.ts';
+import type { PlayHost } from './play-host.ts';
 import { StepHistory } from './step-history.ts';
-import { PuzzlePanel } from './puzzle.ts';
+import { puzzleCauseView, PuzzlePanel } from './puzzle.ts';
 import { BEFORE_FAILURE, GREETING, StatusPanel } from './status-panel.ts';
-
-/** Entry point of the `grade play` page, in which the user schedules a cluster's events by hand. */
-export function start(setup: PlaySetup): void {
-  const code = JSON.parse(document.querySelector('#engine')?.textContent ?? '""') as string;
-  new PlayController(setup, new EngineThread(code)).begin();
-}
 
 /** How many random steps "Autoplay" takes. */
 const AUTOPLAY_STEPS = 25;
@@ -31,15 +26,14 @@ type Action = () => void | Promise<void>;
  * The page's controller. It turns user input into schedules (lists of steps), runs them in the engine (the simulator's
  * web worker) and displays the results.
  */
-class PlayController {
+export class PlayController {
   readonly #setup: PlaySetup;
   readonly #engine: EngineThread;
+  readonly #host: PlayHost;
   #startingPoint: StartingPoint;
   #history: StepHistory;
   readonly #board = new Board((atMs) => this.#enqueue(() => this.#navigate(() => this.#history.goToTime(atMs))));
-  readonly #choices = new ChoicesPanel(this.#board, ({ step }) =>
-    this.#enqueue(() => this.#navigate(() => this.#history.choose(step))),
-  );
+  readonly #choices: ChoicesPanel;
   readonly #status = new StatusPanel();
   readonly #fullState = new FullState();
   /** Actions by keyboard shortcut. */
@@ -65,9 +59,13 @@ class PlayController {
   /** Runs actions one at a time, in input order. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(setup: PlaySetup, engine: EngineThread) {
+  constructor(setup: PlaySetup, engine: EngineThread, host: PlayHost) {
     this.#setup = setup;
     this.#engine = engine;
+    this.#host = host;
+    this.#choices = new ChoicesPanel(this.#board, host.adviceAfterFailure, ({ step }) =>
+      this.#enqueue(() => this.#navigate(() => this.#history.choose(step))),
+    );
     engine.onTimeout = (stuck) => {
       this.#status.showTimeout(stuck, this.#choices);
       this.#back.disabled = false;
@@ -80,6 +78,7 @@ class PlayController {
       setup.puzzle &&
       new PuzzlePanel(
         setup.puzzle,
+        host,
         (schedule) => this.#request({ schedule }),
         () => this.#enqueue(() => this.#puzzle?.hint()),
       );
@@ -92,9 +91,8 @@ class PlayController {
       this.#button('Restart run', 'Home'),
       this.#button('Save run', 'Ctrl S'),
     ]);
-    document
-      .querySelector('main')
-      ?.replaceChildren(
+    host.container.classList.add('play-area');
+    host.container.replaceChildren(
         html('section', { 'class': 'run', 'aria-label': 'Current run' }, [
           ...(this.#puzzle ? [this.#puzzle.element] : []),
           controls,
@@ -133,6 +131,7 @@ class PlayController {
 
   #handleKey(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey } = event;
+    if (event.target instanceof HTMLSelectElement || event.target instanceof HTMLInputElement) return;
     const isSave = (ctrlKey || metaKey) && key === 's';
     if (!isSave && (ctrlKey || metaKey || altKey)) return;
     const isChoice = /^[\da-z]$/.test(key);
@@ -181,12 +180,12 @@ class PlayController {
     history.replaceState(null, '', this.#history.isAtStart && !this.#startingPoint.failed ? '#' : `#${saved}`);
     this.#puzzle?.show(position, saved);
     const cause = position.ending && (await this.#compareWithReference());
-    if (cause) this.#choices.showCause(causeView(cause));
+    if (cause) this.#choices.showCause(this.#puzzle ? puzzleCauseView(cause) : causeView(cause));
   }
 
   /** Returns the call that differs from the reference solution: null if none does, undefined if unknown. */
   async #compareWithReference(): Promise<Cause | null | undefined> {
-    if (!this.#setup.runsLearnerCode) return undefined;
+    if (!(this.#puzzle ? this.#host.explainsPuzzles : this.#setup.runsLearnerCode)) return undefined;
     const result = await this.#request({ schedule: this.#history.taken, isComparison: true });
     return 'cause' in result ? result.cause : undefined;
   }
@@ -216,7 +215,7 @@ class PlayController {
     this.#enter(
       startingPoints.find((startingPoint) => isEqual(startingPoint.stage ?? null, stage ?? null)) ?? startingPoints[0],
     );
-    const saved = readPlayedRun(run, 'The text after # in the URL', this.#replayTarget);
+    const saved = readPlayedRun(run, 'The text after # in the URL', this.#replayTarget, this.#host.adviceForDamagedRun);
     await this.#navigate(() =>
       this.#history.load(typeof saved === 'string' ? this.#startingPoint.initialSteps : saved),
     );
@@ -257,7 +256,7 @@ class PlayController {
     );
     html('a', { href: url, download: 'run.json' }).click();
     URL.revokeObjectURL(url);
-    this.#status.showSaved(this.#setup.task);
+    this.#status.showNotice(this.#host.savedNotice());
   }
 
   #show(position: PlayPosition): void {

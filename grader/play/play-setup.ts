@@ -1,0 +1,123 @@
+import type { Schedule } from '../harness/cluster/schedule.ts';
+import type { NodeId } from '../harness/node/node.ts';
+import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
+import type { PlayableRun } from '../harness/suite/outcome.ts';
+import type { Task } from '../results/model.ts';
+import { escapeText } from '../support/escape.ts';
+import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
+
+/**
+ * Describes the task to the engine, the web worker that runs the cluster. `part` names the node module that the task
+ * implements.
+ */
+export interface EngineSetup {
+  readonly task: string;
+  readonly part: string;
+  readonly exports: readonly string[];
+}
+
+/** A cluster configuration from which the user can start playing. */
+export interface StartingPoint {
+  /** The URL fragment that selects it; empty for the default. */
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+  /** The user can't undo these steps. */
+  readonly initialSteps: Schedule;
+  /** The cluster's settings, if they differ from the protocol's defaults. */
+  readonly stage?: RunSetup;
+  /** A failed run to load, paused before its last step. */
+  readonly failed?: Pick<FailedRun, 'schedule' | 'summary'>;
+}
+
+/** The configuration embedded in the page's script. */
+export interface PlaySetup {
+  readonly task: string;
+  /** The first is used if the URL has no fragment. */
+  readonly startingPoints: readonly [StartingPoint, ...StartingPoint[]];
+  /** Enables the comparison with the reference solution. */
+  readonly runsLearnerCode: boolean;
+  readonly puzzle?: PuzzleView;
+}
+
+/** A replayable failure. `name` is the URL fragment that opens it. */
+export interface FailedRun extends PlayableRun {
+  readonly name: string;
+  /** The failure message. */
+  readonly summary: string;
+}
+
+/** Alternatives to the default, which is a fresh cluster running the learner's code. */
+export interface PlayOptions {
+  readonly puzzle?: Puzzle;
+  readonly stage?: RunSetup;
+  readonly failed?: readonly FailedRun[];
+}
+
+/** The learner's compiled files by task id. Empty if the reference solution plays instead. */
+export type LearnerScripts = Readonly<Record<string, string>>;
+
+export function engineSetupOf({ id, manifest }: Task): EngineSetup {
+  return { task: id, part: manifest.part, exports: manifest.exports };
+}
+
+export function playSetupOf({ id, manifest }: Task, scripts: LearnerScripts, options: PlayOptions): PlaySetup {
+  const { puzzle } = options;
+  return {
+    task: id,
+    startingPoints: startingPointsOf(manifest.part, options),
+    runsLearnerCode: id in scripts && !puzzle,
+    ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
+  };
+}
+
+/** Says which code the cluster runs. */
+export function describeCode({ id, manifest: { file } }: Task, scripts: LearnerScripts, { puzzle }: PlayOptions): string {
+  if (puzzle) return 'This cluster runs code with a deliberate bug. You control the network.';
+  if (!(id in scripts)) return `${file} isn’t written yet, so the cluster runs the reference solution.`;
+  return Object.keys(scripts).length > 1
+    ? `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven’t written.`
+    : `The cluster runs your ${file}, with reference solutions for the other parts.`;
+}
+
+/** Generates an object literal that maps each task id to a function that evaluates its script. */
+export function learnerModulesSource(scripts: LearnerScripts): string {
+  const loaders = Object.entries(scripts).map(
+    ([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`,
+  );
+  return `{\n${loaders.join('')}}`;
+}
+
+export function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOptions): PlaySetup['startingPoints'] {
+  const [first, ...others] = failed.map(({ name, stage: runStage, schedule, summary }): StartingPoint => ({
+    name,
+    nodes: manualRunNodeIds(part, runStage),
+    initialSteps: leadingStartSteps(schedule),
+    stage: runStage,
+    failed: { schedule, summary: escapeText(summary) },
+  }));
+  if (first) return [first, ...others];
+  if (puzzle)
+    return [
+      {
+        name: '',
+        nodes: manualRunNodeIds(part),
+        initialSteps: puzzle.schedule.slice(0, puzzle.opening),
+        stage: { checkers: [puzzle.breaks] },
+      },
+    ];
+  return [
+    {
+      name: '',
+      nodes: manualRunNodeIds(part, stage),
+      initialSteps: initialSchedule(part, stage),
+      ...(stage && { stage }),
+    },
+  ];
+}
+
+function leadingStartSteps(schedule: Schedule): Schedule {
+  const first = schedule.findIndex(({ choice }) => choice.do !== 'start');
+  return schedule.slice(0, first);
+}
+
