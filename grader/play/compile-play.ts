@@ -14,7 +14,16 @@ import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { browserAliases } from './browser-aliases.ts';
-import { describeCode, learnerModulesSource, type LearnerScripts, engineSetupOf, playSetupOf, type EngineSetup, type PlayOptions, type PlaySetup } from './play-setup.ts';
+import {
+  describeCode,
+  learnerModulesSource,
+  type LearnerScripts,
+  engineSetupOf,
+  playSetupOf,
+  type EngineSetup,
+  type PlayOptions,
+  type PlaySetup,
+} from './play-setup.ts';
 
 export interface PlayScripts {
   /** The web worker's script: the learner's code and the simulator. */
@@ -48,11 +57,7 @@ export async function compilePlay(
  * Compiles the learner's files for this task and the earlier tasks that it uses (`task.own`), keyed by task id. They
  * become scripts, because the page can't import modules.
  */
-async function compileLearnerFiles(
-  root: string,
-  task: Task,
-  toolkit: Toolkit,
-): Promise<LearnerScripts | LoadProblem> {
+async function compileLearnerFiles(root: string, task: Task, toolkit: Toolkit): Promise<LearnerScripts | LoadProblem> {
   const folder = newWorkFolder();
   try {
     const target = {

@@ -21,7 +21,7 @@ export async function renderPlay(
   const scripts = await compilePlay(root, task, toolkit, options);
   if ('message' in scripts) return scripts;
   const { engine, page, introduction } = scripts;
-    const { outputFiles } = await build({
+  const { outputFiles } = await build({
     entryPoints: [join(root, 'grader/web/play/play.css')],
     bundle: true,
     write: false,

@@ -4,6 +4,7 @@ import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-ru
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import type { Task } from '../results/model.ts';
+import { HARNESS_NAME } from '../runner/compile/harness-name.ts';
 import { escapeText } from '../support/escape.ts';
 import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
@@ -72,7 +73,11 @@ export function playSetupOf({ id, manifest }: Task, scripts: LearnerScripts, opt
 }
 
 /** Says which code the cluster runs. */
-export function describeCode({ id, manifest: { file } }: Task, scripts: LearnerScripts, { puzzle }: PlayOptions): string {
+export function describeCode(
+  { id, manifest: { file } }: Task,
+  scripts: LearnerScripts,
+  { puzzle }: PlayOptions,
+): string {
   if (puzzle) return 'This cluster runs code with a deliberate bug. You control the network.';
   if (!(id in scripts)) return `${file} isn’t written yet, so the cluster runs the reference solution.`;
   return Object.keys(scripts).length > 1
@@ -88,7 +93,10 @@ export function learnerModulesSource(scripts: LearnerScripts): string {
   return `{\n${loaders.join('')}}`;
 }
 
-export function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOptions): PlaySetup['startingPoints'] {
+export function startingPointsOf(
+  part: string,
+  { puzzle, stage, failed = [] }: PlayOptions,
+): PlaySetup['startingPoints'] {
   const [first, ...others] = failed.map(({ name, stage: runStage, schedule, summary }): StartingPoint => ({
     name,
     nodes: manualRunNodeIds(part, runStage),
@@ -120,4 +128,3 @@ function leadingStartSteps(schedule: Schedule): Schedule {
   const first = schedule.findIndex(({ choice }) => choice.do !== 'start');
   return schedule.slice(0, first);
 }
-

@@ -2,12 +2,17 @@ import glob from 'fast-glob';
 import { loadStarter } from '../authoring/starter-of.ts';
 import type { Book } from '../web/site/book.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { playAssets } from './play-assets.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
+import { interviewAsset, solutionAssets } from './study-assets.ts';
 
 const BUILDERS: readonly ((source: SiteSource) => Promise<SiteFiles>)[] = [
   bookAsset,
 
   pageScripts,
+  playAssets,
+  interviewAsset,
+  solutionAssets,
 ];
 
 /** Builds the contents of `assets/<version>/`: scripts, styles and data. */

@@ -53,7 +53,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
 }
 
 /** Maps each workbook file or folder that the site shows to its path on the site. */
-async function sitePathsByFile({ workbook, tasks }: SiteSource): Promise<ReadonlyMap<string, string>> {
+export async function sitePathsByFile({ workbook, tasks }: SiteSource): Promise<ReadonlyMap<string, string>> {
   const fixed = new Map([
     ['tasks/README.md', 'introduction/'],
     ['tasks/ctx.md', 'ctx/'],
@@ -73,7 +73,7 @@ async function sitePathsByFile({ workbook, tasks }: SiteSource): Promise<Readonl
   ]);
 }
 
-function resolveLink(target: string, file: string, paths: ReadonlyMap<string, string>): string | null {
+export function resolveLink(target: string, file: string, paths: ReadonlyMap<string, string>): string | null {
   if (target.startsWith('#') || URL.canParse(target)) return target;
   const [linked = '', fragment] = target.split('#');
   const path = paths.get(posix.join(posix.dirname(file), linked).replace(/\/$/, ''));

@@ -21,25 +21,28 @@ export interface DrillSummary {
 }
 
 /** Chooses the questions of one spaced-repetition drill: the due ones, then some new ones. */
-export class DrillQueue {
-  readonly #questions: readonly Question[];
+export class DrillQueue<Q extends Question> {
+  readonly #questions: readonly Q[];
   readonly #deferredCount: number;
   readonly #storedReviewOf: ReviewLookup;
   readonly #answered = new Map<Question, RatedAnswer>();
   readonly #ratings: Grade[] = [];
 
-  constructor(questions: readonly Question[], storedReviewOf: ReviewLookup) {
+  constructor(questions: readonly Q[], storedReviewOf: ReviewLookup) {
     const deferred = new Set(questions.filter((one) => !storedReviewOf(one)).slice(NEW_QUESTIONS_MAX));
     this.#questions = questions.filter((one) => !deferred.has(one));
     this.#deferredCount = deferred.size;
     this.#storedReviewOf = storedReviewOf;
   }
 
-  readonly reviewOf: ReviewLookup = (question) => this.#answered.get(question)?.review ?? this.#storedReviewOf(question);
+  readonly reviewOf: ReviewLookup = (question) =>
+    this.#answered.get(question)?.review ?? this.#storedReviewOf(question);
 
   /** Returns the question to ask, or null if the drill is over. */
-  next(now: Date): Question | null {
-    return nextQuestion(this.#questions, this.reviewOf, now) ?? this.#questions.find((one) => this.#isForgotten(one)) ?? null;
+  next(now: Date): Q | null {
+    return (
+      nextQuestion(this.#questions, this.reviewOf, now) ?? this.#questions.find((one) => this.#isForgotten(one)) ?? null
+    );
   }
 
   record(question: Question, answer: RatedAnswer): void {
@@ -48,7 +51,8 @@ export class DrillQueue {
   }
 
   summary(now: Date): DrillSummary {
-    const isLeft = (one: Question): boolean => !this.reviewOf(one) || isDue(this.reviewOf(one), now) || this.#isForgotten(one);
+    const isLeft = (one: Question): boolean =>
+      !this.reviewOf(one) || isDue(this.reviewOf(one), now) || this.#isForgotten(one);
     return {
       answers: this.#ratings,
       left: this.#questions.filter(isLeft).length,

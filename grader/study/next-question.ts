@@ -6,7 +6,7 @@ import type { Review } from './review.ts';
 export type ReviewLookup = (question: Question) => Review | undefined;
 
 /** Returns the first due question, otherwise the first new one, otherwise null. */
-export function nextQuestion(questions: readonly Question[], reviewOf: ReviewLookup, now: Date): Question | null {
+export function nextQuestion<Q extends Question>(questions: readonly Q[], reviewOf: ReviewLookup, now: Date): Q | null {
   return (
     questions.find((question) => isDue(reviewOf(question), now)) ??
     questions.find((question) => !reviewOf(question)) ??
@@ -35,6 +35,6 @@ export function countsOf(
   return { due, fresh, later: questions.length - due - fresh };
 }
 
-export function shuffleQuestions(questions: readonly Question[], seed: number): readonly Question[] {
+export function shuffleQuestions<Q extends Question>(questions: readonly Q[], seed: number): readonly Q[] {
   return shuffle(questions, randomFor(seed, 'interview'));
 }

@@ -27,7 +27,11 @@ export type ReviewsOfTask = Readonly<Record<string, Review>>;
 export type ReviewScheduler = (review: Review | undefined, grade: Grade, now: Date) => Review;
 
 /** Returns the review state that each rating would lead to. */
-export function reviewsByGrade(schedule: ReviewScheduler, review: Review | undefined, now: Date): Readonly<Record<Grade, Review>> {
+export function reviewsByGrade(
+  schedule: ReviewScheduler,
+  review: Review | undefined,
+  now: Date,
+): Readonly<Record<Grade, Review>> {
   return Object.fromEntries(grades.map((grade) => [grade, schedule(review, grade, now)])) as Record<Grade, Review>;
 }
 

@@ -81,4 +81,3 @@ function alternativesLines({ others }: Solution, width: number): readonly string
   );
   return ['', 'Other correct solutions:', ...lines];
 }
-

@@ -27,6 +27,6 @@ export function describeAnswers(answers: readonly Grade[]): string {
     .map((grade) => [grade, answers.filter((one) => one === grade).length] as const)
     .filter(([, count]) => count > 0);
   return answers.length === 0
-      ? 'No questions answered.'
-      : `${plural(answers.length, 'answer')}: ${counts.map(([grade, count]) => `${count} ${grade}`).join(', ')}.`;
+    ? 'No questions answered.'
+    : `${plural(answers.length, 'answer')}: ${counts.map(([grade, count]) => `${count} ${grade}`).join(', ')}.`;
 }

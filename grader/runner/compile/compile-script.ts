@@ -1,5 +1,6 @@
 import { transform } from 'esbuild';
 import { escapeForCompartment, hasCensoredText } from './escape-for-compartment.ts';
+import { HARNESS_NAME } from './harness-name.ts';
 
 /** A module that Node.js imports, or a script that an isolated process evaluates. */
 export type CompiledForm = 'module' | 'script';
@@ -10,9 +11,6 @@ export interface CompiledScript {
   /** Source map, as JSON text. */
   readonly map: string;
 }
-
-/** The variable through which a script receives the harness. */
-export const HARNESS_NAME = '$harness';
 
 /** Generates the `#harness` module for scripts, which exports these names from that variable. */
 export function harnessShimSource(names: readonly string[]): string {

@@ -2,7 +2,8 @@ import { pathToFileURL } from 'node:url';
 import { decode, encode, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import type { AnyNode, Position, Program, SourceLocation } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
-import { HARNESS_NAME, type CompiledScript } from './compile-script.ts';
+import type { CompiledScript } from './compile-script.ts';
+import { HARNESS_NAME } from './harness-name.ts';
 import { freshName } from './fresh-name.ts';
 import { parseCode } from './parse-code.ts';
 

@@ -115,7 +115,10 @@ export class ChoicesPanel {
   }
 }
 
-function renderEnding({ summary, rule, got, expected }: NonNullable<PlayPosition['ending']>, advice: string): HTMLElement {
+function renderEnding(
+  { summary, rule, got, expected }: NonNullable<PlayPosition['ending']>,
+  advice: string,
+): HTMLElement {
   return html('div', { class: 'ending', role: 'alert' }, [
     ...renderFailure(summary, [
       ['Rule', rule && `${rule.name}, ${rule.source}`],

@@ -93,15 +93,15 @@ export class PlayController {
     ]);
     host.container.classList.add('play-area');
     host.container.replaceChildren(
-        html('section', { 'class': 'run', 'aria-label': 'Current run' }, [
-          ...(this.#puzzle ? [this.#puzzle.element] : []),
-          controls,
-          this.#status.element,
-          this.#board.element,
-          this.#fullState.element,
-        ]),
-        this.#choices.element,
-      );
+      html('section', { 'class': 'run', 'aria-label': 'Current run' }, [
+        ...(this.#puzzle ? [this.#puzzle.element] : []),
+        controls,
+        this.#status.element,
+        this.#board.element,
+        this.#fullState.element,
+      ]),
+      this.#choices.element,
+    );
     if (this.#puzzle) this.#choices.element.prepend(this.#puzzle.solved);
     document.addEventListener('keydown', (event) => this.#handleKey(event));
     window.addEventListener('hashchange', () => this.#enqueue(() => this.#loadFromUrl()));

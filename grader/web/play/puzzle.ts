@@ -29,7 +29,12 @@ export class PuzzlePanel {
   /** How many steps of the solution have been revealed, including the fixed initial steps (`opening`). */
   #revealed: number;
 
-  constructor(puzzle: PuzzleView, host: PlayHost, runSchedule: (schedule: Schedule) => Promise<EngineResult>, onHint: () => void) {
+  constructor(
+    puzzle: PuzzleView,
+    host: PlayHost,
+    runSchedule: (schedule: Schedule) => Promise<EngineResult>,
+    onHint: () => void,
+  ) {
     this.#puzzle = puzzle;
     this.#host = host;
     this.#runSchedule = runSchedule;
@@ -99,10 +104,12 @@ export class PuzzlePanel {
 /** Describes the faulty call of a puzzle, whose code is not the learner's. */
 export function puzzleCauseView(cause: Cause): CauseView {
   const view = causeView(cause);
-  return { ...view, facts: view.facts.map((fact) => (fact.label === 'Your code' ? { ...fact, label: 'The bug' } : fact)) };
+  return {
+    ...view,
+    facts: view.facts.map((fact) => (fact.label === 'Your code' ? { ...fact, label: 'The bug' } : fact)),
+  };
 }
 
 function stepsText(steps: number): string {
   return steps === 1 ? '1 step taken' : `${steps} steps taken`;
 }
-

@@ -1,0 +1,2 @@
+/** The variable through which a script receives the harness. */
+export const HARNESS_NAME = '$harness';

@@ -1,0 +1,70 @@
+import { parse } from 'node:path';
+import { transform } from 'esbuild';
+import { loadPuzzles } from '../authoring/puzzles.ts';
+import { playableTasks } from '../harness/protocol/registry.ts';
+import { referencesFor } from '../harness/suite/realm-code-host.ts';
+import type { Task } from '../results/model.ts';
+import { HARNESS_NAME } from '../runner/compile/harness-name.ts';
+import {
+  ENGINE_ASSET,
+  ENGINE_GLOBAL,
+  PLAY_INDEX_ASSET,
+  puzzlesAsset,
+  type PlayIndex,
+} from '../web/site/play/play-data.ts';
+import { parOf, type Puzzle } from '../workbook/puzzle.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
+import { bundleForSite } from './bundle-for-site.ts';
+import type { SiteFiles, SiteSource } from './site-source.ts';
+import '../protocols/index.ts';
+
+/** Builds the playable cluster's engine, its puzzles, and the list of both. */
+export async function playAssets(source: SiteSource): Promise<SiteFiles> {
+  const tasks = source.tasks.filter(({ id }) => playableTasks().includes(id));
+  const ids = tasks.map(({ id }) => id);
+  const [engine, puzzles] = await Promise.all([
+    bundleEngine(source, tasks),
+    loadPuzzles(source.workbook, ids).then((loaded) => Promise.all(loaded.map(compilePuzzle))),
+  ]);
+  const index: PlayIndex = {
+    tasks: ids,
+    puzzles: puzzles.map((puzzle) => {
+      const { task, name, wrong, goal } = puzzle;
+      return { task, name, wrong, goal, par: parOf(puzzle) };
+    }),
+  };
+  const puzzleFiles = puzzles.map(({ task }): [string, string] => [
+    puzzlesAsset(task),
+    JSON.stringify(puzzles.filter((puzzle) => puzzle.task === task)),
+  ]);
+  return { ...engine, ...Object.fromEntries(puzzleFiles), [PLAY_INDEX_ASSET]: JSON.stringify(index) };
+}
+
+/** Bundles the simulator with the references that the tasks need. The page appends the learner's code. */
+function bundleEngine(source: SiteSource, tasks: readonly Task[]): Promise<SiteFiles> {
+  const files = referencesIn(source.workbook);
+  const references = [...new Set(tasks.flatMap(({ id, manifest }) => referencesFor(manifest.part, [id])))];
+  const lines = [
+    `export { start } from './grader/web/site/play/site-engine.ts';`,
+    ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
+    `export const references = { ${references.map((id, i) => `${JSON.stringify(id)}: reference${i}`).join(', ')} };`,
+  ];
+  return bundleForSite(source, {
+    stdin: { contents: lines.join('\n'), resolveDir: source.root },
+    entryNames: parse(ENGINE_ASSET).name,
+    format: 'iife',
+    globalName: ENGINE_GLOBAL,
+  });
+}
+
+/** Turns a puzzle's module into a script. Its only import is the harness. */
+async function compilePuzzle(puzzle: Puzzle): Promise<Puzzle> {
+  const { code } = await transform(puzzle.code, {
+    format: 'iife',
+    globalName: '$exports',
+    banner: `const require = () => ${HARNESS_NAME};`,
+    minify: true,
+    charset: 'utf8',
+  });
+  return { ...puzzle, code };
+}

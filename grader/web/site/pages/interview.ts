@@ -1,0 +1,79 @@
+import { describeCounts } from '../../../report/views/review-texts.ts';
+import { suggestTopic } from '../../../study/topics.ts';
+import { plural } from '../../../support/plural.ts';
+import { html } from '../../viewer/elements.ts';
+import { findTask, keepInUrl, notice, startPage, unknownTaskNotice } from '../study/app-page.ts';
+import { DrillPanel, type ReviewStore } from '../study/drill-panel.ts';
+import { loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
+import { QuestionFilter } from '../study/question-filter.ts';
+import { renderQuestionList } from '../study/question-list.ts';
+import { viewSwitch } from '../study/view-switch.ts';
+
+const VIEWS = [
+  ['', 'Practise'],
+  ['all', 'Browse all'],
+] as const;
+
+startPage(async ({ app, tasks, workspace, query }) => {
+  const questions = await loadQuestions(tasks);
+  if (questions.length === 0) return app.replaceChildren(notice('This workbook has no interview questions.'));
+  const store: ReviewStore = {
+    reviewOf: ({ task, slug }) => workspace.reviewOf(task.id, slug),
+    save: ({ task, slug }, review) => workspace.saveReview(task.id, slug, review),
+  };
+  const counts = html('p', { class: 'question-counts aside', role: 'status' });
+  const content = html('div');
+  const filter = new QuestionFilter(tasks, query, show);
+  let view = query.get('view') === 'all' ? 'all' : '';
+  let chosen: readonly SiteQuestion[] = [];
+  let drill: DrillPanel | undefined;
+
+  function showCounts(): void {
+    const total = plural(chosen.length, 'question');
+    counts.textContent = chosen.length === 0 ? '' : `${total}: ${describeCounts(chosen, store.reviewOf, new Date())}`;
+  }
+
+  function noMatchNotice(): HTMLElement {
+    const { topic, hasTask } = filter;
+    if (topic === '') return notice('This task has no interview questions. Choose another.');
+    const suggestion = suggestTopic(topic, tasks, questions);
+    const advice = hasTask
+      ? 'Try all tasks.'
+      : suggestion === null
+        ? 'Try fewer words.'
+        : `Did you mean “${suggestion}”?`;
+    return notice(`There are no questions about “${topic}”${hasTask ? ' in this task' : ''}. ${advice}`);
+  }
+
+  function show(): void {
+    chosen = filter.select(questions);
+    drill = view === '' && chosen.length > 0 ? new DrillPanel(filter.order(chosen), store) : undefined;
+    if (chosen.length === 0) content.replaceChildren(noMatchNotice());
+    else content.replaceChildren(...(drill ? [drill.element] : renderQuestionList(chosen, store.reviewOf)));
+    showCounts();
+  }
+
+  const views = viewSwitch('View', VIEWS, view, (value) => {
+    view = value;
+    keepInUrl('view', value);
+    show();
+  });
+  const name = query.get('task');
+  app.replaceChildren(
+    ...(name === null || findTask(tasks, name) ? [] : [unknownTaskNotice(name)]),
+    filter.element,
+    html('div', { class: 'question-views' }, [views, counts]),
+    content,
+  );
+  show();
+  workspace.subscribe(({ kind }) => kind === 'records' && showCounts());
+  document.addEventListener('keydown', (event) => {
+    if (isShortcut(event) && drill?.press(event.key === ' ' ? 'Space' : event.key)) event.preventDefault();
+  });
+});
+
+/** A focused control keeps the keys that it uses itself. */
+function isShortcut({ key, target, repeat, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const controls = /^\d$/.test(key) ? 'input[type=search], select' : 'input, select, a, button';
+  return !(repeat || ctrlKey || metaKey || altKey || (target instanceof Element && target.matches(controls)));
+}

@@ -1,0 +1,63 @@
+import { taskStatuses } from '../../../progress/task-status.ts';
+import type { Task } from '../../../results/model.ts';
+import { plural } from '../../../support/plural.ts';
+import { html } from '../../viewer/elements.ts';
+import { fetchJson, siteUrl } from '../assets.ts';
+import {
+  backToTask,
+  findTask,
+  link,
+  notice,
+  setHeading,
+  startPage,
+  taskLinks,
+  unknownTaskNotice,
+  type AppPage,
+} from '../study/app-page.ts';
+import { solvedTaskIds } from '../study/solved-tasks.ts';
+import { solutionsAsset, type Design } from '../study/study-data.ts';
+
+startPage(async (page) => {
+  const { app, book, tasks, query } = page;
+  const task = findTask(tasks, query.get('task'));
+  if (task) setHeading(`Solutions: ${task.manifest.title}`);
+  if (!book.hasSolutions) {
+    const onwards = task ? backToTask(task) : link('See all tasks', siteUrl());
+    return app.replaceChildren(notice('This edition of the workbook does not include the solutions.', [onwards]));
+  }
+  if (!task) return showTasks(page);
+  await waitUntilSolved(page, task);
+  const [designs, { renderDesigns }] = await Promise.all([
+    fetchJson<readonly Design[]>(solutionsAsset(task.id)),
+    // Imported on demand because it loads the syntax highlighter.
+    import('../study/designs-panel.ts'),
+  ]);
+  app.replaceChildren(...renderDesigns(page, task, designs));
+});
+
+function showTasks(page: AppPage): void {
+  const name = page.query.get('task');
+  const solved = solvedTaskIds(page);
+  page.app.replaceChildren(
+    ...(name === null ? [] : [unknownTaskNotice(name)]),
+    html('p', { class: 'lead' }, 'A task’s solutions unlock when you earn its full points.'),
+    taskLinks('solutions', page.tasks, ({ id }) => (solved.has(id) ? '✓ Unlocked' : 'Locked')),
+  );
+}
+
+/** Shows how to unlock the solutions until the task is solved, which may happen in another tab. */
+function waitUntilSolved({ app, workspace }: AppPage, task: Task): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const [status] = taskStatuses([task], workspace.progress());
+      if (!status || status.best === status.max) {
+        unsubscribe();
+        return resolve();
+      }
+      const message = `This task is not solved yet: your best is ${status.best} of ${plural(status.max, 'point')}. The solutions unlock at full points. If you are stuck, grade your code and take a hint.`;
+      app.replaceChildren(notice(message, [backToTask(task)]));
+    };
+    const unsubscribe = workspace.subscribe(({ kind }) => kind === 'records' && check());
+    check();
+  });
+}

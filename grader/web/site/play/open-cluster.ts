@@ -1,0 +1,73 @@
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import { failedRuns } from '../../../play/failed-runs.ts';
+import { describeCode, playSetupOf, startingPointsOf } from '../../../play/play-setup.ts';
+import { readRunSetup } from '../../../progress/played-run.ts';
+import type { Task } from '../../../results/model.ts';
+import type { Puzzle } from '../../../workbook/puzzle.ts';
+import { shortId } from '../../../workbook/task-id.ts';
+import { decodeFragment } from '../../play/url-fragment.ts';
+import { html } from '../../viewer/elements.ts';
+import { fetchJson } from '../assets.ts';
+import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
+import { clusterControls, stageOfQuery } from './cluster-controls.ts';
+import { loadLearnerScripts } from './learner-scripts.ts';
+import { puzzlesAsset } from './play-data.ts';
+import { showCluster } from './show-cluster.ts';
+import '../../../protocols/index.ts';
+
+export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
+  const puzzle = (await fetchJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
+  if (!puzzle) throw new Error(`The puzzle ${name} could not be loaded.`);
+  const scripts = { [task.id]: puzzle.code };
+  await showCluster(page, task, scripts, playSetupOf(task, scripts, { puzzle }), [
+    html('p', {}, describeCode(task, scripts, { puzzle })),
+    link('All puzzles', pageUrl('puzzles')),
+    backToTask(task),
+  ]);
+}
+
+/** Plays the learner's code from the start, or from the failed or saved run that the URL fragment names. */
+export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
+  const { app, workspace, query } = page;
+  const { part } = task.manifest;
+  const grading = await workspace.lastGrading(task.id);
+  const failed = grading ? failedRuns(grading.result) : [];
+  const fragment = location.hash.slice(1);
+  const isFailedRun = fragment.startsWith(`${shortId(task.id)}-test-`);
+  const fromStart = link('Play from the start', pageUrl('play', { task: task.id }));
+  if (isFailedRun && !failed.some(({ name }) => name === fragment)) {
+    const message =
+      'This failed run is no longer stored, because only the last grading is kept. Grade the task again to get its current failures.';
+    return app.replaceChildren(notice(message, [backToTask(task), fromStart]));
+  }
+
+  const scripts = await loadLearnerScripts(page, task);
+  if (!scripts) return;
+  const stage = stageOfQuery(part, query);
+  const setup = playSetupOf(task, scripts, { ...(stage && { stage }) });
+  const savedStage = readRunSetup(await decodeFragment(fragment)).stage;
+  const otherPoints = [
+    ...(failed.length > 0 ? startingPointsOf(part, { failed }) : []),
+    // A failed run stays in the URL after a later grading has replaced its result.
+    ...(savedStage ? startingPointsOf(part, { stage: savedStage }) : []),
+  ];
+  const hasOwnStage = isFailedRun || (savedStage !== undefined && !isEqual(savedStage, stage));
+  const hasChanged = isFailedRun && grading?.source !== workspace.sources()[task.id];
+  const status = html('p', { role: 'status' }, [
+    describeCode(task, scripts, {}),
+    hasChanged ? ' Your file has changed since this run failed.' : '',
+  ]);
+  const playedIds = [task, ...(task.own ?? [])].map(({ id }) => id);
+  workspace.subscribe((change) => {
+    if (change.kind === 'source' && playedIds.includes(change.taskId))
+      status.replaceChildren(
+        'Your code has changed. ',
+        button('Play this run with the new code', () => location.reload(), 'inline'),
+      );
+  });
+  await showCluster(page, task, scripts, { ...setup, startingPoints: [...setup.startingPoints, ...otherPoints] }, [
+    status,
+    ...(hasOwnStage ? [fromStart] : clusterControls(task, stage)),
+    backToTask(task),
+  ]);
+}

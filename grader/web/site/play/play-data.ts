@@ -1,0 +1,23 @@
+import type { PuzzleText } from '../../../workbook/puzzle.ts';
+
+export const ENGINE_ASSET = 'play-engine.js';
+export const PLAY_INDEX_ASSET = 'play.json';
+
+/** The global variable that holds the engine's exports in its worker. */
+export const ENGINE_GLOBAL = '$engine';
+
+export interface PlayIndex {
+  /** Ids of the tasks that can be played. */
+  readonly tasks: readonly string[];
+  readonly puzzles: readonly ListedPuzzle[];
+}
+
+export interface ListedPuzzle extends Omit<PuzzleText, 'breaks'> {
+  readonly task: string;
+  readonly par: number;
+}
+
+/** Names the asset that has a task's `Puzzle`s. Their `code` is compiled like a learner's file. */
+export function puzzlesAsset(task: string): string {
+  return `puzzles-${task}.json`;
+}

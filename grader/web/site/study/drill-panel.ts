@@ -1,0 +1,129 @@
+import { describeAnswers } from '../../../report/views/review-texts.ts';
+import { formatTimeUntil } from '../../../report/views/time-until.ts';
+import { DrillQueue, NEW_QUESTIONS_MAX } from '../../../study/drill-queue.ts';
+import { createFsrsScheduler } from '../../../study/fsrs-schedule.ts';
+import type { ReviewLookup } from '../../../study/next-question.ts';
+import { grades, reviewsByGrade, type Grade, type Review } from '../../../study/review.ts';
+import { plural } from '../../../support/plural.ts';
+import { html } from '../../viewer/elements.ts';
+import { taskPageUrl } from '../assets.ts';
+import { button, link, taskTitle } from './app-page.ts';
+import { withMarkup, type SiteQuestion } from './load-questions.ts';
+
+const schedule = createFsrsScheduler();
+
+export interface ReviewStore {
+  readonly reviewOf: ReviewLookup;
+  readonly save: (question: SiteQuestion, review: Review) => void;
+}
+
+/** Runs a drill: shows a question, then its answer, and asks for a rating. */
+export class DrillPanel {
+  readonly element = html('section', { 'class': 'drill', 'aria-label': 'Practice' });
+  readonly #questions: readonly SiteQuestion[];
+  readonly #store: ReviewStore;
+  #queue: DrillQueue<SiteQuestion>;
+
+  constructor(questions: readonly SiteQuestion[], store: ReviewStore) {
+    this.#questions = questions;
+    this.#store = store;
+    this.#queue = new DrillQueue(questions, store.reviewOf);
+    this.#showNext();
+  }
+
+  /** Clicks the button that has this keyboard shortcut. Returns whether there is one. */
+  press(key: string): boolean {
+    const target = [...this.element.querySelectorAll('button')].find((one) =>
+      one.getAttribute('aria-keyshortcuts')?.split(' ').includes(key),
+    );
+    target?.click();
+    return target !== undefined;
+  }
+
+  /** Returns the new heading. */
+  #showNext(): HTMLElement {
+    const question = this.#queue.next(new Date());
+    return question ? this.#showQuestion(question) : this.#showSummary();
+  }
+
+  #advance(): void {
+    this.#showNext().focus({ preventScroll: true });
+    this.element.scrollIntoView({ block: 'nearest' });
+  }
+
+  #showQuestion(question: SiteQuestion): HTMLElement {
+    const review = this.#queue.reviewOf(question);
+    const state = review ? `Asked ${plural(review.times, 'time')} before` : 'New';
+    const heading = withMarkup(html('h2', { tabindex: -1 }), question.questionHtml);
+    const reveal = button('Show the answer', () => this.#showAnswer(question, prompt), 'primary');
+    reveal.setAttribute('aria-keyshortcuts', 'Space Enter');
+    const prompt = html('div', { class: 'drill-prompt' }, [
+      html('p', { class: 'aside' }, 'Answer aloud first. Then compare with the model answer, and rate your own.'),
+      reveal,
+    ]);
+    this.element.replaceChildren(
+      html('p', { class: 'drill-state eyebrow' }, [
+        html('span', {}, taskTitle(question.task)),
+        html('span', {}, `${state} · ${this.#queue.summary(new Date()).left} to go`),
+      ]),
+      heading,
+      prompt,
+    );
+    return heading;
+  }
+
+  #showAnswer(question: SiteQuestion, prompt: HTMLElement): void {
+    const now = new Date();
+    const reviews = reviewsByGrade(schedule, this.#queue.reviewOf(question), now);
+    const answer = withMarkup(html('div', { class: 'prose', tabindex: -1 }), question.answerHtml);
+    const buttons = grades.map((grade, i) => {
+      const content = [
+        html('span', { class: 'grade-name' }, [html('kbd', { 'aria-hidden': 'true' }, String(i + 1)), grade]),
+        ' ',
+        html('span', { class: 'aside' }, formatTimeUntil(new Date(reviews[grade].due), now)),
+      ];
+      const element = button(content, () => this.#rate(question, grade));
+      element.setAttribute('aria-keyshortcuts', String(i + 1));
+      return element;
+    });
+    prompt.replaceWith(
+      answer,
+      html('p', { class: 'aside' }, ['Lesson: ', link(question.task.manifest.title, taskPageUrl(question.task.id))]),
+      html('div', { 'class': 'grades', 'role': 'group', 'aria-labelledby': 'how' }, [
+        html('p', { id: 'how', class: 'aside' }, 'How did it go? Your rating sets when the question returns.'),
+        ...buttons,
+      ]),
+    );
+    answer.focus({ preventScroll: true });
+  }
+
+  #rate(question: SiteQuestion, grade: Grade): void {
+    const review = schedule(this.#queue.reviewOf(question), grade, new Date());
+    this.#queue.record(question, { grade, review });
+    this.#store.save(question, review);
+    this.#advance();
+  }
+
+  #showSummary(): HTMLElement {
+    const now = new Date();
+    const { answers, deferred, next } = this.#queue.summary(now);
+    const heading = html('h2', { tabindex: -1 }, answers.length > 0 ? 'That is all for now' : 'Nothing is due');
+    const sentences = [
+      answers.length > 0 && describeAnswers(answers),
+      next && `The next question is due in ${formatTimeUntil(next, now)}.`,
+      deferred > 0 ? `New questions left for another day: ${deferred}.` : 'To study anyway, browse all questions.',
+    ];
+    const restart = (): void => {
+      this.#queue = new DrillQueue(this.#questions, this.#store.reviewOf);
+      this.#advance();
+    };
+    this.element.replaceChildren(
+      heading,
+      html('p', {}, sentences.filter(Boolean).join(' ')),
+      ...(deferred > 0
+        ? [button(`Practise ${Math.min(deferred, NEW_QUESTIONS_MAX)} more now`, restart, 'primary')]
+        : []),
+    );
+    return heading;
+  }
+}

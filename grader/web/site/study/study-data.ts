@@ -1,0 +1,21 @@
+export const QUESTIONS_ASSET = 'interview.json';
+
+export interface RenderedQuestion {
+  /** The task's id. */
+  readonly task: string;
+  readonly slug: string;
+  readonly questionHtml: string;
+  /** Its links are relative to the interview page. */
+  readonly answerHtml: string;
+}
+
+/** A correct solution. */
+export interface Design {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Names the asset that has a task's `Design`s, the reference first. */
+export function solutionsAsset(task: string): string {
+  return `solutions-${task}.json`;
+}
