@@ -3,11 +3,13 @@ import { loadStarter } from '../authoring/starter-of.ts';
 import type { Book } from '../web/site/book.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { playAssets } from './play-assets.ts';
+import { gradingAssets } from './grading-assets.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { interviewAsset, solutionAssets } from './study-assets.ts';
 
 const BUILDERS: readonly ((source: SiteSource) => Promise<SiteFiles>)[] = [
   bookAsset,
+  gradingAssets,
 
   pageScripts,
   playAssets,
