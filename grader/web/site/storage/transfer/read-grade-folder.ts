@@ -1,0 +1,62 @@
+import { isRecord } from '../../../../harness/kernel/plain.ts';
+import { DOWNLOAD_INDEX } from '../../../../progress/download-layout.ts';
+import { formatTaskRecords, parseTaskRecords } from '../../../../progress/task-records.ts';
+import {
+  collectRecords,
+  ENTRY_CHECKS,
+  isVersion,
+  parseChecked,
+  RECORD_NAMES,
+  type Version,
+  type Work,
+} from '../work.ts';
+import { FILE_BYTES_MAX, readText, type Entry, type Skipped } from './read-entries.ts';
+
+const BACKUP = /^\.grade\/backup\/([a-z\d][\w-]*)\/\d+-(\w[\w.-]*)$/;
+const DOCUMENTS = [DOWNLOAD_INDEX, ...RECORD_NAMES.map((name) => `.grade/${name}.json`)];
+
+/** Selects the records and backups, but never stored results. An oversized one must not keep the code from being imported. */
+export function selectGradeEntries(entries: readonly Entry[], skipped: Skipped[]): readonly Entry[] {
+  const selected = entries.filter(({ path }) => DOCUMENTS.includes(path) || BACKUP.test(path));
+  for (const { path, size } of selected)
+    if (size > FILE_BYTES_MAX) skipped.push({ path, reason: 'it is larger than 1 MiB' });
+  return selected.filter(({ size }) => size <= FILE_BYTES_MAX);
+}
+
+/** Reads the selected entries, and adds invalid records to `skipped`. `index` is the text of `DOWNLOAD_INDEX`, if any. */
+export async function readGradeFolder(
+  entries: readonly Entry[],
+  index: string,
+  skipped: Skipped[],
+): Promise<Pick<Work, 'versions' | 'records'>> {
+  const backups = parseChecked(index, isRecord)?.['backups'];
+  const versions: Version[] = [];
+  const documents = new Map<string, string>();
+  for (const entry of entries) {
+    const [, task, file] = BACKUP.exec(entry.path) ?? [];
+    const text = await readText(entry);
+    if (task === undefined || file === undefined) documents.set(entry.path, text);
+    else {
+      const backup: Version = { task, file, text, reason: 'backup', savedAt: entry.modified.toISOString() };
+      versions.push(withDetails(backup, isRecord(backups) ? backups[entry.path] : undefined));
+    }
+  }
+  const records = collectRecords((name) => {
+    const path = `.grade/${name}.json`;
+    const text = documents.get(path);
+    if (text === undefined) return {};
+    const parsed = parseTaskRecords(text, ENTRY_CHECKS[name]);
+    // A number such as 1e999 parses, but can't be written back.
+    const storable = parsed && parseTaskRecords(formatTaskRecords(parsed), ENTRY_CHECKS[name]);
+    if (!storable) skipped.push({ path, reason: 'it is damaged' });
+    return storable ?? {};
+  });
+  return { versions, records };
+}
+
+function withDetails(backup: Version, details: unknown): Version {
+  if (!isRecord(details)) return backup;
+  const { reason, savedAt, score } = details;
+  const version = { ...backup, reason, savedAt, ...(score !== undefined && { score }) };
+  return isVersion(version) ? version : backup;
+}
