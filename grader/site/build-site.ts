@@ -1,5 +1,8 @@
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
+import { SERVICE_WORKER, type Deployment } from '../web/site/offline/deployment.ts';
 import { buildAssets } from './build-assets.ts';
+import { bundleForSite } from './bundle-for-site.ts';
 import { listPages, type SitePage } from './list-pages.ts';
 import { COMPARISONS, readDocuments } from './read-documents.ts';
 import { linkBetween, pageFile } from './site-paths.ts';
@@ -18,6 +21,8 @@ const NAVIGATION = {
   'work/': 'Your work',
 };
 
+const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report-stations.html.hbs' };
+
 /** Builds every file of the site. The same source always gives the same files. */
 export async function buildSite(source: SiteSource): Promise<SiteFiles> {
   const [assets, documents] = await Promise.all([buildAssets(source), readDocuments(source)]);
@@ -35,15 +40,26 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       ...page.view,
       title: page.title,
       home: linkBetween(page.path, ''),
+      assets: linkBetween(page.path, assetFolder),
       navigation: navigationOf(page, pages),
       styles: links('css'),
       scripts: links('js'),
     };
-    const partials = { main: `site/${page.template}.html.hbs` };
+    const partials = { main: `site/${page.template}.html.hbs`, ...HOME_PARTIALS };
     files[pageFile(page.path)] = await renderSiteTemplate(source, 'layout', view, partials);
   }
   // Without `.nojekyll`, GitHub Pages would leave out files whose names start with an underscore.
-  return { ...files, '.nojekyll': '' };
+  return { ...files, ...(await buildServiceWorker(source, files, assetFolder)), '.nojekyll': '' };
+}
+
+function buildServiceWorker(source: SiteSource, files: SiteFiles, assetFolder: string): Promise<SiteFiles> {
+  const paths = Object.keys(files).map((path) => path.replace(/(?<=^|\/)index\.html$/, ''));
+  const deployment: Deployment = { version: contentHash(files), assetFolder, paths: paths.sort() };
+  return bundleForSite(source, {
+    entryPoints: { [basename(SERVICE_WORKER, '.js')]: 'grader/web/site/offline/service-worker.ts' },
+    format: 'iife',
+    define: { DEPLOYMENT: JSON.stringify(deployment) },
+  });
 }
 
 function navigationOf(page: SitePage, pages: readonly SitePage[]): readonly object[] {
