@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { playableTasks } from '../harness/protocol/registry.ts';
 import { taskStatuses } from '../progress/task-status.ts';
+import '../protocols/index.ts';
 import type { Task } from '../results/model.ts';
 import { homeView } from '../web/site/home/home-view.ts';
 import { isElective, taskNumber } from '../workbook/task-id.ts';
