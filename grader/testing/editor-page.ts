@@ -1,0 +1,49 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { bundleForSite } from '../site/bundle-for-site.ts';
+import { languageAssets } from '../site/language-assets.ts';
+import { tasksOf } from '../web/site/book.ts';
+import { discover } from '../workbook/discover.ts';
+import { scratchFolder } from './scratch.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/**
+ * Builds a page with only an empty editor and a button, under the site's content security policy. Returns its folder.
+ * The page has the globals `editor`, `language` (the language client) and `calls` (the editor's callbacks, in order).
+ */
+export async function buildEditorPage(taskId: string): Promise<string> {
+  const tasks = (await discover(root)).tasks.filter(({ id }) => id === taskId);
+  const source = { root, workbook: root, tasks, hasSolutions: false };
+  const [task] = tasksOf({ tasks: tasks.map((one) => ({ ...one, starter: '' })), hasSolutions: false });
+  const contents = `
+    import './templates/report.css';
+    import { createEditor } from './grader/web/site/editor/editor.ts';
+    import * as language from './grader/web/site/language/client.ts';
+    const calls = [];
+    const editor = createEditor({
+      parent: document.querySelector('#editor'),
+      task: ${JSON.stringify(task)},
+      source: '',
+      onChange: () => calls.push('change'),
+      onGrade: () => calls.push('grade'),
+    });
+    Object.assign(globalThis, { editor, language, calls });`;
+  const [policy = ''] =
+    /<meta http-equiv="Content-Security-Policy".*/.exec(
+      readFileSync(join(root, 'templates/site/layout.html.hbs'), 'utf8'),
+    ) ?? [];
+  const page = `<!doctype html><html lang="en"><meta charset="utf-8">${policy}<title>Editor</title>
+    <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
+    <link rel="stylesheet" href="stdin.css"><script type="module" src="stdin.js"></script>
+    <main><h1>Editor</h1><div id="editor" style="height: 70vh"></div><button>After</button></main>`;
+  const files = {
+    ...(await languageAssets(source)),
+    ...(await bundleForSite(source, { stdin: { contents, resolveDir: root } })),
+    'index.html': page,
+  };
+  const folder = scratchFolder('editor-');
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}

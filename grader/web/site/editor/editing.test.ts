@@ -1,0 +1,51 @@
+import { history, undo } from '@codemirror/commands';
+import { EditorState } from '@codemirror/state';
+import { describe, expect, test } from 'vitest';
+import { replaceSource } from './replace-source.ts';
+import { lineMarks, setSuspectLines } from './suspect-lines.ts';
+
+describe('the mark of line 2', () => {
+  const marked = EditorState.create({ doc: 'a();\n  b();\n  b();\n', extensions: lineMarks }).update({
+    effects: setSuspectLines.of([2, 99].map((line) => ({ line, message: 'here' }))),
+  }).state;
+
+  test.each([
+    ['a line is added above', { from: 0, insert: '\n' }, [3]],
+    ['Enter is pressed before its code', { from: 7, insert: '\n  ' }, [3]],
+    ['Enter is pressed at its end', { from: 11, insert: '\n  ' }, [2]],
+    ['it is indented', { from: 5, insert: '  ' }, [2]],
+    ['the line above is deleted', { from: 0, to: 5 }, [1]],
+    ['it is edited', { from: 9, insert: '1' }, []],
+    ['it is deleted, and an equal line moves up', { from: 5, to: 12 }, []],
+  ])('when %s', (_, changes, lines) => {
+    const { state } = marked.update({ changes });
+    expect(state.field(lineMarks).map(({ line }) => line)).toEqual(lines);
+  });
+});
+
+describe('replacing the source', () => {
+  const DOC = 'one\ntwo\nthree\n';
+
+  test.each([
+    ['zero\none\ntwo\nthree\n', 3, 1],
+    ['1\r\n2nd\r\n3\r\n', 2, 1],
+    ['', 1, 0],
+  ])('by %j leaves the cursor near where it was', (source, number, column) => {
+    const before = EditorState.create({ doc: DOC, selection: { anchor: 5 } });
+    const { doc, selection } = before.update(replaceSource(before, source)).state;
+    const line = doc.lineAt(selection.main.head);
+    expect([doc.toString(), line.number, selection.main.head - line.from]).toEqual([
+      source.replaceAll('\r', ''),
+      number,
+      column,
+    ]);
+  });
+
+  test('is undone without the typing before it', () => {
+    let state = EditorState.create({ doc: DOC, extensions: history() });
+    state = state.update({ changes: { from: 0, insert: 'x' }, userEvent: 'input.type' }).state;
+    state = state.update(replaceSource(state, 'starter')).state;
+    undo({ state, dispatch: (transaction) => (state = transaction.state) });
+    expect(state.doc.toString()).toBe(`x${DOC}`);
+  });
+});
