@@ -124,7 +124,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     const expected = await diagnose(result, { root: workbook, mistakes: await loadMistakes(root), typeErrors });
     expect(expected.tasks).toMatchObject([
       {
-        cause: { line: 71 },
+        cause: { line: 69 },
         diagnoses: [{ mistake: 'L1-KEPT-VOTE' }],
         typeSlips: [{ message: "Cannot find name 'location'." }],
       },

@@ -18,6 +18,8 @@ function bundleWorker(source: SiteSource): Promise<SiteFiles> {
     entryPoints: { [LANGUAGE_WORKER.replace(/\.js$/, '')]: 'grader/web/site/language/worker.ts' },
     splitting: true,
     chunkNames: 'language-[hash]',
+    // TypeScript must not take the simulator's `process` shim for Node.js.
+    define: { 'process.browser': 'true' },
     plugins: [compilerPlugin(source.root)],
   });
 }

@@ -1,3 +1,4 @@
+import '../../shims/node-globals.ts';
 import { expose } from 'comlink';
 import { diagnoseTask } from '../../../diagnosis/diagnose-task.ts';
 import { needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
