@@ -1,17 +1,13 @@
-import { adviceFor, type Advice } from '../../diagnosis/advice.ts';
+import { adviceFor } from '../../diagnosis/advice.ts';
+import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { advanceHintLevel } from '../../progress/hint-store.ts';
 import { readLastRunOf, type LastRun } from '../../report/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
-import type { Task, TaskResult } from '../../results/model.ts';
+import type { Task } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
-import {
-  hintsForCounterexample,
-  hintsForMistake,
-  hintsForTypeError,
-  type HintSequence,
-} from '../../report/views/hint-sequence.ts';
+import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
@@ -79,30 +75,15 @@ async function nextHintForRun(
   }
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample')
     return (options) => adviceLines(result, advice, options);
-  const hints =
-    hintsForTypeError(result) ??
-    (advice.kind === 'counterexample'
-      ? hintsForCounterexample(advice, result)
-      : await loadMistakeHints(root, advice, result));
-  if (typeof hints === 'string') return () => [hints];
+  const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
+    (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
+  const hints = await hintsFor(result, advice, loadMistakes);
+  if (!hints)
+    return () => [
+      `The last diagnosis, ${result.diagnoses?.[0]?.mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`,
+    ];
   if (all) return (options) => allHintLines(result, hints, options);
   const { step, saveWarning } = await advanceHintLevel(root, task.id, hints.id);
   if (saveWarning !== null) terminal.note(saveWarning);
   return (options) => hintLevelLines(result, hints, step, options, inWatchMode);
-}
-
-/**
- * Returns the hints for a diagnosed mistake, or a message if this edition of the workbook no longer has that mistake.
- */
-async function loadMistakeHints(
-  root: string,
-  advice: Extract<Advice, { kind: 'mistake' }>,
-  result: TaskResult,
-): Promise<HintSequence | string> {
-  const { mistake } = advice.diagnosis;
-  const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
-  const definition = (await loadMistakes(root)).find((one) => one.id === mistake);
-  return definition
-    ? hintsForMistake(definition, advice, result)
-    : `The last diagnosis, ${mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`;
 }

@@ -1,6 +1,7 @@
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { firstFailureLines } from '../../report/terminal/first-failure-lines.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
+import { describeTestProgress } from '../../report/views/test-progress.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { knownFailure } from '../../results/known-failure.ts';
 import type { Task } from '../../results/model.ts';
@@ -52,14 +53,8 @@ export function createRunStatus(
         if (line.verdict !== 'pass' && !isNotWritten(line)) failed += 1;
         return;
       }
-      activity = `${shortId(task.id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${titleNamed(line.test, task.manifest.tests)}${testProgress(line)}`;
+      activity = `${shortId(task.id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${titleNamed(line.test, task.manifest.tests)}${describeTestProgress(line)}`;
       if (Date.now() - writtenAt >= STATUS_INTERVAL_MS) redraw();
     },
   };
-}
-
-/** An `alive` event is a running test's heartbeat. It has no total (`of`) during model checking. */
-function testProgress(line: TestLine): string {
-  if (line.kind !== 'alive') return '';
-  return line.of === undefined ? `  ${line.done} states` : `  ${line.done} of ${line.of}`;
 }

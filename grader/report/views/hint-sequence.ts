@@ -48,6 +48,20 @@ const TYPE_ERROR_HINTS: Readonly<
   },
 };
 
+/** Chooses the hints for a failed result. Returns undefined if `loadMistakes` lacks the diagnosed mistake. */
+export async function hintsFor(
+  result: TaskResult,
+  advice: MistakeAdvice | CounterexampleAdvice,
+  loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>,
+  pointersFor?: PointersFor,
+): Promise<HintSequence | undefined> {
+  const forTypeError = hintsForTypeError(result);
+  if (forTypeError) return forTypeError;
+  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, pointersFor);
+  const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
+  return mistake && hintsForMistake(mistake, advice, result);
+}
+
 /** Says what hint number `level`, counted from 1, offers. */
 export function hintTitle({ lastTitle }: HintSequence, level: number): string {
   return ['a question', 'the rule'][level - 1] ?? lastTitle;

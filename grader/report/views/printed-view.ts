@@ -12,10 +12,12 @@ export interface PrintedView {
 
 /** Collects the output of tests that passed or stopped at a stub. A failure shows its own output. */
 export function printedViews(tests: readonly TestResult[]): readonly PrintedView[] {
-  return tests.flatMap((test) => {
-    const lines = (isNotWritten(test) ? test.failure?.output : test.output) ?? [];
-    if (lines.length === 0) return [];
-    const limit = lines.length < OUTPUT_LINES ? '' : ` (first ${OUTPUT_LINES} lines)`;
-    return { heading: escapeText(`Printed in “${titleOf(test)}”${limit}`), lines: lines.map(escapeText) };
-  });
+  return tests.flatMap((test) => printedIn(test, isNotWritten(test) ? test.failure?.output : test.output));
+}
+
+/** Returns no view if there are no lines. */
+export function printedIn(test: TestResult, lines: readonly string[] = []): readonly PrintedView[] {
+  if (lines.length === 0) return [];
+  const limit = lines.length < OUTPUT_LINES ? '' : ` (first ${OUTPUT_LINES} lines)`;
+  return [{ heading: escapeText(`Printed in “${titleOf(test)}”${limit}`), lines: lines.map(escapeText) }];
 }

@@ -18,9 +18,11 @@ export interface StepRow {
   /** The step's number and title. */
   readonly label: string;
   readonly note: string;
+  readonly status: StepStatus;
+  readonly isCurrent: boolean;
 }
 
-const APPEARANCE: Readonly<Record<StepStatus, Omit<StepRow, 'label'>>> = {
+const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone' | 'note'>>> = {
   passed: { mark: '✓', tone: 'good', note: '' },
   failing: { mark: '✗', tone: 'bad', note: '' },
   written: { mark: '~', tone: 'open', note: 'written, not fully tested yet' },
@@ -29,7 +31,7 @@ const APPEARANCE: Readonly<Record<StepStatus, Omit<StepRow, 'label'>>> = {
 };
 
 /** Returns null if the task has no steps, or none of them needs work. */
-export function stepsView(result: TaskResult): StepsView | null {
+export function stepsView(result: Pick<TaskResult, 'steps' | 'tests'>): StepsView | null {
   const steps = stepProgress(result);
   const current = currentStep(steps);
   if (!current) return null;
@@ -40,6 +42,8 @@ export function stepsView(result: TaskResult): StepsView | null {
       ...APPEARANCE[status],
       ...(number === current.number && { mark: '>' }),
       label: escapeText(`${number}. ${title}`),
+      status,
+      isCurrent: number === current.number,
     })),
   };
 }

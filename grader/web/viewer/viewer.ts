@@ -61,7 +61,8 @@ export class Viewer {
   #step: number;
   #isActivated = false;
 
-  constructor(diagram: Diagram) {
+  /** `removed` detaches the viewer's listeners from the page. */
+  constructor(diagram: Diagram, removed = new AbortController().signal) {
     this.#diagram = diagram;
     const last = diagram.moments.length - 1;
     this.#faultStep = diagram.fault?.moment ?? last;
@@ -78,7 +79,7 @@ export class Viewer {
     this.#rows.addEventListener('scroll', () => this.#drawVisible(), { passive: true });
     this.#rows.addEventListener('click', (event) => this.#selectClickedRow(event));
     this.#slider.addEventListener('input', () => this.goTo(Number(this.#slider.value)));
-    document.addEventListener('keydown', (event) => this.#handleKey(event));
+    document.addEventListener('keydown', (event) => this.#handleKey(event), { signal: removed });
     new ResizeObserver(() => this.#updateLayout()).observe(this.#frame);
     // A page may have many runs, so draw each only when it nears the viewport.
     const observer = new IntersectionObserver(
@@ -86,10 +87,14 @@ export class Viewer {
       { rootMargin: '100%' },
     );
     observer.observe(this.element);
-    window.addEventListener('beforeprint', () => {
-      this.#activate(observer);
-      this.#sequenceDiagram?.draw(0, this.#run.last);
-    });
+    window.addEventListener(
+      'beforeprint',
+      () => {
+        this.#activate(observer);
+        this.#sequenceDiagram?.draw(0, this.#run.last);
+      },
+      { signal: removed },
+    );
   }
 
   get step(): number {

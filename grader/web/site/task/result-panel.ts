@@ -1,0 +1,107 @@
+import { stepsView } from '../../../report/views/steps-view.ts';
+import { anchorOf } from '../../../report/views/view.ts';
+import type { Task, TaskResult } from '../../../results/model.ts';
+import { html } from '../../viewer/elements.ts';
+import { openDiagram } from './diagram-dialog.ts';
+import { render } from './render.ts';
+import type { ResultView } from './result-view.ts';
+import { RunStatus } from './run-status.ts';
+import { Tabs } from './tabs.ts';
+import { GRADE_SHORTCUT } from './toolbar.ts';
+
+export interface ResultActions {
+  readonly goToLine: (line: number) => void;
+  readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
+}
+
+const OUTDATED = 'You have changed the code since this result. Grade again to update it.';
+
+/** The area below the editor. Its `data-state` is `idle`, `running`, `stopped` or `done`. */
+export class ResultPanel {
+  readonly element = html('section', {
+    'class': 'result',
+    'aria-label': 'Result',
+    'data-state': 'idle',
+    'tabindex': 0,
+  });
+  /** Announces outcomes to a screen reader. */
+  readonly announcer = html('p', { 'class': 'unseen announcer', 'aria-live': 'polite' });
+  readonly #task: Task;
+  readonly #actions: ResultActions;
+  readonly #run = html('div');
+  readonly #outdated = html('p', { class: 'outdated', hidden: '' }, OUTDATED);
+  readonly #content = html('div');
+  readonly #tabs = new Tabs(this.#content);
+  #shown: { readonly result: TaskResult; readonly view: ResultView } | undefined;
+
+  constructor(task: Task, actions: ResultActions) {
+    this.#task = task;
+    this.#actions = actions;
+    this.element.append(this.#run, this.#outdated, this.#content);
+    this.element.addEventListener('click', (event) => this.#handleClick(event));
+  }
+
+  /** Shows the first step if the file is still the starter. */
+  showUngraded(isStarter: boolean): void {
+    const steps = isStarter ? stepsView({ steps: this.#task.manifest.steps ?? [], tests: [] }) : null;
+    render(this.#content, 'noResult', { shortcut: GRADE_SHORTCUT, steps: steps && { ...steps, isOpen: true } });
+  }
+
+  showResult(result: TaskResult, view: ResultView): void {
+    this.#shown = { result, view };
+    // A learner who debugs with prints wants to see them after every run.
+    const staysOnPrints = this.#tabs.selected === 'tab-printed' && view.printed.length > 0 && !view.solved;
+    render(this.#content, 'result', view);
+    this.#tabs.select(staysOnPrints ? 'tab-printed' : 'tab-summary');
+  }
+
+  setOutdated(isOutdated: boolean): void {
+    this.#outdated.hidden = !isOutdated;
+  }
+
+  startRun(): RunStatus {
+    const status = new RunStatus(this.#task);
+    // The focused element is about to be hidden.
+    if (this.element.contains(document.activeElement)) this.element.focus();
+    this.#enter('running', 'Grading.', status.element);
+    return status;
+  }
+
+  endRun(): void {
+    this.#enter('done', this.#shown?.view.announcement ?? '');
+  }
+
+  stopRun(status: RunStatus): void {
+    this.#enter('stopped', status.showStopped(), status.element);
+  }
+
+  /** Reports that the grader could not run at all. */
+  failRun(message: string, notice: HTMLElement): void {
+    this.#enter('stopped', message, notice);
+  }
+
+  #enter(state: 'running' | 'stopped' | 'done', announcement: string, ...run: readonly HTMLElement[]): void {
+    this.#run.replaceChildren(...run);
+    this.#content.hidden = state === 'running';
+    this.element.dataset['state'] = state;
+    this.element.scrollTop = 0;
+    this.announcer.textContent = announcement;
+  }
+
+  #handleClick(event: MouseEvent): void {
+    const control = (event.target as Element).closest<HTMLElement>('button, a');
+    if (!control || !this.#shown) return;
+    const { result, view } = this.#shown;
+    const { line, diagram, hint } = control.dataset;
+    if (line !== undefined) this.#actions.goToLine(Number(line));
+    if (diagram !== undefined) {
+      const test = result.tests.find((_, i) => anchorOf(result.task, i) === diagram);
+      if (test) openDiagram(test, view.results.find(({ anchor }) => anchor === diagram)?.player ?? '');
+    }
+    if (hint !== undefined) {
+      this.#tabs.select('tab-summary');
+      this.element.scrollTop = 0;
+      this.#actions.showHints(this.#content.querySelector('.hints') as HTMLElement, result);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+import { playableTasks } from '../../../harness/protocol/registry.ts';
+import type { TestLine } from '../../../harness/suite/outcome.ts';
+import { counterexampleView, type CounterexampleView } from '../../../report/views/counterexample-view.ts';
+import { earlyCheckView, type EarlyCheckView } from '../../../report/views/early-check-view.ts';
+import { nextStub } from '../../../report/views/next-view.ts';
+import { printedIn } from '../../../report/views/printed-view.ts';
+import type { StepsView } from '../../../report/views/steps-view.ts';
+import { typeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
+import { failuresFirst, taskView, type TaskView, type TestView } from '../../../report/views/view.ts';
+import { counterexampleOf, failedTestsOf } from '../../../results/counterexample.ts';
+import { isSolved } from '../../../results/is-conclusive.ts';
+import { isNotWritten } from '../../../results/is-not-written.ts';
+import { knownFailure } from '../../../results/known-failure.ts';
+import type { Task, TaskResult } from '../../../results/model.ts';
+import { escapeText } from '../../../support/escape.ts';
+import type { LineMark } from '../editor/suspect-lines.ts';
+import { sitePointers } from './site-pointers.ts';
+
+/** The view model of a result on a task's page. */
+export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips'> {
+  readonly tone: TestView['tone'];
+  /** The outcome in a few sentences, for a screen reader. */
+  readonly announcement: string;
+  readonly graderErrors: readonly string[];
+  readonly typeErrors: readonly TypeErrorView[];
+  readonly steps: (StepsView & { readonly isOpen: boolean }) | null;
+  /** The function to write next, if no test fails except at a stub. */
+  readonly unwritten: (EarlyCheckView & ReturnType<typeof nextStub>) | null;
+  readonly solved: SolvedLinks | null;
+  readonly results: readonly ListedTest[];
+  /** The counterexample's run, or else the first cluster run that fails. */
+  readonly run: ListedTest | null;
+  readonly marks: readonly LineMark[];
+}
+
+export interface ListedTest extends TestView {
+  /** Whether the test is the counterexample. */
+  readonly isOpen: boolean;
+  readonly hasDiagram: boolean;
+  /** The address at which the run can be played, or empty. */
+  readonly player: string;
+}
+
+export interface SolvedLinks {
+  readonly sentence: string;
+  readonly links: readonly { readonly label: string; readonly url: string }[];
+}
+
+export interface ResultContext {
+  readonly task: Task;
+  /** The address of the task's play page. Empty if that page can't read this result. */
+  readonly playUrl: string;
+  readonly solved: SolvedLinks;
+  readonly graderError?: string | undefined;
+}
+
+export function resultView(graded: TaskResult, { task, playUrl, solved, graderError }: ResultContext): ResultView {
+  // The page shows one file, so its name needs no folder.
+  const result = { ...graded, file: task.manifest.file };
+  const view = taskView(result, task.folder, sitePointers);
+  const results = listTests(view, result, playableTasks().includes(task.id) ? playUrl : '');
+  const runs = results.filter(({ hasDiagram, player }) => hasDiagram || player !== '');
+  const hasStubsOnly = !view.problem && !view.counterexample && result.tests.some(isNotWritten);
+  const page = {
+    ...view,
+    tone: toneOf(result, view),
+    graderErrors: describeGraderErrors(result, graderError),
+    typeErrors: view.problem ? [] : typeErrorViews(result),
+    steps: view.steps && { ...view.steps, isOpen: !view.counterexample },
+    unwritten: hasStubsOnly ? { ...earlyCheckView(result), ...nextStub(result) } : null,
+    solved: isSolved(result) ? solved : null,
+    printed: [...printedInFailures(result), ...view.printed],
+    results,
+    run: runs.find(({ isOpen }) => isOpen) ?? runs[0] ?? null,
+    marks: marksOf(result, view),
+  };
+  return { ...page, announcement: announcementOf(page) };
+}
+
+/** Describes the failure that a test event reports, while other tests are still running. Null if it reports none. */
+export function earlyFailureView(task: Task, line: TestLine): CounterexampleView | null {
+  const { id, folder, manifest } = task;
+  const failure = knownFailure(task, line);
+  const test = manifest.tests.find(({ name }) => name === line.test);
+  if (!failure || !test || !('verdict' in line)) return null;
+  const tests = [{ ...test, verdict: line.verdict, failure, runs: 0, events: 0 }];
+  const result = { task: id, title: manifest.title, file: manifest.file, tests, points: 0, maxPoints: 0 };
+  return counterexampleView(result, folder, sitePointers);
+}
+
+function toneOf(result: TaskResult, { problem, counterexample }: TaskView): ResultView['tone'] {
+  if (isSolved(result)) return 'good';
+  return problem || counterexample ? 'bad' : 'open';
+}
+
+function listTests({ results, counterexample }: TaskView, { tests }: TaskResult, playUrl: string): ListedTest[] {
+  const listed = results.map((view, i) => {
+    const isShown = view.tone === 'bad' && view.failure !== null;
+    return {
+      ...view,
+      isOpen: i === counterexample?.testIndex,
+      hasDiagram: isShown && tests[i]?.diagram !== undefined,
+      player: isShown && playUrl !== '' && tests[i]?.failure?.playable ? `${playUrl}#${view.anchor}` : '',
+    };
+  });
+  return [...failuresFirst(listed)];
+}
+
+/** The counterexample's output comes first. */
+function printedInFailures(result: TaskResult): TaskView['printed'] {
+  const first = counterexampleOf(result);
+  const tests = new Set([...(first ? [first] : []), ...failedTestsOf(result)]);
+  return [...tests].flatMap((test) => printedIn(test, test.failure.output));
+}
+
+function describeGraderErrors({ tests }: TaskResult, graderError: string | undefined): readonly string[] {
+  const inTests = tests.flatMap(({ verdict, failure }) => (verdict === 'grader-error' && failure?.summary) || []);
+  return [...new Set(graderError === undefined ? inTests : [graderError])].map((message) =>
+    escapeText(`The grader failed. This is not a problem in your code, and your points are unchanged. ${message}`),
+  );
+}
+
+function marksOf(result: TaskResult, { problem, counterexample }: TaskView): readonly LineMark[] {
+  if (problem) return problem.line === null ? [] : [{ line: problem.line, message: problem.message }];
+  const failure = counterexampleOf(result)?.failure;
+  if (!failure || !counterexample) return [];
+  const { headline, missing } = counterexample;
+  if (failure.frame)
+    return failure.frame.marks.map(({ line, notes }) => ({
+      line,
+      message: escapeText(notes.join(', ')) || missing || 'This line may cause the failure.',
+    }));
+  // The line on which a faulty function starts is not itself suspect.
+  const line = result.cause?.lines || failure.location ? (counterexample.frame?.line ?? null) : null;
+  return line === null ? [] : [{ line, message: headline }];
+}
+
+function announcementOf(view: Omit<ResultView, 'announcement'>): string {
+  const { graderErrors, problem, solved, counterexample, unwritten, points, tests } = view;
+  if (graderErrors[0] !== undefined) return graderErrors[0];
+  if (problem) return `${problem.conclusion} ${problem.message}`;
+  const score = `${tests} passed, ${points}.`;
+  if (solved) return `Solved. ${score}`;
+  if (unwritten) return `${score} ${unwritten.status} Next, write ${unwritten.name}.`;
+  return counterexample ? `${score} ${counterexample.headline}` : score;
+}

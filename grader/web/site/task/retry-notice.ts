@@ -1,0 +1,12 @@
+import { html } from '../../viewer/elements.ts';
+
+/** Returns an error message with a button that calls `retry`. */
+export function retryNotice(message: string, retry: () => void): HTMLElement {
+  const button = html('button', { type: 'button' }, 'Try again');
+  button.addEventListener('click', retry);
+  return html('div', { class: 'notice bad retry' }, [html('p', { class: 'text' }, message), button]);
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

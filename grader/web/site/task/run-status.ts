@@ -1,0 +1,60 @@
+import type { TestLine } from '../../../harness/suite/outcome.ts';
+import { describeTestProgress } from '../../../report/views/test-progress.ts';
+import type { Task } from '../../../results/model.ts';
+import { titleNamed } from '../../../results/test-title.ts';
+import { plural } from '../../../support/plural.ts';
+import { html } from '../../viewer/elements.ts';
+import { render } from './render.ts';
+import { earlyFailureView } from './result-view.ts';
+
+/** Shows a run's progress, and its first failure as soon as there is one. */
+export class RunStatus {
+  readonly element = html('div', { class: 'run-status' });
+  readonly #task: Task;
+  readonly #heading = html('h2', {}, 'Grading');
+  readonly #activity = html('p', {}, 'Starting the tests…');
+  readonly #bar: HTMLProgressElement;
+  /** Test names. A capstone may run a test more than once. */
+  readonly #ended = new Set<string>();
+  #currentTest: string | undefined;
+  #hasFailure = false;
+
+  constructor(task: Task) {
+    this.#task = task;
+    this.#bar = html('progress', { 'max': task.manifest.tests.length, 'aria-label': 'Tests done' });
+    this.element.append(html('div', { class: 'score' }, [this.#heading, this.#activity]), this.#bar);
+  }
+
+  onTest(line: TestLine): void {
+    const { tests } = this.#task.manifest;
+    this.showFirstFailure(line);
+    if (line.kind === 'end') this.#ended.add(line.test);
+    this.#currentTest = line.kind === 'end' ? undefined : titleNamed(line.test, tests);
+    this.#bar.value = this.#ended.size;
+    this.#heading.textContent = `${this.#ended.size} of ${plural(tests.length, 'test')} done`;
+    if (this.#ended.size === tests.length) this.#activity.textContent = 'Finishing…';
+    else if (this.#currentTest) this.#activity.textContent = `${this.#currentTest}${describeTestProgress(line)}`;
+  }
+
+  showFirstFailure(line: TestLine): void {
+    const failure = this.#hasFailure ? null : earlyFailureView(this.#task, line);
+    if (!failure) return;
+    this.#hasFailure = true;
+    const element = html('div', { class: 'first-failure' });
+    render(element, 'counterexample', { ...failure, showsSteps: true });
+    this.element.append(element);
+  }
+
+  showDiagnosing(): void {
+    this.#activity.textContent = 'Looking for the cause…';
+  }
+
+  /** Returns the sentences that it shows. */
+  showStopped(): string {
+    const during = this.#currentTest === undefined ? '' : `The test “${this.#currentTest}” was running. `;
+    this.#heading.textContent = 'Stopped';
+    this.#activity.textContent = `${during}Your points are unchanged.`;
+    this.#bar.remove();
+    return `Stopped. ${this.#activity.textContent}`;
+  }
+}

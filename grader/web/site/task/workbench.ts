@@ -1,0 +1,183 @@
+import { isConclusive } from '../../../results/is-conclusive.ts';
+import type { Task } from '../../../results/model.ts';
+import { html } from '../../viewer/elements.ts';
+import { siteUrl } from '../assets.ts';
+import { tasksOf, type Book, type Sources } from '../book.ts';
+import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
+import { openGrader } from '../grading/task-grader.ts';
+import { openHistoryPanel } from '../storage/history-panel.ts';
+import { createStorageNotice } from '../storage/storage-notice.ts';
+import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
+import { createRunner } from './create-runner.ts';
+import { showHints } from './hints.ts';
+import { ResultPanel } from './result-panel.ts';
+import { resultView } from './result-view.ts';
+import { messageOf, retryNotice } from './retry-notice.ts';
+import { solvedLinks } from './solved-links.ts';
+import { createSplitter } from './splitter.ts';
+import { Toolbar } from './toolbar.ts';
+
+/** Fills `parent` with the toolbar, the editor and the task's last result. */
+export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
+  const task = tasksOf(book).find(({ id }) => id === taskId);
+  if (!task) throw new Error(`book.json has no task ${taskId}.`);
+  await new Workbench(parent, book, task, await openWorkspace()).showLastGrading();
+}
+
+class Workbench {
+  readonly #book: Book;
+  readonly #task: Task;
+  readonly #starter: string;
+  readonly #workspace: Workspace;
+  readonly #toolbar: Toolbar;
+  readonly #editor: Editor;
+  readonly #panel: ResultPanel;
+  readonly #runGrader: ReturnType<typeof createRunner>;
+  #currentRun: AbortController | undefined;
+  #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
+
+  constructor(parent: HTMLElement, book: Book, task: Task, workspace: Workspace) {
+    this.#book = book;
+    this.#task = task;
+    this.#starter = book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
+    this.#workspace = workspace;
+    this.#toolbar = new Toolbar(task.manifest.file, {
+      grade: () => void this.#grade(),
+      stop: () => this.#currentRun?.abort(),
+      reset: () => this.#reset(),
+      versions: () => openHistoryPanel(workspace, task),
+    });
+    this.#panel = new ResultPanel(task, {
+      goToLine: (line) => this.#editor.goToLine(line),
+      showHints: (element, result) => void showHints(element, result, workspace),
+    });
+    const editorPane = html('div', { class: 'editor-pane' });
+    const panes = html('div', { class: 'panes' });
+    panes.append(editorPane, createSplitter(panes), this.#panel.element);
+    parent.replaceChildren(
+      this.#toolbar.element,
+      createStorageNotice(workspace, task.id),
+      panes,
+      this.#panel.announcer,
+    );
+    this.#editor = createEditor({
+      parent: editorPane,
+      task,
+      source: this.#storedSource(),
+      onChange: (source) => {
+        workspace.saveSource(task, source);
+        this.#followSource();
+      },
+      onGrade: () => void this.#grade(),
+    });
+    const grader = openGrader(book, task.id);
+    this.#runGrader = createRunner(task, grader);
+    // The first grading tries again, and reports the error.
+    grader.preload(this.#sources()).catch(() => undefined);
+    this.#listen();
+    this.#followSource();
+  }
+
+  async showLastGrading(): Promise<void> {
+    const last = await this.#workspace.lastGrading(this.#task.id);
+    try {
+      if (last && !this.#shown) this.#show(last);
+    } catch {
+      // The stored result is damaged. The next grading replaces it.
+    }
+  }
+
+  #listen(): void {
+    this.#workspace.subscribe((change) => {
+      if (change.kind === 'problem') this.#showSaveStatus();
+      if (change.kind !== 'source' || change.taskId !== this.#task.id) return;
+      this.#editor.setSource(this.#storedSource());
+      this.#editor.markLines([]);
+      this.#followSource();
+    });
+    document.addEventListener('keydown', (event) => {
+      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
+      // On a link, the keys open a new tab.
+      if (!isShortcut || (event.target as Element).closest('a, dialog')) return;
+      event.preventDefault();
+      void this.#grade();
+    });
+  }
+
+  #storedSource(): string {
+    return this.#workspace.sources()[this.#task.id] ?? this.#starter;
+  }
+
+  #sources(): Sources {
+    return { ...this.#workspace.sources(), [this.#task.id]: this.#editor.getSource() };
+  }
+
+  /** Updates everything that depends on the editor's text. */
+  #followSource(): void {
+    const source = this.#editor.getSource();
+    const shown = this.#shown;
+    this.#showSaveStatus();
+    if (!shown) return this.#panel.showUngraded(source === this.#starter);
+    this.#panel.setOutdated(source !== shown.source);
+    if (source === shown.source) this.#editor.markLines(shown.marks);
+  }
+
+  #showSaveStatus(): void {
+    const isEdited = this.#task.id in this.#workspace.sources();
+    this.#toolbar.setSaveStatus(this.#workspace.problem() ? 'unsaved' : isEdited ? 'saved' : 'starter');
+  }
+
+  #reset(): void {
+    const previous = this.#editor.getSource();
+    if (previous === this.#starter) return;
+    this.#workspace.resetSource(this.#task);
+    this.#toolbar.offerUndo(() => {
+      this.#workspace.saveSource(this.#task, previous);
+      this.#editor.setSource(previous);
+      this.#followSource();
+      this.#editor.focus();
+    });
+  }
+
+  async #grade(): Promise<void> {
+    this.#currentRun?.abort();
+    const run = (this.#currentRun = new AbortController());
+    const source = this.#editor.getSource();
+    const status = this.#panel.startRun();
+    this.#toolbar.setRunning(true);
+    try {
+      const request = { sources: this.#sources(), lastResult: this.#shown?.result, status, signal: run.signal };
+      const finished = await this.#runGrader(request);
+      if (run !== this.#currentRun) return;
+      if (!finished) return this.#panel.stopRun(status);
+      const grading = { source, result: finished.result };
+      void this.#workspace.recordGrading(tasksOf(this.#book), grading);
+      this.#show(grading, finished.graderError);
+      this.#panel.endRun();
+    } catch (error) {
+      if (run !== this.#currentRun) return;
+      const message = `Your code was not graded. ${messageOf(error)}`;
+      this.#panel.failRun(
+        message,
+        retryNotice(message, () => void this.#grade()),
+      );
+    } finally {
+      if (run === this.#currentRun) this.#toolbar.setRunning(false);
+    }
+  }
+
+  #show({ source, result }: Grading, graderError?: string): void {
+    const task = this.#task;
+    const view = resultView(result, {
+      task,
+      // The play page reads the stored result.
+      playUrl: isConclusive(result) ? siteUrl(`play/?task=${task.id}`).href : '',
+      solved: solvedLinks(this.#book, task, this.#workspace.progress()),
+      graderError,
+    });
+    this.#panel.showResult(result, view);
+    this.#shown = { source, result, marks: view.marks };
+    this.#editor.markLines([]);
+    this.#followSource();
+  }
+}
