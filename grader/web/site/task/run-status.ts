@@ -25,9 +25,8 @@ export class RunStatus {
     this.element.append(html('div', { class: 'score' }, [this.#heading, this.#activity]), this.#bar);
   }
 
-  onTest(line: TestLine): void {
+  showProgress(line: TestLine): void {
     const { tests } = this.#task.manifest;
-    this.showFirstFailure(line);
     if (line.kind === 'end') this.#ended.add(line.test);
     this.#currentTest = line.kind === 'end' ? undefined : titleNamed(line.test, tests);
     this.#bar.value = this.#ended.size;

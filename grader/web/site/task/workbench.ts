@@ -2,13 +2,13 @@ import { isConclusive } from '../../../results/is-conclusive.ts';
 import type { Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
-import { tasksOf, type Book, type Sources } from '../book.ts';
+import { taskOf, tasksOf, type Book, type Sources } from '../book.ts';
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
-import { openGrader } from '../grading/task-grader.ts';
+import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
 import { openHistoryPanel } from '../storage/history-panel.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
-import { createRunner } from './create-runner.ts';
+import { gradeAndDiagnose } from './grade-and-diagnose.ts';
 import { showHints } from './hints.ts';
 import { ResultPanel } from './result-panel.ts';
 import { resultView } from './result-view.ts';
@@ -19,9 +19,7 @@ import { Toolbar } from './toolbar.ts';
 
 /** Fills `parent` with the toolbar, the editor and the task's last result. */
 export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
-  const task = tasksOf(book).find(({ id }) => id === taskId);
-  if (!task) throw new Error(`book.json has no task ${taskId}.`);
-  await new Workbench(parent, book, task, await openWorkspace()).showLastGrading();
+  await new Workbench(parent, book, taskOf(book, taskId), await openWorkspace()).showLastGrading();
 }
 
 class Workbench {
@@ -32,7 +30,7 @@ class Workbench {
   readonly #toolbar: Toolbar;
   readonly #editor: Editor;
   readonly #panel: ResultPanel;
-  readonly #runGrader: ReturnType<typeof createRunner>;
+  readonly #grader: TaskGrader;
   #currentRun: AbortController | undefined;
   #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
 
@@ -70,10 +68,9 @@ class Workbench {
       },
       onGrade: () => void this.#grade(),
     });
-    const grader = openGrader(book, task.id);
-    this.#runGrader = createRunner(task, grader);
+    this.#grader = openGrader(book, task.id);
     // The first grading tries again, and reports the error.
-    grader.preload(this.#sources()).catch(() => undefined);
+    this.#grader.preload(this.#sources()).catch(() => undefined);
     this.#listen();
     this.#followSource();
   }
@@ -146,8 +143,8 @@ class Workbench {
     const status = this.#panel.startRun();
     this.#toolbar.setRunning(true);
     try {
-      const request = { sources: this.#sources(), lastResult: this.#shown?.result, status, signal: run.signal };
-      const finished = await this.#runGrader(request);
+      const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
+      const finished = await gradeAndDiagnose(this.#grader, this.#task, request, status);
       if (run !== this.#currentRun) return;
       if (!finished) return this.#panel.stopRun(status);
       const grading = { source, result: finished.result };
