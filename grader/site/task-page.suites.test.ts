@@ -1,0 +1,175 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
+import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../testing/site.ts';
+import type { SiteServer } from './serve-site.ts';
+
+const TASK = 'task-01-log-replication';
+const PATH = `tasks/${TASK}/`;
+const MARKUP = '<img src=x id=injected><b>bold</b>';
+const reference = readFileSync(new URL(`../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
+
+function edited(text: string, replacement: string): string {
+  expect(reference).toContain(text);
+  return reference.replace(text, replacement);
+}
+
+/** Returns the reference with `statement` at the start of becomeLeader. */
+function startingWith(statement: string): string {
+  return edited('// Guess that every follower has the whole log. A wrong guess only costs a retry.', statement);
+}
+
+async function write(page: Page, source: string): Promise<void> {
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(source);
+}
+
+async function grade(page: Page, source: string): Promise<void> {
+  await write(page, source);
+  await page.keyboard.press('Control+Enter');
+  await state(page, 'done');
+}
+
+const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 120_000 });
+const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+const text = (page: Page, selector: string) => page.locator(selector).first().innerText();
+
+async function expectAccessible(page: Page): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await accessibilityProblems(page)).toEqual([]);
+  }
+}
+
+describe.runIf(hasBrowser())('the workbench of a task', () => {
+  let site: SiteServer;
+  const viewport = { width: 1400, height: 900 };
+  beforeAll(async () => {
+    site = await serveTestSite(await buildTestSite({ tasks: [TASK, 'task-02-log-matching'] }));
+  });
+
+  test('leads from a failure, through its marks, hints, prints and diagram, to a solved task', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await state(page, 'idle');
+    expect(await text(page, '.result')).toContain('Step 1 of 5');
+    await expectAccessible(page);
+    await click(page, 'Grade');
+    await state(page, 'done');
+    expect(await text(page, '.result')).toContain('Next, write becomeLeader');
+    expect(await page.locator('.counterexample').count()).toBe(0);
+
+    const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
+    const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
+    await grade(page, faulty);
+    expect(await text(page, '.result')).toMatch(/expected[^]*got[^]*Most likely: .*does not persist/);
+    expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
+    await page.locator(`.frame [data-line="${line}"]`).click();
+    expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
+    expect(await text(page, '.cm-suspect-line')).toContain('ctx.log.append');
+
+    await click(page, 'Hint');
+    await click(page, 'Next hint: the rule');
+    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the rule/);
+    await expectAccessible(page);
+    await page.getByRole('tab', { name: 'Printed' }).click();
+    expect(await text(page, '#panel-printed')).toMatch(/appended \d/);
+    await page.keyboard.press('ArrowRight');
+    expect(await page.locator('.tests > li:visible').count()).toBe(14);
+    await expectAccessible(page);
+    expect(await page.locator('.result').textContent()).not.toMatch(/npx|--details/);
+    expect(await page.locator('.result-actions a').getAttribute('href')).toMatch(
+      /\/play\/\?task=task-01-log-replication#task-01-test-\d+$/,
+    );
+    await click(page, 'Diagram');
+    await page.locator('dialog .rows svg').waitFor();
+    await expectAccessible(page);
+    await page.keyboard.press('Escape');
+
+    await page.reload();
+    await click(page, 'Hint');
+    await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
+    await page.locator(`.frame [data-line="${line}"]`).click();
+    await page.locator('.cm-suspect-line').waitFor();
+    expect(await page.locator('.outdated').isVisible()).toBe(false);
+    await write(page, `\n${faulty}`);
+    await page.reload();
+    await page.locator('.outdated').waitFor();
+    await page.locator(`.frame [data-line="${line}"]`).click();
+    await page.locator('.cm-line:has-text("ctx.log.append")').waitFor();
+    expect(await page.locator('.cm-suspect-line').count()).toBe(0);
+
+    await grade(page, reference);
+    expect(await text(page, '.score h2')).toBe('20 of 20 points');
+    expect(await page.locator('.solved a').allInnerTexts()).toEqual([
+      'Next: Log matching',
+      'Compare solutions',
+      'Practise interview questions',
+    ]);
+    await expectAccessible(page);
+    expect(problems).toEqual([]);
+  });
+
+  test('survives endless code, which can be stopped or replaced without changing the stored result', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await grade(page, startingWith('for (;;);'));
+    expect(await text(page, '.counterexample')).toMatch(/loop/i);
+    const score = await text(page, '.score:has(+ .result-bar)');
+
+    const hanging = edited('ctx.log.append(', '/^(a+)+$/.test("a".repeat(64) + "!");\n  ctx.log.append(');
+    await write(page, hanging.replace('[peer, 0]', '[peer, 1]'));
+    await page.keyboard.press('Control+Enter');
+    await page.locator('.result[data-state=running] .first-failure').waitFor();
+    expect(await text(page, '.first-failure')).toMatch(/expected[^]*got/);
+    await click(page, 'Stop');
+    await state(page, 'stopped');
+    expect(await text(page, '.announcer')).toContain('Your points are unchanged');
+    await expectAccessible(page);
+    await page.reload();
+    await page.locator('.outdated').waitFor();
+    expect(await text(page, '.score:has(+ .result-bar)')).toBe(score);
+
+    await click(page, 'Grade');
+    await page.locator('.first-failure').waitFor();
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await grade(page, 'export const restarted = ;');
+    expect(await text(page, '.notice [data-line="1"]')).toContain('log-replication.ts:1');
+    await expectAccessible(page);
+
+    await click(page, 'Reset');
+    expect(await text(page, '.cm-content')).toContain('Task 1: Log replication');
+    await click(page, 'Undo');
+    expect(await text(page, '.cm-content')).toContain('restarted');
+    expect(problems).toEqual([]);
+  });
+
+  test('shows markup in prints, errors, values and code as text', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    for (const source of [
+      startingWith(`console.log('${MARKUP}'); throw new Error('${MARKUP}');`),
+      edited('leaderId: ctx.id', `leaderId: '${MARKUP}'`),
+      `const broken = '${MARKUP}' +;`,
+    ]) {
+      await grade(page, source);
+      expect(await text(page, '#panel-summary')).toContain(MARKUP);
+      expect(await page.locator('#injected, #workbench b').count()).toBe(0);
+    }
+    expect(problems).toEqual([]);
+  });
+
+  test('offers to try again if the editor or the grader cannot be downloaded', async () => {
+    const profile = await newProfile({ viewport });
+    await profile.route('**/book.json', (route) => route.abort());
+    const { page } = await openSitePage(site, PATH, profile);
+    expect(await text(page, '.retry')).toContain('The editor could not be loaded');
+    await profile.unrouteAll();
+    await profile.route('**/suite-worker.js', (route) => route.abort());
+    await click(page, 'Try again');
+    await click(page, 'Grade');
+    expect(await text(page, '.result .retry')).toContain('Your code was not graded');
+    await profile.unrouteAll();
+    await click(page, 'Try again');
+    await state(page, 'done');
+  });
+});
