@@ -39,7 +39,10 @@ export async function gradeAndDiagnose(
   const run = await Promise.race([stopped, grader.grade({ ...request, onTest, onPreview })]);
   if (!run || run.interrupted) return null;
   status.showDiagnosing();
-  const { tasks: [result], graderError } = (await Promise.race([stopped, diagnoseRun(run, source).catch(() => null)])) ?? run;
+  const {
+    tasks: [result],
+    graderError,
+  } = (await Promise.race([stopped, diagnoseRun(run, source).catch(() => null)])) ?? run;
   if (!result) throw new Error(graderError ?? 'The grader returned no result.');
   return { result: await withDiagrams(result), graderError };
 }

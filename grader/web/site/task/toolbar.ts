@@ -4,19 +4,16 @@ export const GRADE_SHORTCUT = navigator.userAgent.includes('Mac') ? '⌘ Enter' 
 
 type Command = 'grade' | 'stop' | 'reset' | 'versions';
 
-const SAVE_STATUSES = { starter: 'Starter', saved: 'Saved in this browser', unsaved: 'Not saved' };
-
 /** The commands above the editor. */
 export class Toolbar {
   readonly element: HTMLElement;
-  readonly #saveStatus = html('span', { class: 'save-status' });
   readonly #undoOffer = html('div', { class: 'undo-offer', role: 'status' });
   readonly #grade: HTMLButtonElement;
   readonly #stop: HTMLButtonElement;
 
-  constructor(file: string, commands: Readonly<Record<Command, () => void>>) {
+  constructor(file: string, saveStatus: HTMLElement, commands: Readonly<Record<Command, () => void>>) {
     const button = (command: Command, label: string): HTMLButtonElement => {
-      const element = html('button', { type: 'button', class: command }, label);
+      const element = html('button', { type: 'button', 'data-command': command }, label);
       element.addEventListener('click', commands[command]);
       return element;
     };
@@ -27,7 +24,7 @@ export class Toolbar {
     this.element = html('div', { class: 'toolbar' }, [
       this.#grade,
       this.#stop,
-      html('span', { class: 'file' }, [html('code', {}, file), this.#saveStatus]),
+      html('span', { class: 'file' }, [html('code', {}, file), saveStatus]),
       button('versions', 'Versions'),
       button('reset', 'Reset'),
       this.#undoOffer,
@@ -35,10 +32,7 @@ export class Toolbar {
     this.setRunning(false);
   }
 
-  /** Also withdraws the offer to undo a reset, because the text has changed. */
-  setSaveStatus(status: keyof typeof SAVE_STATUSES): void {
-    this.#saveStatus.textContent = SAVE_STATUSES[status];
-    this.#saveStatus.classList.toggle('is-unsaved', status === 'unsaved');
+  withdrawUndo(): void {
     this.#undoOffer.replaceChildren();
   }
 

@@ -5,9 +5,10 @@ import { siteUrl } from '../assets.ts';
 import { taskOf, tasksOf, type Book, type Sources } from '../book.ts';
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
 import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
-import { openHistoryPanel } from '../storage/history-panel.ts';
-import { createStorageNotice } from '../storage/storage-notice.ts';
+import { createHistoryPanel } from '../storage/history-panel.ts';
+import { createSaveStatus, createStorageNotice } from '../storage/storage-notice.ts';
 import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
+import { createDialog } from './dialog.ts';
 import { gradeAndDiagnose } from './grade-and-diagnose.ts';
 import { showHints } from './hints.ts';
 import { ResultPanel } from './result-panel.ts';
@@ -31,6 +32,7 @@ class Workbench {
   readonly #editor: Editor;
   readonly #panel: ResultPanel;
   readonly #grader: TaskGrader;
+  #versions: HTMLDialogElement | undefined;
   #currentRun: AbortController | undefined;
   #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
 
@@ -39,11 +41,11 @@ class Workbench {
     this.#task = task;
     this.#starter = book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
     this.#workspace = workspace;
-    this.#toolbar = new Toolbar(task.manifest.file, {
+    this.#toolbar = new Toolbar(task.manifest.file, createSaveStatus(workspace), {
       grade: () => void this.#grade(),
       stop: () => this.#currentRun?.abort(),
       reset: () => this.#reset(),
-      versions: () => openHistoryPanel(workspace, task),
+      versions: () => this.#showVersions(),
     });
     this.#panel = new ResultPanel(task, {
       goToLine: (line) => this.#editor.goToLine(line),
@@ -52,12 +54,7 @@ class Workbench {
     const editorPane = html('div', { class: 'editor-pane' });
     const panes = html('div', { class: 'panes' });
     panes.append(editorPane, createSplitter(panes), this.#panel.element);
-    parent.replaceChildren(
-      this.#toolbar.element,
-      createStorageNotice(workspace, task.id),
-      panes,
-      this.#panel.announcer,
-    );
+    parent.replaceChildren(this.#toolbar.element, createStorageNotice(workspace), panes, this.#panel.announcer);
     this.#editor = createEditor({
       parent: editorPane,
       task,
@@ -86,7 +83,6 @@ class Workbench {
 
   #listen(): void {
     this.#workspace.subscribe((change) => {
-      if (change.kind === 'problem') this.#showSaveStatus();
       if (change.kind !== 'source' || change.taskId !== this.#task.id) return;
       this.#editor.setSource(this.#storedSource());
       this.#editor.markLines([]);
@@ -113,15 +109,15 @@ class Workbench {
   #followSource(): void {
     const source = this.#editor.getSource();
     const shown = this.#shown;
-    this.#showSaveStatus();
+    this.#toolbar.withdrawUndo();
     if (!shown) return this.#panel.showUngraded(source === this.#starter);
     this.#panel.setOutdated(source !== shown.source);
     if (source === shown.source) this.#editor.markLines(shown.marks);
   }
 
-  #showSaveStatus(): void {
-    const isEdited = this.#task.id in this.#workspace.sources();
-    this.#toolbar.setSaveStatus(this.#workspace.problem() ? 'unsaved' : isEdited ? 'saved' : 'starter');
+  #showVersions(): void {
+    this.#versions ??= createDialog('versions', 'Versions', [createHistoryPanel(this.#workspace, this.#task)]);
+    this.#versions.showModal();
   }
 
   #reset(): void {
