@@ -1,3 +1,5 @@
+// The view models import the simulator's modules, which read these globals as they load.
+import '../../shims/node-globals.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadBook } from '../assets.ts';
 import { retryNotice } from '../task/retry-notice.ts';
