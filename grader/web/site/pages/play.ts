@@ -1,3 +1,5 @@
+// The protocols read these globals while they load.
+import '../../shims/node-globals.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
