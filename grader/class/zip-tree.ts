@@ -18,7 +18,10 @@ const METHOD_DEFLATED = 8;
  * A tree backed by a zip. Nothing is extracted to disk, and files are read on demand up to a size limit, which defeats
  * path traversal and zip bombs. Throws a user-facing error if the zip can't be read.
  */
-export async function zipTree(file: string): Promise<SubmissionTree> {
+export async function zipTree(
+  file: string,
+  adviceIfTruncated = 'Ask the student to resubmit it',
+): Promise<SubmissionTree> {
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
   if (!handle) throw new Error('The zip can’t be read: it is a link, or you lack read permission.');
   try {
@@ -28,7 +31,7 @@ export async function zipTree(file: string): Promise<SubmissionTree> {
     await handle.close();
     const why = error instanceof Error ? error.message : String(error);
     throw new Error(
-      `The zip can’t be read: ${/^End of central directory/.test(why) ? 'it is truncated or not a zip. Ask the student to resubmit it' : why}.`,
+      `The zip can’t be read: ${/^End of central directory/.test(why) ? `it is truncated or not a zip. ${adviceIfTruncated}` : why}.`,
     );
   }
 }

@@ -59,6 +59,9 @@ async function hasContents(file: string, text: string): Promise<boolean> {
 /** Files in `.grade/` that are not merged, and are copied only if this workbook lacks them. */
 const unmergedRecords = ['interview.json', 'hints.json', 'puzzles.json'];
 
+/** The files in `.grade/` that `importRecords` reads. */
+export const RECORD_FILES: readonly string[] = ['progress.json', ...unmergedRecords];
+
 /** Imports scores, other records and backups from an older workbook's `.grade/`. */
 export async function importRecords(root: string, oldRoot: string, tasks: readonly Task[]): Promise<void> {
   await mergeProgress(root, await readProgress(oldRoot));

@@ -1,6 +1,7 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { zipOf } from '../../class/testing/zip.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -98,6 +99,58 @@ test('reports and skips a removed task, a duplicated folder and a symlink', asyn
   expect(out.replaceAll('\n', ' ')).toContain('tasks/task-42-two copy/two.ts was skipped: only the file in the folder');
   expect(out).toContain('could not be imported: it is not a regular file');
   expect(read(one)).toBe(starter);
+});
+
+const download = {
+  [one]: 'from the site\n',
+  'tasks/task-99-gone/gone.ts': 'gone\n',
+  '.grade/site.json': '{"version":1}',
+  '.grade/progress.json': progressJson(7, 5),
+  '.grade/backup/task-41-one/1-one.ts': 'earlier\n',
+};
+
+function writeZip(files: Record<string, string>, top = '', bytes = Infinity): string {
+  const path = join(scratchFolder(), 'work.zip');
+  writeFileSync(
+    path,
+    zipOf(Object.entries(files).map(([name, text]) => ({ name: top + name, text }))).subarray(0, bytes),
+  );
+  return path;
+}
+
+function writeFolder(files: Record<string, string>): string {
+  const folder = scratchFolder();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
+}
+
+test.each([
+  ['zipped', () => writeZip(download)],
+  ['repacked in a folder', () => writeZip(download, 'my work/')],
+  ['unpacked', () => writeFolder(download)],
+])('imports a download of the site: %s', async (_, write) => {
+  const { code, out, err } = await grade('import', write());
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(out).toContain('tasks/task-99-gone was skipped');
+  expect([read(one), read(two)]).toEqual(['from the site\n', read(two, pristine)]);
+  expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 7, last: 5 } } });
+  expect(read('.grade/backup/task-41-one/2-one.ts')).toBe('earlier\n');
+});
+
+test.each([
+  ['truncated or not a zip. Download it again.', () => writeZip(download, '', 200)],
+  ['larger than 1 MiB', () => writeZip({ ...download, [two]: 'x'.repeat(2_000_000) })],
+  ['newer version of the site', () => writeZip({ ...download, '.grade/site.json': '{"version":2}' })],
+  ['is a file. Unpack it first', () => writeZip({ [one]: 'not from the site' })],
+])('refuses a bad download and changes nothing: %s', async (message, write) => {
+  const { code, err } = await grade('import', write());
+  expect(code).toBe(2);
+  expect(err.replaceAll('\n', ' ')).toContain(message);
+  expect(read(one)).toBe(starter);
+  expect(existsSync(join(book.root, '.grade/progress.json'))).toBe(false);
 });
 
 test.each([

@@ -1,5 +1,6 @@
-import { realpath, stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { mkdtemp, realpath, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, relative, resolve } from 'node:path';
 import { loadStarter } from '../../authoring/starter-of.ts';
 import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -7,6 +8,8 @@ import { escapeText } from '../../support/escape.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
 import { importSolution, importRecords, type ImportOutcome } from '../../progress/import-workbook.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import type { Discovery } from '../../results/model.ts';
+import { copyDownload } from '../actions/copy-download.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -14,13 +17,13 @@ import { shownPath } from '../terminal/shown-path.ts';
 export const addImport: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'import <folder>',
-    'Import your files and points from an older copy of the workbook',
+    'Import your files and points from an older copy of the workbook or from the site',
     (command) =>
       command
         .positional('folder', {
           type: 'string',
           demandOption: true,
-          describe: 'Folder of the older copy (not modified)',
+          describe: 'Folder of the older copy, or a zip downloaded from the site (not modified)',
         })
         .option('yes', {
           type: 'boolean',
@@ -30,6 +33,7 @@ export const addImport: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 import ../the-consensus-old', 'Import your work into a newly unpacked version'],
           ['$0 import ../the-consensus-old --yes', 'Also replace files that you have edited here'],
+          ['$0 import ~/Downloads/the-consensus.zip', 'Continue the work that you began in a browser'],
         ]),
     async (args) => finish(await importFrom(session, args.folder, args.yes)),
   );
@@ -39,11 +43,49 @@ async function importFrom(session: Session, folder: string, overwrite: boolean):
   const oldRoot = resolve(cwd, folder);
   if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
-  if ((await stat(oldRoot).catch(() => null))?.isFile())
-    throw new UsageError(`${folder} is a file. Unpack it first, and pass the extracted folder.`);
-  const [current, previous] = await Promise.all([session.loadTasks(), discover(oldRoot)]);
-  if (previous.tasks.length + previous.broken.length === 0)
-    throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
+  const isFile = (await stat(oldRoot).catch(() => null))?.isFile() ?? false;
+  const previous = isFile ? { tasks: [], broken: [] } : await discover(oldRoot);
+  if (previous.tasks.length + previous.broken.length > 0) return importWorkbook(session, oldRoot, previous, overwrite);
+  const code = await importDownload(session, oldRoot, folder, overwrite);
+  if (code !== null) return code;
+  throw new UsageError(
+    isFile
+      ? `${folder} is a file. Unpack it first, and pass the extracted folder.`
+      : `${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`,
+  );
+}
+
+/** Copies a download first, so that a bad one changes nothing. Returns null if `path` is not a download of the site. */
+async function importDownload(
+  session: Session,
+  path: string,
+  name: string,
+  overwrite: boolean,
+): Promise<ExitCode | null> {
+  const { tasks } = await session.loadTasks();
+  const copy = await mkdtemp(join(tmpdir(), 'grade-import-'));
+  try {
+    const skipped = await copyDownload(path, name, tasks, copy);
+    if (skipped === null) return null;
+    for (const message of skipped) printMessage(session, message);
+    const copied = tasks.map(({ id, manifest, folder }) => {
+      const copiedFolder = join(copy, relative(session.root, folder));
+      return { id, manifest, folder: copiedFolder, submission: join(copiedFolder, manifest.file) };
+    });
+    return await importWorkbook(session, copy, { tasks: copied, broken: [] }, overwrite);
+  } finally {
+    await rm(copy, { recursive: true, force: true });
+  }
+}
+
+async function importWorkbook(
+  session: Session,
+  oldRoot: string,
+  previous: Discovery,
+  overwrite: boolean,
+): Promise<ExitCode> {
+  const { root } = session;
+  const current = await session.loadTasks();
   let code: ExitCode = exitCodes.passed;
   let imported = 0;
   for (const [done, oldTask] of previous.tasks.entries()) {

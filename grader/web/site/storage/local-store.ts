@@ -97,10 +97,10 @@ export class LocalStore {
     queueMicrotask(this.#onProblemChange);
   }
 
-  /** Calls `listener` when another tab changes this site's values. */
-  watch(listener: () => void): void {
+  /** Calls `listener` when another tab changes a value of this site. The key is empty if it cleared the storage. */
+  watch(listener: (key: string) => void): void {
     addEventListener('storage', ({ key }) => {
-      if (key === null || key.startsWith(this.#prefix)) listener();
+      if (key === null || key.startsWith(this.#prefix)) listener(key?.slice(this.#prefix.length) ?? '');
     });
   }
 

@@ -38,6 +38,10 @@ export function openVersionStore(
     return (await (await database()).getAll('versions', range)).filter(isVersion);
   };
 
+  local.watch((key) => {
+    if (key.startsWith(KEY_START)) emit({ kind: 'versions', taskId: key.split(' ')[1] ?? '' });
+  });
+
   return {
     keep: (version) => {
       const key = `${KEY_START}${version.task} ${hashText(version.text)}`;

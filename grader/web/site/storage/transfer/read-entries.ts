@@ -15,7 +15,7 @@ export type Entry = ZipEntry;
 
 export interface Skipped {
   readonly path: string;
-  /** Completes the sentence "It was skipped, because …". */
+  /** Follows "Skipped 2 files:". */
   readonly reason: string;
 }
 

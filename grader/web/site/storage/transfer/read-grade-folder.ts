@@ -18,8 +18,7 @@ const DOCUMENTS = [DOWNLOAD_INDEX, ...RECORD_NAMES.map((name) => `.grade/${name}
 /** Selects the records and backups, but never stored results. An oversized one must not keep the code from being imported. */
 export function selectGradeEntries(entries: readonly Entry[], skipped: Skipped[]): readonly Entry[] {
   const selected = entries.filter(({ path }) => DOCUMENTS.includes(path) || BACKUP.test(path));
-  for (const { path, size } of selected)
-    if (size > FILE_BYTES_MAX) skipped.push({ path, reason: 'it is larger than 1 MiB' });
+  for (const { path, size } of selected) if (size > FILE_BYTES_MAX) skipped.push({ path, reason: 'larger than 1 MiB' });
   return selected.filter(({ size }) => size <= FILE_BYTES_MAX);
 }
 
@@ -48,7 +47,7 @@ export async function readGradeFolder(
     const parsed = parseTaskRecords(text, ENTRY_CHECKS[name]);
     // A number such as 1e999 parses, but can't be written back.
     const storable = parsed && parseTaskRecords(formatTaskRecords(parsed), ENTRY_CHECKS[name]);
-    if (!storable) skipped.push({ path, reason: 'it is damaged' });
+    if (!storable) skipped.push({ path, reason: 'damaged' });
     return storable ?? {};
   });
   return { versions, records };

@@ -78,13 +78,13 @@ async function readWorkbook(entries: readonly Entry[], tasks: readonly BookTask[
   for (const entry of entries) {
     const { path } = entry;
     const [, task = '', file = ''] = TASK_FILE.exec(path) ?? [];
+    if (file === 'contract.ts') continue;
     const known = tasks.find(({ id }) => taskFolder(id) === path.slice(0, path.lastIndexOf('/')));
     // A download has only edited files. Those of a removed task are kept for the next download.
     if (known ? known.manifest.file === file : indexEntry && task !== '') candidates.push({ entry, task, file });
     else if (path.startsWith('tasks/') && tasksNamedBy(path, tasks).length > 0 && !/\/(?:hidden|mistakes)\//.test(path))
-      skipped.push({ path, reason: 'its name or folder is not that of the task’s file' });
-    else if (!known && task.startsWith('task-') && file !== 'contract.ts')
-      skipped.push({ path, reason: 'this site has no such task' });
+      skipped.push({ path, reason: 'not the name or folder of the task’s file' });
+    else if (!known && task.startsWith('task-')) skipped.push({ path, reason: 'this site has no such task' });
   }
   const gradeEntries = selectGradeEntries(entries, skipped);
   if (candidates.length + gradeEntries.length + skipped.length === 0)
@@ -142,9 +142,9 @@ async function readCandidates(
         candidates.some((other) => other.task === task && other.entry !== entry),
         'there are several files for this task. Import only one',
       ],
-      [text.trim() === '', 'it is empty'],
-      [text.includes('\0'), 'it is not plain text'],
-      [text === tasks.find(({ id }) => id === task)?.starter, 'it is the unedited starter'],
+      [text.trim() === '', 'empty'],
+      [text.includes('\0'), 'not plain text'],
+      [text === tasks.find(({ id }) => id === task)?.starter, 'the unedited starter'],
       [text === sources[task], 'this browser has the same text'],
     ];
     const reason = reasons.find(([applies]) => applies)?.[1];

@@ -1,0 +1,92 @@
+import { formatList } from '../../../../support/format-list.ts';
+import { plural } from '../../../../support/plural.ts';
+import { html } from '../../../viewer/elements.ts';
+import { loadBook, taskPageUrl } from '../../assets.ts';
+import type { Book } from '../../book.ts';
+import { readImport, type Import } from '../transfer/read-import.ts';
+import { RECORD_NAMES, type RecordName } from '../work.ts';
+import type { Workspace } from '../workspace-types.ts';
+
+const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
+  progress: 'points',
+  hints: 'hint levels',
+  interview: 'the interview schedule',
+  puzzles: 'puzzle scores',
+};
+
+export function createImportSection(workspace: Workspace): HTMLElement {
+  const input = html('input', { type: 'file', accept: '.zip,.ts', multiple: '', hidden: '' });
+  const button = html('button', { type: 'button', class: 'storage-button' }, 'Choose files to import');
+  const outcome = html('div', { class: 'import-outcome', role: 'status' });
+  const refusal = html('div', { class: 'import-outcome is-refusal', role: 'alert' });
+
+  const importFiles = async (files: readonly File[]): Promise<void> => {
+    const [first] = files;
+    if (!first) return;
+    refusal.replaceChildren();
+    outcome.replaceChildren('Importing…');
+    try {
+      const book = await loadBook();
+      const found = await readImport(files, book.tasks, workspace.sources());
+      await workspace.importWork(found.work);
+      outcome.replaceChildren(...describeImport(found, book));
+    } catch (error) {
+      const name = files.length === 1 ? `${first.name} was` : 'The files were';
+      outcome.replaceChildren();
+      refusal.append(
+        html('p', {}, html('strong', {}, `${name} not imported, and nothing was changed.`)),
+        html('p', {}, error instanceof Error ? error.message : String(error)),
+      );
+    }
+  };
+
+  button.addEventListener('click', () => input.click());
+  input.addEventListener('change', () => {
+    void importFiles([...(input.files ?? [])]);
+    // Choosing the same file again must count as a change.
+    input.value = '';
+  });
+  addEventListener('dragover', (event) => event.preventDefault());
+  addEventListener('drop', (event) => {
+    event.preventDefault();
+    void importFiles([...(event.dataTransfer?.files ?? [])]);
+  });
+
+  return html('section', { 'aria-labelledby': 'import' }, [
+    html('h2', { id: 'import' }, 'Import'),
+    html(
+      'p',
+      {},
+      'Choose or drop a download, a zip of a workbook, or task files. Code that they replace is kept as a version. Imported code runs only when you grade or play it.',
+    ),
+    button,
+    input,
+    outcome,
+    refusal,
+  ]);
+}
+
+function describeImport({ work: { files, versions, records }, skipped }: Import, { tasks }: Book): readonly Node[] {
+  const parts = [
+    ...(files.length > 0 ? [plural(files.length, 'file')] : []),
+    ...(versions.length > 0 ? [plural(versions.length, 'version')] : []),
+    ...RECORD_NAMES.filter((name) => Object.keys(records[name]).length > 0).map((name) => RECORD_LABELS[name]),
+  ];
+  const imported = files.map(({ task, file }) =>
+    tasks.some(({ id }) => id === task)
+      ? html('li', {}, html('a', { href: taskPageUrl(task).href }, file))
+      : html('li', {}, `${file} is kept for your download, but this site has no ${task}.`),
+  );
+  const reasons = [...new Set(skipped.map(({ reason }) => reason))].map((reason) => {
+    const paths = skipped.filter((one) => one.reason === reason).map(({ path }) => html('li', {}, path));
+    return html('details', { open: paths.length <= 3 ? '' : undefined }, [
+      html('summary', {}, `Skipped ${plural(paths.length, 'file')}: ${reason}.`),
+      html('ul', {}, paths),
+    ]);
+  });
+  return [
+    html('p', {}, html('strong', {}, parts.length > 0 ? `Imported ${formatList(parts)}.` : 'Nothing was imported.')),
+    ...(imported.length > 0 ? [html('ul', {}, imported)] : []),
+    ...reasons,
+  ];
+}
