@@ -6,7 +6,7 @@ import type { Review } from './review.ts';
 export type ReviewLookup = (question: Question) => Review | undefined;
 
 /** Returns the first due question, otherwise the first new one, otherwise null. */
-export function nextQuestion(questions: readonly Question[], reviewOf: ReviewLookup, now: Date): Question | null {
+export function nextQuestion<Q extends Question>(questions: readonly Q[], reviewOf: ReviewLookup, now: Date): Q | null {
   return (
     questions.find((question) => isDue(reviewOf(question), now)) ??
     questions.find((question) => !reviewOf(question)) ??
@@ -24,6 +24,17 @@ export function nextDue(questions: readonly Question[], reviewOf: ReviewLookup):
   return dates.length === 0 ? null : new Date(Math.min(...dates));
 }
 
-export function shuffleQuestions(questions: readonly Question[], seed: number): readonly Question[] {
+/** Counts the interview questions that are due for review, new, and scheduled for later. */
+export function countsOf(
+  questions: readonly Question[],
+  reviewOf: ReviewLookup,
+  now: Date,
+): { readonly due: number; readonly fresh: number; readonly later: number } {
+  const due = questions.filter((one) => isDue(reviewOf(one), now)).length;
+  const fresh = questions.filter((one) => !reviewOf(one)).length;
+  return { due, fresh, later: questions.length - due - fresh };
+}
+
+export function shuffleQuestions<Q extends Question>(questions: readonly Q[], seed: number): readonly Q[] {
   return shuffle(questions, randomFor(seed, 'interview'));
 }
