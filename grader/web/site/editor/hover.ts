@@ -6,21 +6,39 @@ import {
   hasHoverTooltips,
   hoverTooltip,
   keymap,
+  type Tooltip,
 } from '@codemirror/view';
 import { askWorker } from '../language/connection.ts';
+import type { Description, Span } from '../language/editor-service.ts';
 import { renderDescription } from './describe.ts';
 
 /** Describes the name under the pointer. Ctrl-K, then Ctrl-I describes the one at the cursor, as in VS Code. */
 export function hover(path: string): Extension {
+  // CodeMirror drops an asynchronous tooltip on any update, so the keyboard's is fetched before it is opened.
+  let fetched: Tooltip | undefined;
+
+  const describe = async (view: EditorView, position: number): Promise<(Description & Span) | undefined> => {
+    const { doc } = view.state;
+    const file = { path, source: doc.toString() };
+    const found = await askWorker((worker) => worker.hover(file, position)).catch(() => undefined);
+    return view.state.doc === doc ? found : undefined;
+  };
+
+  const describeAtCursor = (view: EditorView): boolean => {
+    const { head } = view.state.selection.main;
+    void describe(view, head).then((found) => {
+      if (!found) return;
+      fetched = tooltipOf(found);
+      activateHover(view, head, 1, { until: ({ selection }) => selection !== undefined });
+      fetched = undefined;
+      view.dispatch({ effects: EditorView.announce.of(`${found.signature}. ${found.documentation}`) });
+    });
+    return true;
+  };
+
   return [
     hoverTooltip(
-      async (view, position) => {
-        const source = view.state.doc.toString();
-        const found = await askWorker((worker) => worker.hover({ path, source }, position)).catch(() => undefined);
-        if (!found || view.state.doc.toString() !== source) return null;
-        view.dispatch({ effects: EditorView.announce.of(`${found.signature}. ${found.documentation}`) });
-        return { pos: found.from, end: found.to, create: () => ({ dom: renderDescription(found) }) };
-      },
+      (view, position) => fetched ?? describe(view, position).then((found) => (found ? tooltipOf(found) : null)),
       { hideOnChange: true },
     ),
     keymap.of([
@@ -30,9 +48,8 @@ export function hover(path: string): Extension {
   ];
 }
 
-function describeAtCursor(view: EditorView): boolean {
-  activateHover(view, view.state.selection.main.head, 1, { until: ({ selection }) => selection !== undefined });
-  return true;
+function tooltipOf(found: Description & Span): Tooltip {
+  return { pos: found.from, end: found.to, create: () => ({ dom: renderDescription(found) }) };
 }
 
 function close(view: EditorView): boolean {

@@ -18,7 +18,16 @@ const syntax = HighlightStyle.define([
 
 const text = EditorView.theme({
   '&': { height: '100%', background: 'var(--paper)', color: 'var(--ink)', fontSize: '0.875rem' },
-  '&.cm-focused': { outline: '2px solid var(--link)', outlineOffset: '-1px' },
+  '&.cm-focused': { outline: 'none' },
+  // The gutters and panels would cover an outline.
+  '&.cm-focused::after': {
+    content: '""',
+    position: 'absolute',
+    inset: '0',
+    zIndex: '2',
+    border: '2px solid var(--link)',
+    pointerEvents: 'none',
+  },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', overflow: 'auto' },
   '.cm-content': { padding: '0.5rem 0' },
   '.cm-content:focus-visible': { outline: 'none' },

@@ -27,8 +27,11 @@ export function typeErrors(path: string): Extension {
     keymap.of(lintKeymap),
     linter(
       async (view) => {
-        const source = view.state.doc.toString();
-        const errors = await askWorker((worker) => worker.errors({ path, source })).catch(() => undefined);
+        const { doc } = view.state;
+        // Requests pile up while TypeScript loads, and only the last one matters.
+        const errors = await askWorker(async (worker) =>
+          view.state.doc === doc ? worker.errors({ path, source: doc.toString() }) : [],
+        ).catch(() => undefined);
         view.dispatch({ effects: setFailed.of(!errors) });
         return errors?.map((error) => ({ ...error, severity: 'error' })) ?? [];
       },
