@@ -54,6 +54,8 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
 
     const hash = await readTraceHash(page);
+    await page.getByRole('link', { name: 'Skip to the content' }).press('Enter');
+    await page.waitForURL(({ hash }) => hash !== '#content');
     await page.reload();
     expect(await readTraceHash(page)).toBe(hash);
     expect(problems).toEqual([]);

@@ -87,6 +87,8 @@ export class ChoicesPanel {
         : 'Choose the next step';
     this.#faults.hidden = ending !== undefined;
     this.#faults.setAttribute('aria-pressed', String(this.#areFaultsShown));
+    // A failure has no buttons, but must still be scrollable by keyboard.
+    this.#next.tabIndex = ending ? 0 : -1;
     this.#next.replaceChildren(...(ending ? [renderEnding(ending, this.#adviceAfterFailure)] : this.#sections()));
     if (hadFocus) this.#next.focus({ preventScroll: true });
   }

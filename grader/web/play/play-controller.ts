@@ -104,7 +104,11 @@ export class PlayController {
     );
     if (this.#puzzle) this.#choices.element.prepend(this.#puzzle.solved);
     document.addEventListener('keydown', (event) => this.#handleKey(event));
-    window.addEventListener('hashchange', () => this.#enqueue(() => this.#loadFromUrl()));
+    window.addEventListener('hashchange', () => {
+      // A link within the page, such as a skip link, must keep the run. Showing it again restores the URL.
+      const isLinkInPage = document.getElementById(location.hash.slice(1)) !== null;
+      this.#enqueue(() => (isLinkInPage ? this.#navigate(() => undefined) : this.#loadFromUrl()));
+    });
   }
 
   begin(): void {

@@ -2,6 +2,7 @@ import { describeCounts } from '../../../report/views/review-texts.ts';
 import { suggestTopic } from '../../../study/topics.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
+import { createStorageNotice } from '../storage/storage-notice.ts';
 import { findTask, keepInUrl, notice, startPage, unknownTaskNotice } from '../study/app-page.ts';
 import { DrillPanel, type ReviewStore } from '../study/drill-panel.ts';
 import { loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
@@ -61,6 +62,7 @@ startPage(async ({ app, tasks, workspace, query }) => {
   const name = query.get('task');
   app.replaceChildren(
     ...(name === null || findTask(tasks, name) ? [] : [unknownTaskNotice(name)]),
+    createStorageNotice(workspace),
     filter.element,
     html('div', { class: 'question-views' }, [views, counts]),
     content,

@@ -21,7 +21,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
     const cards = puzzles.flatMap((puzzle) =>
       puzzle.task === task.id ? renderPuzzle(puzzle, page.workspace.bestSteps(puzzle)) : [],
     );
-    const state = solvedTasks.has(task.id) ? 'You have solved this task.' : 'You haven’t solved this task yet.';
+    const state = solvedTasks.has(task.id) ? '✓ Task solved' : '';
     const heading = html('div', {}, [html('h2', {}, taskTitle(task)), html('p', { class: 'aside' }, state)]);
     return cards.length === 0 ? [] : [html('section', { class: 'puzzle-group' }, [heading, html('ul', {}, cards)])];
   };
@@ -37,6 +37,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
         unsolved.filter(({ task }) => solvedTasks.has(task)),
         puzzles.some(({ task }) => solvedTasks.has(task)),
       ),
+      link('Play your own cluster', pageUrl('play')),
     ]),
     ...page.tasks.flatMap(renderTask),
   ];

@@ -8,6 +8,7 @@ import { shortId } from '../../../workbook/task-id.ts';
 import { decodeFragment } from '../../play/url-fragment.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
+import { createStorageNotice } from '../storage/storage-notice.ts';
 import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
 import { clusterControls, stageOfQuery } from './cluster-controls.ts';
 import { loadLearnerScripts } from './learner-scripts.ts';
@@ -23,6 +24,7 @@ export async function openPuzzle(page: AppPage, task: Task, name: string): Promi
     html('p', {}, describeCode(task, scripts, { puzzle })),
     link('All puzzles', pageUrl('puzzles')),
     backToTask(task),
+    createStorageNotice(page.workspace),
   ]);
 }
 

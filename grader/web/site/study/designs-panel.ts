@@ -43,8 +43,7 @@ export function renderDesigns(
   });
   workspace.subscribe((change) => change.kind === 'source' && change.taskId === task.id && show());
   show();
-  const others =
-    designs.length > 1 ? ` The tests also accept ${plural(designs.length - 1, 'other design')}, and yours.` : '';
+  const others = designs.length > 1 ? ` The tests also accept ${plural(designs.length - 1, 'other design')}.` : '';
   return [
     html('p', { class: 'lead' }, [`The reference is one correct solution.${others} `, backToTask(task)]),
     html('div', { class: 'design-controls' }, [views, select]),

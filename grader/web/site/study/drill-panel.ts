@@ -46,8 +46,8 @@ export class DrillPanel {
     return question ? this.#showQuestion(question) : this.#showSummary();
   }
 
-  #advance(): void {
-    this.#showNext().focus({ preventScroll: true });
+  #moveTo(target: HTMLElement): void {
+    target.focus({ preventScroll: true });
     this.element.scrollIntoView({ block: 'nearest' });
   }
 
@@ -90,18 +90,18 @@ export class DrillPanel {
       answer,
       html('p', { class: 'aside' }, ['Lesson: ', link(question.task.manifest.title, taskPageUrl(question.task.id))]),
       html('div', { 'class': 'grades', 'role': 'group', 'aria-labelledby': 'how' }, [
-        html('p', { id: 'how', class: 'aside' }, 'How did it go? Your rating sets when the question returns.'),
+        html('p', { id: 'how', class: 'aside' }, 'How did it go? The question returns in:'),
         ...buttons,
       ]),
     );
-    answer.focus({ preventScroll: true });
+    this.#moveTo(answer);
   }
 
   #rate(question: SiteQuestion, grade: Grade): void {
     const review = schedule(this.#queue.reviewOf(question), grade, new Date());
     this.#queue.record(question, { grade, review });
     this.#store.save(question, review);
-    this.#advance();
+    this.#moveTo(this.#showNext());
   }
 
   #showSummary(): HTMLElement {
@@ -115,7 +115,7 @@ export class DrillPanel {
     ];
     const restart = (): void => {
       this.#queue = new DrillQueue(this.#questions, this.#store.reviewOf);
-      this.#advance();
+      this.#moveTo(this.#showNext());
     };
     this.element.replaceChildren(
       heading,

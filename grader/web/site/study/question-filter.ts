@@ -10,7 +10,7 @@ import type { SiteQuestion } from './load-questions.ts';
 export class QuestionFilter {
   readonly element: HTMLElement;
   readonly #tasks: readonly Task[];
-  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'quorum, lease, 3f+1' });
+  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'quorum' });
   readonly #shuffle = html('input', { type: 'checkbox', id: 'shuffle' });
   #task: Task | undefined;
 
