@@ -1,31 +1,13 @@
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { onFileFinished } from './cleanup.ts';
+import { findBrowser } from './find-browser.ts';
 
-const names = ['chromium', 'chromium-browser', 'google-chrome'];
+const { executable, isAvailable } = findBrowser('Chromium', ['chromium', 'chromium-browser', 'google-chrome']);
 
-/** The `CHROMIUM` environment variable overrides the browser on the PATH. */
-const executable =
-  process.env['CHROMIUM'] ??
-  (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .flatMap((folder) => names.map((name) => join(folder, name)))
-    .find(existsSync);
-
-/**
- * Whether Chromium is available, for `test.runIf`. Throws in CI if it is not, so that tests aren't silently skipped.
- */
-export function hasBrowser(): boolean {
-  if (executable !== undefined) return true;
-  const reason = 'There is no Chromium on the PATH (apt-get install chromium), and CHROMIUM names none.';
-  if (process.env['CI']) throw new Error(reason);
-  process.stderr.write(`\nSkipped: tests of pages in a browser. ${reason}\n`);
-  return false;
-}
+export const hasBrowser = isAvailable;
 
 const DISABLED_FEATURES = [
   // Even headless, Chromium renders its own toolbar for every window, which nearly doubles the cost of a page.

@@ -131,11 +131,11 @@ function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? printable(thrown.message) : '';
 }
 
-/** Recognizes the errors that V8 and the harness's frozen collections throw on a write. */
+/** Recognizes the errors that V8, Firefox, Safari and the harness's frozen collections throw on a write. */
 function isFrozenWrite(thrown: unknown): boolean {
   return (
     thrown instanceof TypeError &&
-    /read only property|object is not extensible|Cannot delete property|Cannot (add|change|redefine)/.test(
+    /read ?only property|is read-only|is not extensible|can't define array index|can't be deleted|Cannot delete property|Cannot (add|change|redefine)/.test(
       messageOf(thrown),
     )
   );

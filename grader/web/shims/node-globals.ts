@@ -22,8 +22,14 @@ function nextTurn(work: () => void): void {
   port2.postMessage(null);
 }
 
-/** Waits two event loop turns, so that unhandled rejections are reported first. */
-const setImmediate = (work: () => void): void => nextTurn(() => nextTurn(work));
+/**
+ * Runs `work` after the browser has reported unhandled rejections, which takes a task of normal priority. One background
+ * task is several times faster than two messages. Only Chromium is known to keep that order.
+ */
+const setImmediate =
+  'userAgentData' in navigator && 'scheduler' in globalThis
+    ? (work: () => void): void => void scheduler.postTask(work, { priority: 'background' })
+    : (work: () => void): void => nextTurn(() => nextTurn(work));
 
 Object.assign(globalThis, { process, setImmediate });
 

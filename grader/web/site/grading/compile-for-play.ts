@@ -4,7 +4,7 @@ import { prepareEarlierParts } from '../../../runner/prepare-job.ts';
 import { taskOf, type Book, type Sources } from '../book.ts';
 import { memoryCompiler } from './memory-compiler.ts';
 
-export { hasStubs } from './memory-compiler.ts';
+export { hasStubs } from '../language/client.ts';
 
 /** Compiles the learner's files for this task and the earlier tasks that it uses to scripts, keyed by task id. */
 export async function compileForPlay(

@@ -2,6 +2,7 @@ import type { Task } from '../../../results/model.ts';
 import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
 import type { PartCompiler } from '../../../runner/prepare-job.ts';
 import type { Book, Sources } from '../book.ts';
+import { hasStubs } from '../language/client.ts';
 import { moduleUrl } from './asset-names.ts';
 import { compileInWorker } from './compiler-client.ts';
 
@@ -23,8 +24,4 @@ export function memoryCompiler(
     },
     hasStubs: async (task) => sourceOf(task) === starterOf(task) || hasStubs(sourceOf(task)),
   };
-}
-
-export async function hasStubs(source: string): Promise<boolean> {
-  return source.includes('notWritten(');
 }

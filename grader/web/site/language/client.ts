@@ -7,6 +7,11 @@ export { mistakesOf } from './mistakes.ts';
 /** On a slow connection, a diagnosis without TypeScript is better than a long wait for the download. */
 const WAIT_MS_MAX = 12_000;
 
+/** Whether a file still has stubs. As in the CLI, a file that can't be parsed counts as written. */
+export async function hasStubs(source: string): Promise<boolean> {
+  return source.includes('notWritten') && askWorker((worker) => worker.hasStubs(source)).catch(() => false);
+}
+
 /** Starts the type check that `diagnoseRun` may need, so that it overlaps with the tests. */
 export function prepareDiagnosis(task: Task, source: string): void {
   askWorker((worker) => worker.typeCheck({ path: task.submission, source })).catch(() => undefined);
