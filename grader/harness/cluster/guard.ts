@@ -98,7 +98,7 @@ const { setImmediate } = globalThis;
  * Node.js's internal function that runs all microtasks and `nextTick` callbacks and reports unhandled rejections. It
  * does nothing inside a microtask.
  */
-const runTicks = (process as unknown as { readonly _tickCallback?: () => void })._tickCallback;
+const runTicks = (globalThis as { readonly process?: { readonly _tickCallback?: () => void } }).process?._tickCallback;
 
 /** Whether microtasks can be drained synchronously. False in browsers. */
 export const canDrainMicrotasks = runTicks !== undefined;

@@ -35,7 +35,7 @@ const worker = {
   hover: async (file: SourceText, position: number) => (await compiler()).hover(file, position),
   callHelp: async (file: SourceText, position: number) => (await compiler()).callHelp(file, position),
   typeCheck: async (file: SourceText) => (await compiler()).typeCheck(file),
-  hasStubs: async (source: string) => (await import('./compiler.ts')).hasStubs(source),
+  hasStubs: async (source: string) => (await import('./compiler.ts')).inspectSource(source).hasStubs,
 
   /** Without a source, this uses only the evidence from the run and doesn't need TypeScript. */
   diagnose: async (result: TaskResult, source?: string): Promise<TaskResult> => {
