@@ -1,0 +1,176 @@
+import { isConclusive } from '../../../results/is-conclusive.ts';
+import type { Task } from '../../../results/model.ts';
+import { html } from '../../viewer/elements.ts';
+import { siteUrl } from '../assets.ts';
+import { taskOf, tasksOf, type Book, type Sources } from '../book.ts';
+import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
+import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
+import { createHistoryPanel } from '../storage/history-panel.ts';
+import { createSaveStatus, createStorageNotice } from '../storage/storage-notice.ts';
+import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
+import { createDialog } from './dialog.ts';
+import { gradeAndDiagnose } from './grade-and-diagnose.ts';
+import { showHints } from './hints.ts';
+import { ResultPanel } from './result-panel.ts';
+import { resultView } from './result-view.ts';
+import { messageOf, retryNotice } from './retry-notice.ts';
+import { solvedLinks } from './solved-links.ts';
+import { createSplitter } from './splitter.ts';
+import { Toolbar } from './toolbar.ts';
+
+/** Fills `parent` with the toolbar, the editor and the task's last result. */
+export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
+  await new Workbench(parent, book, taskOf(book, taskId), await openWorkspace()).showLastGrading();
+}
+
+class Workbench {
+  readonly #book: Book;
+  readonly #task: Task;
+  readonly #starter: string;
+  readonly #workspace: Workspace;
+  readonly #toolbar: Toolbar;
+  readonly #editor: Editor;
+  readonly #panel: ResultPanel;
+  readonly #grader: TaskGrader;
+  #versions: HTMLDialogElement | undefined;
+  #currentRun: AbortController | undefined;
+  #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
+
+  constructor(parent: HTMLElement, book: Book, task: Task, workspace: Workspace) {
+    this.#book = book;
+    this.#task = task;
+    this.#starter = book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
+    this.#workspace = workspace;
+    this.#toolbar = new Toolbar(task.manifest.file, createSaveStatus(workspace), {
+      grade: () => void this.#grade(),
+      stop: () => this.#currentRun?.abort(),
+      reset: () => this.#reset(),
+      versions: () => this.#showVersions(),
+    });
+    this.#panel = new ResultPanel(task, {
+      goToLine: (line) => this.#editor.goToLine(line),
+      showHints: (element, result) => void showHints(element, result, workspace),
+    });
+    const editorPane = html('div', { class: 'editor-pane' });
+    const panes = html('div', { class: 'panes' });
+    panes.append(editorPane, createSplitter(panes), this.#panel.element);
+    parent.replaceChildren(this.#toolbar.element, createStorageNotice(workspace), panes, this.#panel.announcer);
+    this.#editor = createEditor({
+      parent: editorPane,
+      task,
+      source: this.#storedSource(),
+      onChange: (source) => {
+        workspace.saveSource(task, source);
+        this.#followSource();
+      },
+      onGrade: () => void this.#grade(),
+    });
+    this.#grader = openGrader(book, task.id);
+    // The first grading tries again, and reports the error.
+    this.#grader.preload(this.#sources()).catch(() => undefined);
+    this.#listen();
+    this.#followSource();
+  }
+
+  async showLastGrading(): Promise<void> {
+    const last = await this.#workspace.lastGrading(this.#task.id);
+    try {
+      if (last && !this.#shown) this.#show(last);
+    } catch {
+      // The stored result is damaged. The next grading replaces it.
+    }
+  }
+
+  #listen(): void {
+    this.#workspace.subscribe((change) => {
+      if (change.kind !== 'source' || change.taskId !== this.#task.id) return;
+      this.#editor.setSource(this.#storedSource());
+      this.#editor.markLines([]);
+      this.#followSource();
+    });
+    document.addEventListener('keydown', (event) => {
+      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
+      // On a link, the keys open a new tab.
+      if (!isShortcut || (event.target as Element).closest('a, dialog')) return;
+      event.preventDefault();
+      void this.#grade();
+    });
+  }
+
+  #storedSource(): string {
+    return this.#workspace.sources()[this.#task.id] ?? this.#starter;
+  }
+
+  #sources(): Sources {
+    return { ...this.#workspace.sources(), [this.#task.id]: this.#editor.getSource() };
+  }
+
+  /** Updates everything that depends on the editor's text. */
+  #followSource(): void {
+    const source = this.#editor.getSource();
+    const shown = this.#shown;
+    this.#toolbar.withdrawUndo();
+    if (!shown) return this.#panel.showUngraded(source === this.#starter);
+    this.#panel.setOutdated(source !== shown.source);
+    if (source === shown.source) this.#editor.markLines(shown.marks);
+  }
+
+  #showVersions(): void {
+    this.#versions ??= createDialog('versions', 'Versions', [createHistoryPanel(this.#workspace, this.#task)]);
+    this.#versions.showModal();
+  }
+
+  #reset(): void {
+    const previous = this.#editor.getSource();
+    if (previous === this.#starter) return;
+    this.#workspace.resetSource(this.#task);
+    this.#toolbar.offerUndo(() => {
+      this.#workspace.saveSource(this.#task, previous);
+      this.#editor.setSource(previous);
+      this.#followSource();
+      this.#editor.focus();
+    });
+  }
+
+  async #grade(): Promise<void> {
+    this.#currentRun?.abort();
+    const run = (this.#currentRun = new AbortController());
+    const source = this.#editor.getSource();
+    const status = this.#panel.startRun();
+    this.#toolbar.setRunning(true);
+    try {
+      const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
+      const finished = await gradeAndDiagnose(this.#grader, this.#task, request, status);
+      if (run !== this.#currentRun) return;
+      if (!finished) return this.#panel.stopRun(status);
+      const grading = { source, result: finished.result };
+      void this.#workspace.recordGrading(tasksOf(this.#book), grading);
+      this.#show(grading, finished.graderError);
+      this.#panel.endRun();
+    } catch (error) {
+      if (run !== this.#currentRun) return;
+      const message = `Your code was not graded. ${messageOf(error)}`;
+      this.#panel.failRun(
+        message,
+        retryNotice(message, () => void this.#grade()),
+      );
+    } finally {
+      if (run === this.#currentRun) this.#toolbar.setRunning(false);
+    }
+  }
+
+  #show({ source, result }: Grading, graderError?: string): void {
+    const task = this.#task;
+    const view = resultView(result, {
+      task,
+      // The play page reads the stored result.
+      playUrl: isConclusive(result) ? siteUrl(`play/?task=${task.id}`).href : '',
+      solved: solvedLinks(this.#book, task, this.#workspace.progress()),
+      graderError,
+    });
+    this.#panel.showResult(result, view);
+    this.#shown = { source, result, marks: view.marks };
+    this.#editor.markLines([]);
+    this.#followSource();
+  }
+}
