@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { taskStatuses } from '../progress/task-status.ts';
 import type { Task } from '../results/model.ts';
 import { homeView } from '../web/site/home/home-view.ts';
-import { isElective, taskNumber } from '../workbook/task-id.ts';
+import { isElective } from '../workbook/task-id.ts';
+import { taskLabel, taskTitle } from '../workbook/task-title.ts';
 import { highlightTypeScript } from './highlight.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
 import type { RenderedMarkdown } from './render-markdown.ts';
@@ -74,17 +75,17 @@ async function taskPages(
   const peers = tasks.filter(({ id }) => isElective(id) === isElective(task.id));
   const neighbour = (offset: number): object | null => {
     const other = peers[peers.indexOf(task) + offset];
-    return other ? { path: taskPage(other.id), title: fullTitle(other) } : null;
+    return other ? { path: taskPage(other.id), title: taskTitle(other) } : null;
   };
   const page: SitePage = {
     path: taskPage(task.id),
-    title: fullTitle(task),
+    title: taskTitle(task),
     template: 'task',
     entry: 'task',
     view: {
       id: task.id,
       heading: task.manifest.title,
-      label: isElective(task.id) ? label(task) : `${label(task)} · ${task.manifest.subtrack}`,
+      label: isElective(task.id) ? taskLabel(task) : `${taskLabel(task)} · ${task.manifest.subtrack}`,
       html: lesson?.html ?? '',
       steps: lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [],
       hasContract: contract !== null,
@@ -94,14 +95,6 @@ async function taskPages(
     },
   };
   if (contract === null) return [page];
-  const view = { lesson: fullTitle(task), html: highlightTypeScript(contract) };
+  const view = { lesson: taskTitle(task), html: highlightTypeScript(contract) };
   return [page, { path: contractPage(task.id), title: `Contract: ${task.manifest.title}`, template: 'contract', view }];
-}
-
-function label({ id }: Task): string {
-  return isElective(id) ? 'Elective' : `Task ${taskNumber(id) ?? id}`;
-}
-
-function fullTitle(task: Task): string {
-  return `${label(task)}: ${task.manifest.title}`;
 }

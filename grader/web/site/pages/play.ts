@@ -1,6 +1,7 @@
 // The protocols read these globals while they load.
 import '../../shims/node-globals.ts';
 import { plural } from '../../../support/plural.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { PLAY_INDEX_ASSET, type PlayIndex } from '../play/play-data.ts';
@@ -13,7 +14,6 @@ import {
   setHeading,
   startPage,
   taskLinks,
-  taskTitle,
   unknownTaskNotice,
 } from '../study/app-page.ts';
 

@@ -1,9 +1,10 @@
 import type { Task } from '../../../results/model.ts';
 import { plural } from '../../../support/plural.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { PLAY_INDEX_ASSET, type ListedPuzzle, type PlayIndex } from '../play/play-data.ts';
-import { button, link, notice, pageUrl, startPage, taskTitle, type AppPage } from '../study/app-page.ts';
+import { button, link, notice, pageUrl, startPage, type AppPage } from '../study/app-page.ts';
 import { solvedTaskIds } from '../study/solved-tasks.ts';
 
 startPage(async (page) => {

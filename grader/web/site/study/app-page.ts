@@ -1,5 +1,6 @@
 import type { Task } from '../../../results/model.ts';
-import { shortId, taskNumber } from '../../../workbook/task-id.ts';
+import { shortId } from '../../../workbook/task-id.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../assets.ts';
 import { tasksOf, type Book } from '../book.ts';
@@ -35,12 +36,6 @@ export function setHeading(text: string): void {
 /** Accepts an id, or a short one such as `task-03`. */
 export function findTask(tasks: readonly Task[], name: string | null): Task | undefined {
   return tasks.find(({ id }) => id === name || shortId(id) === name);
-}
-
-/** Such as `Task 3: Commitment`. */
-export function taskTitle({ id, manifest }: Task): string {
-  const number = taskNumber(id);
-  return `${number === null ? 'Elective' : `Task ${number}`}: ${manifest.title}`;
 }
 
 export function pageUrl(page: string, query: Readonly<Record<string, string>> = {}): URL {

@@ -5,9 +5,10 @@ import { createFsrsScheduler } from '../../../study/fsrs-schedule.ts';
 import type { ReviewLookup } from '../../../study/next-question.ts';
 import { grades, reviewsByGrade, type Grade, type Review } from '../../../study/review.ts';
 import { plural } from '../../../support/plural.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { taskPageUrl } from '../assets.ts';
-import { button, link, taskTitle } from './app-page.ts';
+import { button, link } from './app-page.ts';
 import { withMarkup, type SiteQuestion } from './load-questions.ts';
 
 const schedule = createFsrsScheduler();

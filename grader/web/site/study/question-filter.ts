@@ -2,8 +2,9 @@ import type { Task } from '../../../results/model.ts';
 import { shuffleQuestions } from '../../../study/next-question.ts';
 import { isAbout } from '../../../study/topics.ts';
 import { mentions, wordsOf } from '../../../study/words.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
-import { findTask, keepInUrl, labelledSelect, taskTitle } from './app-page.ts';
+import { findTask, keepInUrl, labelledSelect } from './app-page.ts';
 import type { SiteQuestion } from './load-questions.ts';
 
 /** The controls that choose the questions. They keep their values in the URL. */

@@ -1,7 +1,7 @@
 import { describeReview } from '../../../report/views/review-texts.ts';
 import { isDue, type ReviewLookup } from '../../../study/next-question.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
-import { taskTitle } from './app-page.ts';
 import { withMarkup, type SiteQuestion } from './load-questions.ts';
 
 /** Lists the questions by task with their due times. Each opens to show its answer. */

@@ -1,5 +1,6 @@
 import { taskStatuses, type TaskStatus } from '../../../../progress/task-status.ts';
-import { compareTaskIds, taskNumber } from '../../../../workbook/task-id.ts';
+import { compareTaskIds } from '../../../../workbook/task-id.ts';
+import { taskTitle } from '../../../../workbook/task-title.ts';
 import { html } from '../../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../../assets.ts';
 import { tasksOf, type Book } from '../../book.ts';
@@ -58,10 +59,8 @@ async function renderList(workspace: Workspace, book: Book): Promise<HTMLElement
 function taskCell(id: string, status: TaskStatus | undefined): readonly (Node | string)[] {
   const remark = (text: string): HTMLElement => html('span', { class: 'aside' }, text);
   if (!status) return [id, remark('No longer on this site, but still in your download')];
-  const number = taskNumber(id);
-  const title = `${number === null ? 'Elective' : `Task ${number}`}: ${status.task.manifest.title}`;
   return [
-    html('a', { href: taskPageUrl(id).href }, title),
+    html('a', { href: taskPageUrl(id).href }, taskTitle(status.task)),
     status.isChanged ? remark('Changed since it was graded') : '',
   ];
 }

@@ -1,0 +1,12 @@
+import type { Task } from '../results/model.ts';
+import { isElective, taskNumber } from './task-id.ts';
+
+/** `Task 3` or `Elective`. */
+export function taskLabel({ id }: Task): string {
+  return isElective(id) ? 'Elective' : `Task ${taskNumber(id) ?? id}`;
+}
+
+/** Such as `Task 3: Commitment`. */
+export function taskTitle(task: Task): string {
+  return `${taskLabel(task)}: ${task.manifest.title}`;
+}
