@@ -2,15 +2,16 @@ import type { Task } from '../../../results/model.ts';
 import { shuffleQuestions } from '../../../study/next-question.ts';
 import { isAbout } from '../../../study/topics.ts';
 import { mentions, wordsOf } from '../../../study/words.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
-import { findTask, keepInUrl, labelledSelect, taskTitle } from './app-page.ts';
+import { findTask, keepInUrl, labelledSelect } from './app-page.ts';
 import type { SiteQuestion } from './load-questions.ts';
 
 /** The controls that choose the questions. They keep their values in the URL. */
 export class QuestionFilter {
   readonly element: HTMLElement;
   readonly #tasks: readonly Task[];
-  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'quorum, lease, 3f+1' });
+  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'quorum' });
   readonly #shuffle = html('input', { type: 'checkbox', id: 'shuffle' });
   #task: Task | undefined;
 
