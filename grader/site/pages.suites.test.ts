@@ -89,7 +89,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await page.locator('.cm-content').fill(readFileSync(reference, 'utf8'));
     await home.page.getByRole('link', { name: 'Continue task 1' }).waitFor();
     await page.keyboard.press('Control+Enter');
-    await home.page.getByRole('link', { name: 'Start task 2' }).waitFor({ timeout: 0 });
+    await home.page.getByRole('link', { name: 'Start task 2' }).waitFor({ timeout: 120_000 });
     await home.page.reload();
     await home.page.getByText('1 of 20 tasks done').waitFor();
     await home.page.locator('.map .done a').click();
