@@ -85,6 +85,7 @@ export class Cluster implements FleetEnvironment {
       // Handle as many events as possible synchronously, and await only when a step is asynchronous.
       if (!(await outsideMicrotasks(() => this.#runSynchronously(untilMs, shouldStop)))) return;
       await this.fleet.settle();
+      this.#checkLimits();
     }
   }
 
@@ -100,8 +101,9 @@ export class Cluster implements FleetEnvironment {
       if (this.#queue.nextTime > this.#now) this.#handledBeforeThisInstant = fleet.handled;
       this.#now = this.#queue.nextTime;
       this.#handle(this.#queue.pop() as Scheduled);
+      if (fleet.isOpen()) return true;
       this.#checkLimits();
-      if (!fleet.isOpen() && shouldStop()) return false;
+      if (shouldStop()) return false;
     }
     return false;
   }

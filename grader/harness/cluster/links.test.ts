@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { calmNetwork } from '../network/network.ts';
 import { smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
+import { LiveNode } from './live-node.ts';
 
 // Messages take 5 ms. Each server logs the messages it receives in its state.
 
@@ -121,18 +122,31 @@ describe('an injected message', () => {
 describe('run limits', () => {
   const quick = { ...calmNetwork, delayMsMin: 1, delayMsMax: 1 };
 
+  const storm: Step = (_state, event, ctx) => {
+    if (event.kind !== 'start' && event.kind !== 'message') return;
+    for (const peer of ctx.peers) {
+      ctx.send(peer, { type: 'Storm' });
+      ctx.send(peer, { type: 'Storm' });
+    }
+  };
+
   test('a message storm hits the queue limit', async () => {
-    const storm: Step = (_state, event, ctx) => {
-      if (event.kind !== 'start' && event.kind !== 'message') return;
-      for (const peer of ctx.peers) {
-        ctx.send(peer, { type: 'Storm' });
-        ctx.send(peer, { type: 'Storm' });
-      }
-    };
     const { cluster } = smallCluster(storm, { network: quick, ceilings: { events: 100_000, queue: 2000 } });
     await cluster.run(10_000);
     expect(cluster.ceiling).toEqual({ ceiling: 'queue', limit: 2000 });
     expect(cluster.time).toBeLessThan(100);
+  });
+
+  test('a storm stops at the same event if steps are asynchronous, as in a browser or a sandbox', async () => {
+    const options = { network: quick, ceilings: { events: 100_000, queue: 2000 } };
+    const [direct, awaited] = [smallCluster(storm, options), smallCluster(storm, options)];
+    await direct.cluster.run(10_000);
+    const step = vi.spyOn(LiveNode.prototype, 'step').mockImplementation(function (this: LiveNode, input) {
+      return this.stepAsync(input);
+    });
+    onTestFinished(() => step.mockRestore());
+    await awaited.cluster.run(10_000);
+    expect(awaited.trace.hash()).toBe(direct.trace.hash());
   });
 
   test('a zero-delay timer loop hits the event limit without advancing time', async () => {
