@@ -11,7 +11,7 @@ export function renderDescription({ signature, documentation }: Description, emp
       ]
     : signature;
   const paragraphs = documentation.split(/\n\s*\n/).filter((text) => text !== '');
-  return html('div', { class: 'cm-description' }, [
+  return html('div', { class: 'cm-description', tabindex: 0 }, [
     html('div', { class: 'cm-signature' }, code),
     ...paragraphs.map((text) => html('p', {}, withCodeSpans(text))),
   ]);

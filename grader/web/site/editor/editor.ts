@@ -96,6 +96,7 @@ function editing(): Extension {
     bracketMatching(),
     closeBrackets(),
     search({ top: true }),
+    EditorView.lineWrapping,
     EditorState.tabSize.of(2),
     EditorState.allowMultipleSelections.of(true),
   ];

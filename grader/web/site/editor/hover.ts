@@ -41,6 +41,11 @@ export function hover(path: string): Extension {
       (view, position) => fetched ?? describe(view, position).then((found) => (found ? tooltipOf(found) : null)),
       { hideOnChange: true },
     ),
+    EditorView.domEventObservers({
+      blur: ({ relatedTarget }, view) => {
+        if (!view.dom.contains(relatedTarget as Node | null)) close(view);
+      },
+    }),
     keymap.of([
       { key: 'Mod-k Mod-i', run: describeAtCursor },
       { key: 'Escape', run: close },

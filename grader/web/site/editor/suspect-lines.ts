@@ -41,7 +41,7 @@ class MessageWidget extends WidgetType {
   }
 
   override toDOM(): HTMLElement {
-    return html('div', { class: 'cm-suspect-message' }, html('span', {}, this.message));
+    return html('div', { class: 'cm-suspect-message' }, this.message);
   }
 }
 

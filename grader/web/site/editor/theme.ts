@@ -31,7 +31,8 @@ const text = EditorView.theme({
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', overflow: 'auto' },
   '.cm-content': { padding: '0.5rem 0' },
   '.cm-content:focus-visible': { outline: 'none' },
-  '.cm-line': { padding: '0 1rem 0 0.25rem' },
+  // The rest of a wrapped line is indented.
+  '.cm-line': { padding: '0 0.5rem 0 calc(0.25rem + 6ch)', textIndent: '-6ch' },
   '.cm-cursor': { borderLeft: '2px solid var(--ink)' },
   '.cm-selectionBackground': { background: tint('--rail', 22) },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': { background: tint('--link', 20) },
@@ -47,12 +48,10 @@ const text = EditorView.theme({
 
   '.cm-suspect-gutter': { width: '1rem', textAlign: 'center' },
   '.cm-suspect-mark': { color: 'var(--bad)', fontSize: '0.75em' },
-  '.cm-suspect-line, .cm-suspect-message': { background: tint('--bad', 10) },
-  // Containment keeps a long message from widening the text.
-  '.cm-suspect-message': { contain: 'inline-size', padding: '0 0.25rem 0.25rem' },
-  '.cm-suspect-message span': {
-    display: 'block',
-    maxWidth: 'min(36rem, 100vw - 7rem)',
+  '.cm-suspect-line': { background: tint('--bad', 10) },
+  '.cm-suspect-message': {
+    padding: '0 0.5rem 0.25rem 1.3rem',
+    background: tint('--bad', 10),
     color: 'var(--bad)',
     font: '0.8125rem/1.4 var(--sans)',
     whiteSpace: 'pre-wrap',
@@ -92,7 +91,7 @@ const tooltips = EditorView.theme({
   '.cm-tooltip.cm-completionInfo': { padding: '0', whiteSpace: 'normal' },
   '.cm-description, .cm-tooltip-lint': {
     maxWidth: 'min(40rem, 100vw - 1rem)',
-    maxHeight: '20rem',
+    maxHeight: 'min(28rem, 50vh)',
     overflow: 'auto',
     font: '0.8125rem/1.45 var(--sans)',
   },

@@ -27,7 +27,7 @@ function compiler(): Promise<Compiler> {
 
 const worker = {
   /** Downloads TypeScript and the types. */
-  load: async (): Promise<void> => void (await compiler()),
+  load: (): Promise<void> => compiler().then(() => undefined),
 
   errors: async (file: SourceText) => (await compiler()).errors(file),
   completions: async (file: SourceText, position: number) => (await compiler()).completions(file, position),
