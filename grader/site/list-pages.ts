@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { playableTasks } from '../harness/protocol/registry.ts';
 import { taskStatuses } from '../progress/task-status.ts';
+import '../protocols/index.ts';
 import type { Task } from '../results/model.ts';
 import { homeView } from '../web/site/home/home-view.ts';
 import { isElective } from '../workbook/task-id.ts';
@@ -90,6 +92,7 @@ async function taskPages(
       steps: lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [],
       hasContract: contract !== null,
       hasSolutions,
+      isPlayable: playableTasks().includes(task.id),
       previous: neighbour(-1),
       next: neighbour(1),
     },
