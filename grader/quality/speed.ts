@@ -32,6 +32,10 @@ export const benchmarks: readonly Benchmark[] = [
     description: 'Model checking, against a naive breadth-first search',
     alias: { '#harness/suite': './grader/testing/harness/collected-suite.ts' },
   },
+  {
+    name: 'site',
+    description: 'The site’s download sizes, and grading in Chromium against the command line',
+  },
 ];
 
 /** Bundles and runs a benchmark, and returns its output. */

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
 import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
+import { grade, waitForResult, write } from './testing/workbench.ts';
 
 const TASK = 'task-01-log-replication';
 const PATH = `tasks/${TASK}/`;
@@ -20,19 +21,6 @@ function startingWith(statement: string): string {
   return edited('// Guess that every follower has the whole log. A wrong guess only costs a retry.', statement);
 }
 
-async function write(page: Page, source: string): Promise<void> {
-  await page.locator('.cm-content').focus();
-  await page.keyboard.press('Control+a');
-  await page.keyboard.insertText(source);
-}
-
-async function grade(page: Page, source: string): Promise<void> {
-  await write(page, source);
-  await page.keyboard.press('Control+Enter');
-  await state(page, 'done');
-}
-
-const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 120_000 });
 const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 const text = (page: Page, selector: string) => page.locator(selector).first().innerText();
 
@@ -52,11 +40,11 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
   test('leads from a failure, through its marks, hints, prints and diagram, to a solved task', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
-    await state(page, 'idle');
+    await waitForResult(page, 'idle');
     expect(await text(page, '.result')).toContain('Step 1 of 5');
     await expectAccessible(page);
     await click(page, 'Grade');
-    await state(page, 'done');
+    await waitForResult(page, 'done');
     expect(await text(page, '.result')).toContain('Next, write becomeLeader');
     expect(await page.locator('.counterexample').count()).toBe(0);
 
@@ -123,7 +111,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.locator('.result[data-state=running] .first-failure').waitFor();
     expect(await text(page, '.first-failure')).toMatch(/expected[^]*got/);
     await click(page, 'Stop');
-    await state(page, 'stopped');
+    await waitForResult(page, 'stopped');
     expect(await text(page, '.announcer')).toContain('Your points are unchanged');
     await expectAccessible(page);
     await page.reload();
@@ -170,6 +158,6 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '.result .retry')).toContain('Your code was not graded');
     await profile.unrouteAll();
     await click(page, 'Try again');
-    await state(page, 'done');
+    await waitForResult(page, 'done');
   });
 });

@@ -3,9 +3,9 @@ import axe from 'axe-core';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { onFileFinished } from './cleanup.ts';
-import { findBrowser } from './find-browser.ts';
+import { findChromium } from './find-browser.ts';
 
-const { executable, isAvailable } = findBrowser('Chromium', ['chromium', 'chromium-browser', 'google-chrome']);
+const { executable, isAvailable } = findChromium();
 
 export const hasBrowser = isAvailable;
 

@@ -7,11 +7,19 @@ export interface InstalledBrowser {
   readonly isAvailable: () => boolean;
 }
 
+export function findChromium(): InstalledBrowser {
+  return findBrowser('Chromium', ['chromium', 'chromium-browser', 'google-chrome']);
+}
+
+export function findFirefox(): InstalledBrowser {
+  return findBrowser('Firefox', ['firefox-esr', 'firefox']);
+}
+
 /**
  * Searches the PATH for these commands, the first of which is Debian's package. The browser's name in capitals is an
  * environment variable that overrides the search.
  */
-export function findBrowser(name: string, commands: readonly [string, ...string[]]): InstalledBrowser {
+function findBrowser(name: string, commands: readonly [string, ...string[]]): InstalledBrowser {
   const variable = name.toUpperCase();
   const executable =
     process.env[variable] ??

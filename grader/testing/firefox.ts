@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { killTree, processTreeOptions } from '../support/platform.ts';
 import { onFileFinished } from './cleanup.ts';
-import { findBrowser } from './find-browser.ts';
+import { findFirefox } from './find-browser.ts';
 import { scratchFolder } from './scratch.ts';
 
-const firefox = findBrowser('Firefox', ['firefox-esr', 'firefox']);
+const firefox = findFirefox();
 
 /** Firefox otherwise contacts Mozilla's services at every start. */
 const PREFERENCES = {

@@ -1,0 +1,46 @@
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import { hasBrowser } from '../testing/browser.ts';
+import { copyTask } from '../testing/copy-task.ts';
+import { sandbox } from '../testing/grade-code.ts';
+import { buildTestSite, openSitePage } from '../testing/site.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
+import { serveSite } from './serve-site.ts';
+import { grade } from './testing/workbench.ts';
+
+const TASK = 'task-01-log-replication';
+const reference = readFileSync(new URL(`../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
+
+test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a course grades the download', async () => {
+  const server = await serveSite(await buildTestSite({ tasks: [TASK] }), 0, '/course/');
+  const { page, problems } = await openSitePage(server, '', { serviceWorkers: 'allow' });
+  const score = page.locator('.score h2').last();
+  await page.getByRole('link', { name: /Start/ }).first().click();
+  await grade(page, reference.replace('[peer, 0]', '[peer, 1]'));
+  expect(await score.innerText()).toMatch(/^1?\d of 20 points/);
+  await page.getByRole('button', { name: 'Hint' }).click();
+  await page.getByRole('heading', { name: 'Hint 1 of 3' }).waitFor();
+  await page.getByText('Available offline').waitFor();
+
+  await server.close();
+  await page.reload();
+  await page.locator('.counterexample').waitFor();
+  await grade(page, reference);
+  expect(await score.innerText()).toBe('20 of 20 points');
+  await page.getByRole('link', { name: 'Your work' }).first().click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download your work' }).last().click(),
+  ]);
+  expect(problems).toEqual([]);
+
+  const course = emptyWorkbook();
+  copyTask(course, TASK);
+  mkdirSync(join(course.root, 'submissions'));
+  await download.saveAs(join(course.root, 'submissions', 'ada.zip'));
+  const { code, out } = await gradeIn(course).grade('class', 'submissions', '--out', 'results', '--tasks', '1');
+  expect([code, out]).toEqual([0, expect.stringContaining('results')]);
+  console.log(out, readdirSync(join(course.root, 'results')));
+});

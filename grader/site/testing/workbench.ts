@@ -1,0 +1,19 @@
+import type { Page } from 'playwright-core';
+
+/** Replaces the editor's text. */
+export async function write(page: Page, source: string): Promise<void> {
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(source);
+}
+
+export function waitForResult(page: Page, state: 'idle' | 'running' | 'stopped' | 'done'): Promise<void> {
+  return page.locator(`.result[data-state=${state}]`).waitFor({ timeout: 120_000 });
+}
+
+/** Replaces the editor's text, grades it and waits for the result. */
+export async function grade(page: Page, source: string): Promise<void> {
+  await write(page, source);
+  await page.keyboard.press('Control+Enter');
+  await waitForResult(page, 'done');
+}
