@@ -32,7 +32,7 @@ async function grade(page: Page, source: string): Promise<void> {
   await state(page, 'done');
 }
 
-const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 120_000 });
+const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 60_000 });
 const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 const text = (page: Page, selector: string) => page.locator(selector).first().innerText();
 
@@ -63,7 +63,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/expected[^]*got[^]*Most likely: .*does not persist/);
+    expect(await text(page, '.result')).toMatch(/Most likely: .*does not persist[^]*expected[^]*got/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
     await page.locator(`.frame [data-line="${line}"]`).click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));

@@ -26,6 +26,8 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   readonly steps: (StepsView & { readonly isOpen: boolean }) | null;
   /** The function to write next, if no test fails except at a stub. */
   readonly unwritten: (EarlyCheckView & ReturnType<typeof nextStub>) | null;
+  /** The probable mistake, or empty, and the most suspect line. Null if neither is known. */
+  readonly suspicion: { readonly mistake: string; readonly line: number | null } | null;
   readonly solved: SolvedLinks | null;
   readonly results: readonly ListedTest[];
   /** The counterexample's run, or else the first cluster run that fails. */
@@ -61,6 +63,8 @@ export function resultView(graded: TaskResult, { task, playUrl, solved, graderEr
   const results = listTests(view, result, playableTasks().includes(task.id) ? playUrl : '');
   const runs = results.filter(({ hasDiagram, player }) => hasDiagram || player !== '');
   const hasStubsOnly = !view.problem && !view.counterexample && result.tests.some(isNotWritten);
+  const marks = marksOf(result, view);
+  const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
   const page = {
     ...view,
     tone: toneOf(result, view),
@@ -72,7 +76,8 @@ export function resultView(graded: TaskResult, { task, playUrl, solved, graderEr
     printed: [...printedInFailures(result), ...view.printed],
     results,
     run: runs.find(({ isOpen }) => isOpen) ?? runs[0] ?? null,
-    marks: marksOf(result, view),
+    marks,
+    suspicion: view.counterexample && (mistake || marks[0]) ? { mistake, line: marks[0]?.line ?? null } : null,
   };
   return { ...page, announcement: announcementOf(page) };
 }
@@ -93,7 +98,11 @@ function toneOf(result: TaskResult, { problem, counterexample }: TaskView): Resu
   return problem || counterexample ? 'bad' : 'open';
 }
 
-function listTests({ results, counterexample }: TaskView, { tests }: TaskResult, playUrl: string): ListedTest[] {
+function listTests(
+  { results, counterexample }: TaskView,
+  { tests }: TaskResult,
+  playUrl: string,
+): readonly ListedTest[] {
   const listed = results.map((view, i) => {
     const isShown = view.tone === 'bad' && view.failure !== null;
     return {
@@ -103,7 +112,7 @@ function listTests({ results, counterexample }: TaskView, { tests }: TaskResult,
       player: isShown && playUrl !== '' && tests[i]?.failure?.playable ? `${playUrl}#${view.anchor}` : '',
     };
   });
-  return [...failuresFirst(listed)];
+  return failuresFirst(listed);
 }
 
 /** The counterexample's output comes first. */
@@ -126,10 +135,10 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (!failure || !counterexample) return [];
   const { headline, missing } = counterexample;
   if (failure.frame)
-    return failure.frame.marks.map(({ line, notes }) => ({
-      line,
-      message: escapeText(notes.join(', ')) || missing || 'This line may cause the failure.',
-    }));
+    return failure.frame.marks.map(({ line, notes }, i) => {
+      const parts = [escapeText(notes.join(', ')), i === 0 ? missing : ''].filter((part) => part !== '');
+      return { line, message: parts.join('; ') || 'This line may cause the failure.' };
+    });
   // The line on which a faulty function starts is not itself suspect.
   const line = result.cause?.lines || failure.location ? (counterexample.frame?.line ?? null) : null;
   return line === null ? [] : [{ line, message: headline }];

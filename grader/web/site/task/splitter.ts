@@ -2,6 +2,7 @@ import { html } from '../../viewer/elements.ts';
 
 /** The editor's share of the height, in percent. */
 const SHARE = { initial: 52, min: 15, max: 85, step: 5 };
+const STORAGE_KEY = 'consensus-editor-share';
 
 /** Returns the handle between the editor and the result. It sets the CSS property `--editor-share` of `panes`. */
 export function createSplitter(panes: HTMLElement): HTMLElement {
@@ -15,10 +16,14 @@ export function createSplitter(panes: HTMLElement): HTMLElement {
     'title': 'Drag to resize',
   });
   let share = SHARE.initial;
-  const resize = (percent: number): void => {
+  const show = (percent: number): void => {
     share = Math.max(SHARE.min, Math.min(SHARE.max, percent));
     panes.style.setProperty('--editor-share', `${share}%`);
     handle.setAttribute('aria-valuenow', share.toFixed(0));
+  };
+  const resize = (percent: number): void => {
+    show(percent);
+    ifStorageWorks(() => localStorage.setItem(STORAGE_KEY, String(share)));
   };
   handle.addEventListener('pointerdown', (event) => {
     event.preventDefault();
@@ -37,6 +42,14 @@ export function createSplitter(panes: HTMLElement): HTMLElement {
     event.preventDefault();
     resize(to);
   });
-  resize(share);
+  show(Number(ifStorageWorks(() => localStorage.getItem(STORAGE_KEY))) || SHARE.initial);
   return handle;
+}
+
+function ifStorageWorks<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    return undefined;
+  }
 }

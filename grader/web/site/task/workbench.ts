@@ -68,8 +68,8 @@ class Workbench {
     this.#grader = openGrader(book, task.id);
     // The first grading tries again, and reports the error.
     this.#grader.preload(this.#sources()).catch(() => undefined);
+    this.#panel.showUngraded(this.#storedSource() === this.#starter);
     this.#listen();
-    this.#followSource();
   }
 
   async showLastGrading(): Promise<void> {
@@ -110,7 +110,7 @@ class Workbench {
     const source = this.#editor.getSource();
     const shown = this.#shown;
     this.#toolbar.withdrawUndo();
-    if (!shown) return this.#panel.showUngraded(source === this.#starter);
+    if (!shown) return;
     this.#panel.setOutdated(source !== shown.source);
     if (source === shown.source) this.#editor.markLines(shown.marks);
   }

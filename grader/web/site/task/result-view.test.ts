@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { adviceFor } from '../../../diagnosis/advice.ts';
+import { hintsFor } from '../../../report/views/hint-sequence.ts';
+import type { Task, TaskResult } from '../../../results/model.ts';
+import { everyOutcome } from '../../../testing/every-outcome.ts';
+import { resultView } from './result-view.ts';
+import { sitePointers } from './site-pointers.ts';
+
+const [failing, unloadable, partlyWritten] = everyOutcome.tasks as [TaskResult, TaskResult, TaskResult];
+
+function viewOf(result: TaskResult) {
+  const file = result.file.split('/').at(-1);
+  const task = { id: result.task, folder: `/workbook/tasks/${result.task}`, manifest: { file } } as Task;
+  return resultView(result, { task, playUrl: 'play/', solved: { sentence: '', links: [] } });
+}
+
+function failingWith(failure: NonNullable<TaskResult['tests'][number]['failure']>): TaskResult {
+  const tests = failing.tests.slice(1, 2).map((one) => ({ ...one, failure }));
+  return { ...failing, diagnoses: [], tests };
+}
+
+test('blames the grader for its own errors', () => {
+  expect(viewOf(failing).announcement).toMatch(/not a problem in your code.*The suite threw/);
+});
+
+test('names the next stub instead of a failure', () => {
+  expect(viewOf(partlyWritten)).toMatchObject({ tone: 'open', marks: [], unwritten: { name: 'onAppendEntries' } });
+});
+
+test('marks the line of a load problem', () => {
+  const problem = { kind: 'syntax', message: 'Unexpected "}".', line: 3 } as const;
+  expect(viewOf({ ...unloadable, problem }).marks).toEqual([{ line: 3, message: problem.message }]);
+});
+
+test("marks an error's line only if it is in the task's own file", () => {
+  const marksAt = (file: string) =>
+    viewOf(failingWith({ summary: 'Threw.', location: { file, line: 7, column: 1 } })).marks;
+  expect(marksAt('/workbook/tasks/task-03-commitment/commitment.ts')).toEqual([{ line: 7, message: 'Threw.' }]);
+  expect(marksAt('/workbook/tasks/task-02-log-matching/log-matching.ts')).toEqual([]);
+});
+
+test('points to the page instead of commands and files', async () => {
+  const result = failingWith({ summary: 'Wrong.', output: Array.from({ length: 10 }, () => 'printed') });
+  const advice = adviceFor(result);
+  const sequence =
+    advice.kind === 'counterexample'
+      ? await hintsFor(result, advice, () => Promise.resolve([]), sitePointers)
+      : undefined;
+  expect(viewOf(result).counterexample?.facts.at(-1)?.text).toContain('(2 more lines, shown under “All tests”)');
+  expect(sequence?.hints[1]).toMatch(/Read the lesson\.$/);
+  expect(sequence?.hints[2]).toMatch(/and grade again\. The output appears under “Printed”\.$/);
+});
