@@ -41,6 +41,7 @@ export class RunStatus {
     this.#hasFailure = true;
     const element = html('div', { class: 'first-failure' });
     render(element, 'counterexample', { ...failure, showsSteps: true });
+    element.prepend(html('h3', {}, 'First failure'));
     this.element.append(element);
   }
 
