@@ -1,9 +1,10 @@
 import type { Task } from '../../../results/model.ts';
 import { plural } from '../../../support/plural.ts';
+import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 import { PLAY_INDEX_ASSET, type ListedPuzzle, type PlayIndex } from '../play/play-data.ts';
-import { button, link, notice, pageUrl, startPage, taskTitle, type AppPage } from '../study/app-page.ts';
+import { button, link, notice, pageUrl, startPage, type AppPage } from '../study/app-page.ts';
 import { solvedTaskIds } from '../study/solved-tasks.ts';
 
 startPage(async (page) => {
@@ -21,7 +22,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
     const cards = puzzles.flatMap((puzzle) =>
       puzzle.task === task.id ? renderPuzzle(puzzle, page.workspace.bestSteps(puzzle)) : [],
     );
-    const state = solvedTasks.has(task.id) ? 'You have solved this task.' : 'You haven’t solved this task yet.';
+    const state = solvedTasks.has(task.id) ? '✓ Task solved' : '';
     const heading = html('div', {}, [html('h2', {}, taskTitle(task)), html('p', { class: 'aside' }, state)]);
     return cards.length === 0 ? [] : [html('section', { class: 'puzzle-group' }, [heading, html('ul', {}, cards)])];
   };
@@ -37,6 +38,7 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
         unsolved.filter(({ task }) => solvedTasks.has(task)),
         puzzles.some(({ task }) => solvedTasks.has(task)),
       ),
+      link('Play your own cluster', pageUrl('play')),
     ]),
     ...page.tasks.flatMap(renderTask),
   ];
