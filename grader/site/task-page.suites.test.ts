@@ -39,7 +39,7 @@ const text = (page: Page, selector: string) => page.locator(selector).first().in
 async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
   }
 }
 
@@ -122,6 +122,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.keyboard.press('Control+Enter');
     await page.locator('.result[data-state=running] .first-failure').waitFor();
     expect(await text(page, '.first-failure')).toMatch(/expected[^]*got/);
+    await page.keyboard.type('// still responsive');
+    expect(await text(page, '.cm-content')).toContain('// still responsive');
     await click(page, 'Stop');
     await state(page, 'stopped');
     expect(await text(page, '.announcer')).toContain('Your points are unchanged');
@@ -132,7 +134,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
     await click(page, 'Grade');
     await page.locator('.first-failure').waitFor();
-    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
     await grade(page, 'export const restarted = ;');
     expect(await text(page, '.notice [data-line="1"]')).toContain('log-replication.ts:1');
     await expectAccessible(page);

@@ -65,10 +65,13 @@ export function collectProblems(page: Page, isOwnUrl: (url: string) => boolean):
 }
 
 /** Runs axe and returns each violation with its rule and element. */
-export async function accessibilityProblems(page: Page): Promise<readonly string[]> {
+export async function accessibilityProblems(
+  page: Page,
+  context: axe.ContextObject = { exclude: [] },
+): Promise<readonly string[]> {
   // The page's content security policy would block a script tag.
   await page.evaluate(axe.source);
-  const { violations } = await page.evaluate<axe.AxeResults>('axe.run()');
+  const { violations } = await page.evaluate<axe.AxeResults>(`axe.run(${JSON.stringify(context)})`);
   return violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary ?? ''}`),
   );
