@@ -128,7 +128,7 @@ async function collectPlainFiles(
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
-  files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts')));
+  files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts.hbs')));
   const adaptPage = await createPageAdapter(root, workbookPoints(tasks, publishedTasks), solutions);
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
     await edit(page, adaptPage);

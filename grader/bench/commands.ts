@@ -1,6 +1,13 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { discover } from '../workbook/discover.ts';
-import { bareVitest, gradeCommand, measureCommand, solvedWorkbook, type Command, type Cost } from './measure-command.ts';
+import {
+  bareVitest,
+  gradeCommand,
+  measureCommand,
+  solvedWorkbook,
+  type Command,
+  type Cost,
+} from './measure-command.ts';
 
 /*
  * Measures the cold-start time and peak total memory of commands in a solved workbook, relative to `vitest run` with

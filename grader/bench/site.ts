@@ -17,7 +17,14 @@ const ROUNDS = 3;
 /** A learner reads the result before grading again. Meanwhile the next workers start. */
 const PAUSE_MS = 2000;
 const FIRST_TASK = 'task-01-log-replication';
-const PASSING_TASKS = [FIRST_TASK, 'task-03-commitment', 'task-07-apply-channel', 'task-10-linearizable-kv', 'task-14-multi-paxos', 'task-17-pbft'];
+const PASSING_TASKS = [
+  FIRST_TASK,
+  'task-03-commitment',
+  'task-07-apply-channel',
+  'task-10-linearizable-kv',
+  'task-14-multi-paxos',
+  'task-17-pbft',
+];
 /** Edits of reference solutions that fail a table row. */
 const BUGS = [
   [FIRST_TASK, '[peer, 0]', '[peer, 1]'],
@@ -74,7 +81,8 @@ const server = await serveSite(folder, 0);
 try {
   await measureCommand(gradeCommand(solved, 'site', folder));
   const { tasks } = await discover(solved);
-  const referenceOf = (id: string): string => readFileSync(tasks.find((task) => task.id === id)?.submission ?? '', 'utf8');
+  const referenceOf = (id: string): string =>
+    readFileSync(tasks.find((task) => task.id === id)?.submission ?? '', 'utf8');
 
   /** Opens a task without the service worker, and returns what `use` does with the files that were requested. */
   const onTaskPage = async <T>(

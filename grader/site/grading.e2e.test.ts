@@ -4,7 +4,8 @@ import { buildTestSite, openSitePage, serveTestSite } from '../testing/site.ts';
 import { grade } from './testing/workbench.ts';
 
 const TASK = 'task-03-commitment';
-const DRAFT = 'export const quorumMatch = () => { throw new Error("first draft"); };\nexport const nextCommitIndex = () => 0;';
+const DRAFT =
+  'export const quorumMatch = () => { throw new Error("first draft"); };\nexport const nextCommitIndex = () => 0;';
 
 test.runIf(hasBrowser())('the site grades a draft, and still has it after a reload', async () => {
   const site = await serveTestSite(await buildTestSite({ tasks: [TASK] }));

@@ -18,7 +18,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   const { page, problems } = await openSitePage(server, '', { serviceWorkers: 'allow' });
   const score = page.locator('.score h2').last();
   await page.getByRole('link', { name: /Start/ }).first().click();
-  await grade(page, reference.replace('[peer, 0]', '[peer, 1]'));
+  await grade(page, reference.replace('  void ctx.persist();\n}', '}'));
   expect(await score.innerText()).toMatch(/^1?\d of 20 points/);
   await page.getByRole('button', { name: 'Hint' }).click();
   await page.getByRole('heading', { name: 'Hint 1 of 3' }).waitFor();
@@ -26,7 +26,9 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
 
   await server.close();
   await page.reload();
-  await page.locator('.counterexample').waitFor();
+  await page.getByRole('link', { name: 'Play this run' }).first().click();
+  await page.getByRole('button', { name: 'Redo' }).waitFor();
+  await page.goBack();
   await grade(page, reference);
   expect(await score.innerText()).toBe('20 of 20 points');
   await page.getByRole('link', { name: 'Your work' }).first().click();
@@ -40,7 +42,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   copyTask(course, TASK);
   mkdirSync(join(course.root, 'submissions'));
   await download.saveAs(join(course.root, 'submissions', 'ada.zip'));
-  const { code, out } = await gradeIn(course).grade('class', 'submissions', '--out', 'results', '--tasks', '1');
-  expect([code, out]).toEqual([0, expect.stringContaining('results')]);
-  console.log(out, readdirSync(join(course.root, 'results')));
+  const { code } = await gradeIn(course).grade('class', 'submissions', '--out', 'results', '--tasks', '1');
+  expect(code).toBe(0);
+  expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^ada[^,]*,20,20,.*,marked,/m);
 });

@@ -8,7 +8,7 @@ import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
 
-// Hand-outs get `templates/hand-out/site-command.ts` in place of this file, so no other file may import from `site`.
+// Hand-outs get `templates/hand-out/site-command.ts.hbs` in place of this file, so no other file may import from `site`.
 
 /** An uncommon port, because the site's service worker would also answer for the next program that uses it. */
 const DEFAULT_PORT = 8317;

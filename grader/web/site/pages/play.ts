@@ -1,5 +1,3 @@
-// The protocols read these globals while they load.
-import '../../shims/node-globals.ts';
 import { plural } from '../../../support/plural.ts';
 import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
