@@ -302,7 +302,8 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     const zipWith = (text: string) =>
       zipSync({ [FILE]: strToU8('// theirs'), [`tasks/${OTHER}/log-replication.ts`]: strToU8(text) });
     const corrupted = Buffer.from(zipWith('// other'));
-    corrupted.write('!', corrupted.indexOf('// other'));
+    // The file's data follows its name.
+    corrupted.write('!!', corrupted.indexOf('log-replication.ts') + 20);
     const before = await page.evaluate('({ ...localStorage })');
     for (const [zip, message] of [
       [zipWith('// other').subarray(0, 100), 'truncated'],

@@ -26,7 +26,7 @@ export function createHistoryPanel(workspace: Workspace, task: Task): HTMLElemen
 
   const restore = (version: Version): void => {
     workspace.restoreVersion({ ...version, file: task.manifest.file });
-    status.textContent = `The version of ${timeOf(version)} is now in the editor. Your previous text is kept here.`;
+    status.textContent = `The version of ${timeOf(version)} is now in the editor.`;
   };
 
   let latestUpdate = 0;

@@ -23,7 +23,7 @@ export function startPage(render: (page: AppPage) => void | Promise<void>): void
   app.replaceChildren(progressNote('Loading…'));
   Promise.all([loadBook(), openWorkspace()])
     .then(([book, workspace]) => {
-      app.before(createStorageNotice(workspace));
+      app.closest('main')?.before(createStorageNotice(workspace));
       return render({ app, book, tasks: tasksOf(book), workspace, query });
     })
     .catch((error: unknown) => {
