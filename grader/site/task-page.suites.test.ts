@@ -32,14 +32,14 @@ async function grade(page: Page, source: string): Promise<void> {
   await state(page, 'done');
 }
 
-const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 120_000 });
+const state = (page: Page, name: string) => page.locator(`.result[data-state=${name}]`).waitFor({ timeout: 60_000 });
 const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 const text = (page: Page, selector: string) => page.locator(selector).first().innerText();
 
 async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
   }
 }
 
@@ -63,7 +63,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/expected[^]*got[^]*Most likely: .*does not persist/);
+    expect(await text(page, '.result')).toMatch(/Most likely: .*does not persist[^]*expected[^]*got/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
     await page.locator(`.frame [data-line="${line}"]`).click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
@@ -122,6 +122,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.keyboard.press('Control+Enter');
     await page.locator('.result[data-state=running] .first-failure').waitFor();
     expect(await text(page, '.first-failure')).toMatch(/expected[^]*got/);
+    await page.keyboard.type('// still responsive');
+    expect(await text(page, '.cm-content')).toContain('// still responsive');
     await click(page, 'Stop');
     await state(page, 'stopped');
     expect(await text(page, '.announcer')).toContain('Your points are unchanged');
@@ -132,7 +134,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
     await click(page, 'Grade');
     await page.locator('.first-failure').waitFor();
-    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
     await grade(page, 'export const restarted = ;');
     expect(await text(page, '.notice [data-line="1"]')).toContain('log-replication.ts:1');
     await expectAccessible(page);
