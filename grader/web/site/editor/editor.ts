@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
-import { EditorState, Prec, type Extension } from '@codemirror/state';
+import { EditorState, Prec, type Extension, type Line } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -42,6 +42,8 @@ export interface Editor {
   readonly markLines: (marks: readonly LineMark[]) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
   readonly goToLine: (line: number) => void;
+  /** Scrolls the editor to a line that is out of view. The page, the cursor and the focus stay where they are. */
+  readonly revealLine: (line: number) => void;
   readonly focus: () => void;
 }
 
@@ -72,14 +74,25 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
     goToLine: (number) => {
-      const { doc } = view.state;
-      const { from, text } = doc.line(Math.max(1, Math.min(number, doc.lines)));
+      const { from, text } = lineAt(view, number);
       const anchor = from + text.length - text.trimStart().length;
       view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
       view.focus();
     },
+    revealLine: (number) =>
+      view.requestMeasure({
+        read: ({ scrollDOM: { scrollTop, clientHeight } }) => {
+          const { top, bottom } = view.lineBlockAt(lineAt(view, number).from);
+          return top >= scrollTop && bottom <= scrollTop + clientHeight ? scrollTop : top - clientHeight / 2;
+        },
+        write: (top) => view.scrollDOM.scrollTo({ top }),
+      }),
     focus: () => view.focus(),
   };
+}
+
+function lineAt({ state: { doc } }: EditorView, number: number): Line {
+  return doc.line(Math.max(1, Math.min(number, doc.lines)));
 }
 
 function editing(): Extension {

@@ -23,6 +23,11 @@ export async function openWorkbench(parent: HTMLElement, book: Book, taskId: str
   await new Workbench(parent, book, taskOf(book, taskId), await openWorkspace()).showLastGrading();
 }
 
+/** Returns 0 if there is none. */
+function firstStubLine(source: string): number {
+  return source.split('\n').findIndex((line) => line.includes('notWritten(')) + 1;
+}
+
 class Workbench {
   readonly #book: Book;
   readonly #task: Task;
@@ -65,6 +70,7 @@ class Workbench {
       },
       onGrade: () => void this.#grade(),
     });
+    this.#editor.revealLine(firstStubLine(this.#storedSource()));
     this.#grader = openGrader(book, task.id);
     // The first grading tries again, and reports the error.
     this.#grader.preload(this.#sources()).catch(() => undefined);
@@ -147,6 +153,8 @@ class Workbench {
       void this.#workspace.recordGrading(tasksOf(this.#book), grading);
       this.#show(grading, finished.graderError);
       this.#panel.endRun();
+      const [mark] = source === this.#editor.getSource() ? (this.#shown?.marks ?? []) : [];
+      if (mark) this.#editor.revealLine(mark.line);
     } catch (error) {
       if (run !== this.#currentRun) return;
       const message = `Your code was not graded. ${messageOf(error)}`;
