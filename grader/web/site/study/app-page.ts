@@ -4,7 +4,6 @@ import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../assets.ts';
 import { tasksOf, type Book } from '../book.ts';
-import { createStorageNotice } from '../storage/storage-notice.ts';
 import { openWorkspace, type Workspace } from '../storage/workspace.ts';
 
 /** What a page that a script fills starts with. */
@@ -22,10 +21,7 @@ export function startPage(render: (page: AppPage) => void | Promise<void>): void
   const query = new URLSearchParams(location.search);
   app.replaceChildren(progressNote('Loading…'));
   Promise.all([loadBook(), openWorkspace()])
-    .then(([book, workspace]) => {
-      app.closest('main')?.before(createStorageNotice(workspace));
-      return render({ app, book, tasks: tasksOf(book), workspace, query });
-    })
+    .then(([book, workspace]) => render({ app, book, tasks: tasksOf(book), workspace, query }))
     .catch((error: unknown) => {
       const message = error instanceof Error ? error.message : String(error);
       app.replaceChildren(notice(`This page failed: ${message}`, [button('Reload the page', () => location.reload())]));
