@@ -44,5 +44,5 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   await download.saveAs(join(course.root, 'submissions', 'ada.zip'));
   const { code } = await gradeIn(course).grade('class', 'submissions', '--out', 'results', '--tasks', '1');
   expect(code).toBe(0);
-  expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^ada[^,]*,20,20,.*,marked,/m);
+  expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^"ada",20,20,.*,"marked",/m);
 });

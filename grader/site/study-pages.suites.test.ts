@@ -94,6 +94,8 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     expect(await page.locator('.of-first').textContent()).toBe('−  return 0; // <b>mine</b>\n');
     expect(await page.locator('.of-second').textContent()).toBe('+  return quorumIndex;\n');
     expect(await accessibilityProblems(page)).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
     await page.getByLabel('Design').selectOption('bisection');
     expect(await page.locator('.listing').textContent()).toContain('uses a binary search');
     expect(problems).toEqual([]);

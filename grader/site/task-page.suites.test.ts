@@ -134,6 +134,16 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
+  test('replaces a worker that hangs, and a compiler that crashes', async () => {
+    const { page } = await openSitePage(site, PATH, { viewport });
+    await grade(page, startingWith(`void ${'('.repeat(100_000)}1${')'.repeat(100_000)};`));
+    expect(await text(page, '#panel-summary')).toContain("can't be compiled");
+    await grade(page, `/^(a+)+$/.test('a'.repeat(64) + '!');\n${reference}`);
+    expect(await text(page, '#panel-summary')).toMatch(/10 s/);
+    await grade(page, startingWith('void [indexedDB];'));
+    expect(await text(page, '.counterexample')).toContain('indexedDB is not defined');
+  });
+
   test('shows markup in prints, errors, values and code as text', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     for (const source of [

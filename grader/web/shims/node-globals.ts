@@ -4,6 +4,7 @@ type Listener = (error: unknown, promise: Promise<unknown>) => void;
 
 const process = {
   env: {},
+  nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]): void => queueMicrotask(() => task(...args)),
   listeners: (): readonly Listener[] => [],
   removeAllListeners: (): void => undefined,
   on: (_event: 'unhandledRejection', listener: Listener): void =>

@@ -19,6 +19,8 @@ const post = self.postMessage.bind(self);
 const send = (line: ChildLine): void => post(JSON.stringify(line));
 const loader = new ModuleLoader();
 const commandListeners = new Set<(command: GateCommand) => void>();
+/** Commands that arrived while the suites were loading. */
+const earlyCommands: GateCommand[] = [];
 const gate = new StartGate(
   {
     listen: (onCommand) => {
@@ -31,8 +33,6 @@ const gate = new StartGate(
   },
   () => send({ kind: 'preloaded' }),
 );
-/** Commands that arrived while the suites were loading. */
-const earlyCommands: GateCommand[] = [];
 
 async function runJob(job: Job): Promise<void> {
   const tests: (() => Promise<void>)[] = [];

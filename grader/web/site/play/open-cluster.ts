@@ -47,7 +47,7 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
   if (!scripts) return;
   const stage = stageOfQuery(part, query);
   const setup = playSetupOf(task, scripts, { ...(stage && { stage }) });
-  const savedStage = readRunSetup(await decodeFragment(fragment)).stage;
+  const savedStage = readRunSetup(isFailedRun ? '' : await decodeFragment(fragment)).stage;
   const otherPoints = [
     ...(failed.length > 0 ? startingPointsOf(part, { failed }) : []),
     // A failed run stays in the URL after a later grading has replaced its result.

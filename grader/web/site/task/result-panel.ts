@@ -44,7 +44,11 @@ export class ResultPanel {
   /** Shows the first step if the file is still the starter. */
   showUngraded(isStarter: boolean): void {
     const steps = isStarter ? stepsView({ steps: this.#task.manifest.steps ?? [], tests: [] }) : null;
-    render(this.#content, 'noResult', { shortcut: GRADE_SHORTCUT, steps: steps && { ...steps, isOpen: true } });
+    render(this.#content, 'noResult', {
+      isStarter,
+      shortcut: GRADE_SHORTCUT,
+      steps: steps && { ...steps, isOpen: true },
+    });
   }
 
   showResult(result: TaskResult, view: ResultView): void {
