@@ -137,7 +137,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
   test('replaces a worker that hangs, and a compiler that crashes', async () => {
     const { page } = await openSitePage(site, PATH, { viewport });
     await grade(page, startingWith(`void ${'('.repeat(100_000)}1${')'.repeat(100_000)};`));
-    expect(await text(page, '#panel-summary')).toContain("can't be compiled");
+    expect(await text(page, '#panel-summary')).toContain('nests too deeply');
     await grade(page, `/^(a+)+$/.test('a'.repeat(64) + '!');\n${reference}`);
     expect(await text(page, '#panel-summary')).toMatch(/10 s/);
     await grade(page, startingWith('void [indexedDB];'));

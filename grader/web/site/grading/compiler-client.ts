@@ -48,16 +48,25 @@ export async function compileInWorker(task: Task, source: string, form: Compiled
   const [{ worker, api }, { harnessNames }] = await Promise.all([startCompiler(), loadSharedModules()]);
   const harness = { file: HARNESS_FILE, names: harnessNames };
   let timer = 0;
-  const result = await new Promise<CompiledSource | 'too slow' | 'too deep'>((resolve) => {
+  const timeout = new Promise<'too slow'>((resolve) => {
     timer = window.setTimeout(() => resolve('too slow'), COMPILE_MS_MAX);
-    // WebAssembly's stack overflows in an event handler, outside the call.
-    worker.onerror = () => resolve('too deep');
-    api
-      .compileSource({ root: WORKBOOK_ROOT, task, form, harness, isForBrowser: true }, source)
-      .then(resolve, () => resolve('too deep'));
   });
-  window.clearTimeout(timer);
-  if (typeof result !== 'string') return result;
-  stop(worker);
-  return compilerFailure(result, WORKBOOK_ROOT, task);
+  try {
+    const target = { root: WORKBOOK_ROOT, task, form, harness, isForBrowser: true } as const;
+    const result = await Promise.race([timeout, api.compileSource(target, source)]);
+    if (result !== 'too slow') return result;
+    stop(worker);
+    return compilerFailure(result, WORKBOOK_ROOT, task);
+  } catch (error) {
+    stop(worker);
+    if (!isStackOverflow(error)) throw error;
+    return compilerFailure('too deep', WORKBOOK_ROOT, task);
+  } finally {
+    window.clearTimeout(timer);
+  }
+}
+
+/** Firefox throws an `InternalError`. */
+function isStackOverflow(error: unknown): boolean {
+  return error instanceof Error && ['RangeError', 'InternalError'].includes(error.name);
 }
