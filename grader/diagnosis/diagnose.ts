@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { RunResult, TypeDiagnostic } from '../results/model.ts';
 import { decodeText } from '../support/decode-text.ts';
 import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';
+import { failureToDiagnose } from './needs-diagnosis.ts';
 
 export interface DiagnoseOptions extends Omit<TaskDiagnosisOptions, 'typeErrors'> {
   /** The workbook root, to which the file paths in results are relative. */
@@ -18,7 +19,8 @@ export async function diagnose(
 ): Promise<RunResult> {
   const tasks = result.tasks.map(async (task) => {
     const path = resolve(root, task.file);
-    const source = options.source ?? (await tryRead(path));
+    // A file that didn't load may be a pipe, and reading it would never finish.
+    const source = options.source ?? (failureToDiagnose(task) && (await tryRead(path)));
     return diagnoseTask(task, { ...options, source, typeErrors: typeErrors?.get(path) });
   });
   return { ...result, tasks: await Promise.all(tasks) };
