@@ -34,7 +34,7 @@ export function rankTypeErrors(errors: readonly TypeDiagnostic[], result: TaskRe
 }
 
 /** Makes a type error's line the only suspect, because whatever else was observed follows from it. */
-export function blameTypeError(result: TaskResult, { line, functions = [] }: TypeDiagnostic): TaskResult {
+function blameTypeError(result: TaskResult, { line, functions = [] }: TypeDiagnostic): TaskResult {
   const counterexample = counterexampleOf(result);
   const { missing: _, function: name = functions[0], ...cause } = result.cause ?? {};
   if (!counterexample || name === undefined) return result;

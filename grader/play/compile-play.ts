@@ -1,20 +1,17 @@
-import { readFile } from 'node:fs/promises';
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
-import type { CompiledScript } from '../runner/compile/compile-script.ts';
-import { compileSubmission } from '../runner/compile/compile-submission.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
 import { fileCompiler } from '../runner/compile/file-compiler.ts';
-import { prepareEarlierParts } from '../runner/prepare-job.ts';
 import { hasStubs, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { browserAliases } from './browser-aliases.ts';
+import { compileScripts } from './compile-scripts.ts';
 import {
   describeCode,
   learnerModulesSource,
@@ -54,10 +51,6 @@ export async function compilePlay(
   return { engine: `${await learnerScript(learnerCode)}${engine}`, page, introduction };
 }
 
-/**
- * Compiles the learner's files for this task and the earlier tasks that it uses (`task.own`), keyed by task id. They
- * become scripts, because the page can't import modules.
- */
 async function compileLearnerFiles(root: string, task: Task, toolkit: Toolkit): Promise<LearnerScripts | LoadProblem> {
   const folder = newWorkFolder();
   try {
@@ -70,23 +63,10 @@ async function compileLearnerFiles(root: string, task: Task, toolkit: Toolkit): 
       ...one,
       handedIn: { source: await readSource(one.submission, one.submission), ignored: [] },
     });
-    const outfile = join(folder, 'yours.json');
-    const { problem } = await compileSubmission({ ...target, task: await withSource(task), outfile });
-    if (problem) return problem;
-    const { own } = await prepareEarlierParts(
-      { ...task, own: await Promise.all((task.own ?? []).map(withSource)) },
+    return await compileScripts(
+      { ...(await withSource(task)), own: await Promise.all((task.own ?? []).map(withSource)) },
       fileCompiler(folder, target),
-    );
-    const files = [
-      [task.id, outfile] as const,
-      ...Object.entries(own).map(([id, { url }]) => [id, new URL(url)] as const),
-    ];
-    return Object.fromEntries(
-      await Promise.all(
-        files.map(
-          async ([id, file]) => [id, (JSON.parse(await readFile(file, 'utf8')) as CompiledScript).code] as const,
-        ),
-      ),
+      (url) => readFileSync(new URL(url), 'utf8'),
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });

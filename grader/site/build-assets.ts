@@ -12,7 +12,6 @@ const BUILDERS: readonly ((source: SiteSource) => Promise<SiteFiles>)[] = [
   bookAsset,
   languageAssets,
   gradingAssets,
-
   pageScripts,
   playAssets,
   interviewAsset,

@@ -7,7 +7,7 @@ import type { SiteSource } from './site-source.ts';
 
 /** Bundles minified ES modules for the browser. Returns their text by file name. */
 export async function bundleForSite(
-  { root, workbook }: SiteSource,
+  { root, workbook }: Pick<SiteSource, 'root' | 'workbook'>,
   { plugins = [], ...options }: BuildOptions,
 ): Promise<Readonly<Record<string, string>>> {
   const outdir = join(root, 'assets');

@@ -12,6 +12,7 @@ import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import type { Book } from '../web/site/book.ts';
 import type { SiteServer } from './serve-site.ts';
+import { write } from './testing/workbench.ts';
 
 const [TASK, OTHER] = ['task-03-commitment', 'task-01-log-replication'];
 const [PAGE, FILE] = [`tasks/${TASK}/`, `tasks/${TASK}/commitment.ts`];
@@ -26,12 +27,6 @@ async function open(path: string, profile?: BrowserContext): Promise<Page> {
   const { page } = await openSitePage(host, path, profile);
   await page.locator(path.endsWith('work/') ? '.work-list > div > *' : '.cm-content').waitFor();
   return page;
-}
-
-async function write(page: Page, text: string): Promise<void> {
-  await page.locator('.cm-content').focus();
-  await page.keyboard.press('Control+A');
-  await page.keyboard.insertText(text);
 }
 
 const editorText = (page: Page) => page.locator('.cm-content').innerText();

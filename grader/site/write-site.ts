@@ -5,7 +5,7 @@ import { UsageError } from '../support/usage-error.ts';
 import { buildSite } from './build-site.ts';
 import type { SiteSource } from './site-source.ts';
 
-/** Lists the generated files, one a line. It marks a folder as a site, and tells them from the owner's files. */
+/** Lists the generated files, one per line. It marks a folder as a site, and keeps an update from removing other files. */
 const FILE_LIST = '.site-files';
 
 /**

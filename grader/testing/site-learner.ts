@@ -37,7 +37,7 @@ export async function addLearner(folder: string, { url }: SiteServer): Promise<S
   const [version = ''] = await readdir(join(folder, 'assets'));
   const path = `assets/${version}/test-learner.js`;
   const files = await bundleForSite(
-    { root: repository, workbook: repository, tasks: [], hasSolutions: false },
+    { root: repository, workbook: repository },
     { stdin: { contents: SCRIPT, resolveDir: join(repository, 'grader/web/site') } },
   );
   await writeFile(join(folder, path), Object.values(files).join(''));

@@ -6,6 +6,7 @@ import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
 import { compareTaskIds, isCopyOf } from './task-id.ts';
 import { TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
+import { withEarlierTasks } from './with-earlier-tasks.ts';
 
 /** Finds the numbered tasks of a workbook and then its electives, each with the learner's own file as its submission. */
 export async function discover(root: string): Promise<Discovery> {
@@ -63,12 +64,6 @@ function isCopiedFile({ id, manifest }: Task, file: string): boolean {
   return (
     basename(file) === manifest.file && dirname(folder) === dirname(taskFolder(id)) && isCopyOf(id, basename(folder))
   );
-}
-
-/** Resolves the manifest's `own`: the earlier tasks whose learner solutions this task's tests also run. */
-function withEarlierTasks(task: Task, tasks: readonly Task[]): Task {
-  const { own } = task.manifest;
-  return own ? { ...task, own: tasks.filter(({ id }) => own.includes(id)) } : task;
 }
 
 /** Reads a task's manifest and appends the extra tests listed in `hidden/*.json`. */

@@ -15,7 +15,7 @@ import { ELECTIVES, taskFolder } from '../../workbook/task-folders.ts';
 /**
  * Copies the tasks' files, records and backups of a download of the site, zipped or unpacked, to the folder `target`.
  * Returns a message for each thing that it leaves out, or null if `path` is not a download. Throws a UsageError if the
- * download is unreadable. `name` stands for it in messages.
+ * download is unreadable. Messages call the download `name`.
  */
 export async function copyDownload(
   path: string,

@@ -63,7 +63,7 @@ export async function gradeInBrowser(repository: string, site: string, open: (ur
 async function addDriverPage(root: string, site: string): Promise<string> {
   const assets = `assets/${readdirSync(join(site, 'assets')).join()}`;
   const scripts = await bundleForSite(
-    { root, workbook: root, tasks: [], hasSolutions: false },
+    { root, workbook: root },
     { entryPoints: ['grader/web/site/testing/grading-driver.ts'] },
   );
   for (const [name, text] of Object.entries(scripts)) writeFileSync(join(site, assets, name), text);

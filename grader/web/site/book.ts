@@ -1,5 +1,6 @@
 import type { Task, TaskManifest } from '../../results/model.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
+import { withEarlierTasks } from '../../workbook/with-earlier-tasks.ts';
 
 /** The contents of the asset `book.json`. */
 export interface Book {
@@ -28,10 +29,12 @@ export function tasksOf({ tasks }: Book): readonly Task[] {
     const folder = `${WORKBOOK_ROOT}/${taskFolder(id)}`;
     return { id, folder, manifest, submission: `${folder}/${manifest.file}` };
   });
-  return all.map((task) => {
-    const { own } = task.manifest;
-    return own ? { ...task, own: all.filter(({ id }) => own.includes(id)) } : task;
-  });
+  return all.map((task) => withEarlierTasks(task, all));
+}
+
+/** Returns an empty text for an unknown task. */
+export function starterOf(tasks: readonly BookTask[], taskId: string): string {
+  return tasks.find(({ id }) => id === taskId)?.starter ?? '';
 }
 
 /** Throws if the book has no such task. */

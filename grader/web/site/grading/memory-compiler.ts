@@ -1,7 +1,7 @@
 import type { Task } from '../../../results/model.ts';
 import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
 import type { PartCompiler } from '../../../runner/prepare-job.ts';
-import type { Book, Sources } from '../book.ts';
+import { starterOf, type Book, type Sources } from '../book.ts';
 import { hasStubs } from '../language/client.ts';
 import { moduleUrl } from './asset-names.ts';
 import { compileInWorker } from './compiler-client.ts';
@@ -13,8 +13,7 @@ export function memoryCompiler(
   form: CompiledForm,
   modules: Map<string, string>,
 ): PartCompiler {
-  const starterOf = (task: Task): string => book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
-  const sourceOf = (task: Task): string => sources[task.id] ?? starterOf(task);
+  const sourceOf = (task: Task): string => sources[task.id] ?? starterOf(book.tasks, task.id);
   return {
     compile: async (task, name) => {
       const { output, ...result } = await compileInWorker(task, sourceOf(task), form);
@@ -22,6 +21,6 @@ export function memoryCompiler(
       if (output !== undefined) modules.set(url, output);
       return { ...result, url };
     },
-    hasStubs: async (task) => sourceOf(task) === starterOf(task) || hasStubs(sourceOf(task)),
+    hasStubs: async (task) => sourceOf(task) === starterOf(book.tasks, task.id) || hasStubs(sourceOf(task)),
   };
 }

@@ -5,7 +5,7 @@ import { parseSourceMap, withInlineSourceMap, type SourceMap } from '../../../ru
 const PROVIDED_KEY = 'the-consensus: provided modules';
 const BLOB_POSITION = /(blob:\S+?):(\d+):(\d+)/g;
 /** A stack frame as Firefox and Safari print it. */
-const AT_SIGN_FRAME = /^(?:async\*)?([^@\s]*)@(blob:.*)$/gm;
+const NON_V8_FRAME = /^(?:async\*)?([^@\s]*)@(blob:.*)$/gm;
 
 /** Imports modules from memory, through blob URLs. */
 export class ModuleLoader {
@@ -59,7 +59,7 @@ export class ModuleLoader {
   /** Rewrites a stack trace in V8's format, with positions in the source files. */
   translateStack(stack: string): string {
     return stack
-      .replace(AT_SIGN_FRAME, (_, name: string, position: string) => `    at ${name || '<anonymous>'} (${position})`)
+      .replace(NON_V8_FRAME, (_, name: string, position: string) => `    at ${name || '<anonymous>'} (${position})`)
       .replace(BLOB_POSITION, (position, blobUrl: string, line: string, column: string) => {
         const found = this.#sourceMaps
           .get(blobUrl)?.()

@@ -11,6 +11,7 @@ import { removeWebApis } from '../../shims/remove-web-apis.ts';
 import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
 import { ModuleLoader } from './module-loader.ts';
 import type { WorkerRequest } from './suite-worker-process.ts';
+import { messageOf } from '../../../support/message-of.ts';
 
 /** Entry point of the web worker that runs one job's suites. */
 
@@ -57,7 +58,7 @@ async function runJob(job: Job): Promise<void> {
   for (const [unit, { suites }] of job.units.entries())
     for (const { name } of suites)
       await environment.importSuite(unit, name).catch((error: unknown) => {
-        suiteLoadErrors.push({ unit, suite: name, message: error instanceof Error ? error.message : String(error) });
+        suiteLoadErrors.push({ unit, suite: name, message: messageOf(error) });
       });
   for (const test of tests) await test();
   send({ kind: 'final', suiteLoadErrors });

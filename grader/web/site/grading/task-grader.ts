@@ -20,7 +20,7 @@ export interface GradingRequest {
   readonly onPreview?: (line: TestLine) => void;
 }
 
-/** Grades one task in web workers. Runs take turns. Both functions reject if the grader can't be downloaded. */
+/** Grades one task in web workers, one run at a time. Both functions reject if the grader can't be downloaded. */
 export interface TaskGrader {
   /** Returns the result before diagnosis. Afterwards, the workers for the next run start by themselves. */
   readonly grade: (request: GradingRequest) => Promise<RunResult>;
@@ -55,8 +55,8 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
           onTest: (_, line) => onTest?.(line),
           onPreview: (_, line) => onPreview?.(line),
         });
-        // Not awaited: the next run may begin while the workers are still loading.
         latest = { sources, lastResult: result.interrupted ? request.lastResult : result.tasks[0] };
+        // Not awaited: the next run may begin while the workers are still loading.
         void ready.preload();
         return result;
       }),

@@ -29,8 +29,11 @@ export async function loadWorkerBackend({ book, task, options, currentSources }:
   const scriptUrl = blobUrlOf(script);
   const modules = new Map(Object.entries(suites).map(([name, code]) => [suiteUrl(name), code]));
   const references: Record<string, string> = {};
-  for (const [id, code] of Object.entries(shared.references))
-    modules.set((references[id] = moduleUrl(`references/${id}.mjs`)), code);
+  for (const [id, code] of Object.entries(shared.references)) {
+    const url = moduleUrl(`references/${id}.mjs`);
+    references[id] = url;
+    modules.set(url, code);
+  }
   return {
     cores: navigator.hardwareConcurrency,
     launch: (limits, onLine) => launchWorker({ scriptUrl, modules, limits, onLine }),

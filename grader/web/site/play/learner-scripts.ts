@@ -16,7 +16,7 @@ export async function loadLearnerScripts(page: AppPage, task: Task): Promise<Lea
   // Imported on demand because it loads the compiler.
   const { compileForPlay, hasStubs } = await import('../grading/compile-for-play.ts');
   if (await hasStubs(source)) return {};
-  const scripts = await compileForPlay(book, task.id, sources);
+  const scripts = await compileForPlay(book, task, sources);
   if ('message' in scripts) {
     app.replaceChildren(problemNotice(task, scripts as LoadProblem));
     return null;

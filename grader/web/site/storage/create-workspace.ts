@@ -1,10 +1,10 @@
+import { digestOf } from '../../../harness/trace/trace.ts';
 import { nextLevel } from '../../../progress/hint-level.ts';
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import { databaseOpener } from './database.ts';
-import { hashText } from './hash-text.ts';
 import { LocalStore } from './local-store.ts';
 import { mergeRecords } from './merge-records.ts';
 import { requestPersistenceQuietly } from './persistence.ts';
@@ -84,7 +84,7 @@ export function createWorkspace(site: string): Workspace {
       const file = result.file.slice(result.file.lastIndexOf('/') + 1);
       const score = isConclusive(result) && { score: { points, maxPoints } };
       const kept = versions.keep({ task, file, text, reason: 'graded', savedAt: new Date().toISOString(), ...score });
-      if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: hashText(text) }));
+      if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: digestOf(text) }));
       requestPersistenceQuietly();
       await Promise.all([kept, score && storeGrading(grading)]);
     },
@@ -96,7 +96,7 @@ export function createWorkspace(site: string): Workspace {
       return Object.entries(read('progress')).flatMap(([task, { sourceHash, last }]) => {
         const text = texts.get(task);
         // Without a text, the task has its starter, which earns no points.
-        const isChanged = text === undefined ? last > 0 : sourceHash !== undefined && sourceHash !== hashText(text);
+        const isChanged = text === undefined ? last > 0 : sourceHash !== undefined && sourceHash !== digestOf(text);
         return isChanged ? task : [];
       });
     },

@@ -1,5 +1,5 @@
+import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Database } from './database.ts';
-import { hashText } from './hash-text.ts';
 import { isQuotaError, type LocalStore } from './local-store.ts';
 import { isVersion, parseChecked, type Version } from './work.ts';
 import type { WorkspaceChange } from './workspace-types.ts';
@@ -44,7 +44,7 @@ export function openVersionStore(
 
   return {
     keep: (version) => {
-      const key = `${KEY_START}${version.task} ${hashText(version.text)}`;
+      const key = `${KEY_START}${version.task} ${digestOf(version.text)}`;
       local.write(key, JSON.stringify(mergeVersions(readLocal(key), version)));
       emit({ kind: 'versions', taskId: version.task });
       return move(key);
@@ -79,7 +79,7 @@ async function putMakingRoom(database: Database, version: Version): Promise<void
 }
 
 async function put(database: Database, version: Version): Promise<void> {
-  const key: [string, string] = [version.task, hashText(version.text)];
+  const key: [string, string] = [version.task, digestOf(version.text)];
   const { store, done } = database.transaction('versions', 'readwrite', { durability: 'strict' });
   const written = store.get(key).then((old) => store.put(mergeVersions(isVersion(old) ? old : null, version), key));
   await Promise.all([written, done]);

@@ -15,7 +15,7 @@ export interface Work {
   readonly damaged?: readonly string[];
 }
 
-/** It names its file, because a later deployment of the site may lack the task. */
+/** A learner's file. The record has the file's name, because a later deployment of the site may lack the task. */
 export interface TaskFile {
   readonly task: string;
   readonly file: string;
@@ -23,7 +23,7 @@ export interface TaskFile {
 }
 
 /** Why a text was kept: it was graded, it was about to be replaced, or it is an imported workbook's backup. */
-export const VERSION_REASONS = ['graded', 'reset', 'restore', 'import', 'conflict', 'backup'] as const;
+const VERSION_REASONS = ['graded', 'reset', 'restore', 'import', 'conflict', 'backup'] as const;
 
 /** An earlier text of a task's file. Identical texts are one version. */
 export interface Version extends TaskFile {

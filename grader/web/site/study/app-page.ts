@@ -5,8 +5,9 @@ import { html } from '../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../assets.ts';
 import { tasksOf, type Book } from '../book.ts';
 import { openWorkspace, type Workspace } from '../storage/workspace.ts';
+import { messageOf } from '../../../support/message-of.ts';
 
-/** What a page that a script fills starts with. */
+/** The data that is available to a script-rendered page. */
 export interface AppPage {
   readonly app: HTMLElement;
   readonly book: Book;
@@ -23,7 +24,7 @@ export function startPage(render: (page: AppPage) => void | Promise<void>): void
   Promise.all([loadBook(), openWorkspace()])
     .then(([book, workspace]) => render({ app, book, tasks: tasksOf(book), workspace, query }))
     .catch((error: unknown) => {
-      const message = error instanceof Error ? error.message : String(error);
+      const message = messageOf(error);
       app.replaceChildren(notice(`This page failed: ${message}`, [button('Reload the page', () => location.reload())]));
     });
 }

@@ -6,8 +6,9 @@ import { escapeText } from '../../../support/escape.ts';
 import { html } from '../../viewer/elements.ts';
 import { mistakesOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
-import { messageOf, retryNotice } from './retry-notice.ts';
+import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
+import { messageOf } from '../../../support/message-of.ts';
 
 /** Shows the hints that the learner has already taken for this failure, or else the first one. */
 export async function showHints(parent: HTMLElement, result: TaskResult, workspace: Workspace): Promise<void> {

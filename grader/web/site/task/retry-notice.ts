@@ -6,7 +6,3 @@ export function retryNotice(message: string, retry: () => void): HTMLElement {
   button.addEventListener('click', retry);
   return html('div', { class: 'notice bad retry' }, [html('p', { class: 'text' }, message), button]);
 }
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -2,7 +2,7 @@ import { isConclusive } from '../../../results/is-conclusive.ts';
 import type { Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
-import { taskOf, tasksOf, type Book, type Sources } from '../book.ts';
+import { starterOf, taskOf, tasksOf, type Book, type Sources } from '../book.ts';
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
 import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
 import { createHistoryPanel } from '../storage/history-panel.ts';
@@ -13,10 +13,11 @@ import { gradeAndDiagnose } from './grade-and-diagnose.ts';
 import { showHints } from './hints.ts';
 import { ResultPanel } from './result-panel.ts';
 import { resultView } from './result-view.ts';
-import { messageOf, retryNotice } from './retry-notice.ts';
+import { retryNotice } from './retry-notice.ts';
 import { solvedLinks } from './solved-links.ts';
 import { createSplitter } from './splitter.ts';
 import { Toolbar } from './toolbar.ts';
+import { messageOf } from '../../../support/message-of.ts';
 
 /** Fills `parent` with the toolbar, the editor and the task's last result. */
 export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
@@ -44,7 +45,7 @@ class Workbench {
   constructor(parent: HTMLElement, book: Book, task: Task, workspace: Workspace) {
     this.#book = book;
     this.#task = task;
-    this.#starter = book.tasks.find(({ id }) => id === task.id)?.starter ?? '';
+    this.#starter = starterOf(book.tasks, task.id);
     this.#workspace = workspace;
     this.#toolbar = new Toolbar(task.manifest.file, createSaveStatus(workspace), {
       grade: () => void this.#grade(),

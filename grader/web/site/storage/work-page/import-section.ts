@@ -6,6 +6,7 @@ import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
 import { RECORD_NAMES, type RecordName } from '../work.ts';
 import type { Workspace } from '../workspace-types.ts';
+import { messageOf } from '../../../../support/message-of.ts';
 
 const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
   progress: 'points',
@@ -35,7 +36,7 @@ export function createImportSection(workspace: Workspace): HTMLElement {
       outcome.replaceChildren();
       refusal.append(
         html('p', {}, html('strong', {}, `${name} not imported, and nothing was changed.`)),
-        html('p', {}, error instanceof Error ? error.message : String(error)),
+        html('p', {}, messageOf(error)),
       );
     }
   };

@@ -5,6 +5,7 @@ import { html } from '../../../viewer/elements.ts';
 import { loadBook, siteUrl, taskPageUrl } from '../../assets.ts';
 import { tasksOf, type Book } from '../../book.ts';
 import type { Workspace } from '../workspace-types.ts';
+import { messageOf } from '../../../../support/message-of.ts';
 
 /** Creates the table of the tasks that have code, versions or points. It keeps itself up to date. */
 export function createWorkList(workspace: Workspace): HTMLElement {
@@ -19,7 +20,7 @@ export function createWorkList(workspace: Workspace): HTMLElement {
       isStale = false;
       const next = await loadBook().then(
         (loaded) => renderList(workspace, loaded),
-        (error: unknown) => html('p', {}, error instanceof Error ? error.message : String(error)),
+        (error: unknown) => html('p', {}, messageOf(error)),
       );
       if (!content.firstChild?.isEqualNode(next)) content.replaceChildren(next);
     }
