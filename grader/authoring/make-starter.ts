@@ -28,8 +28,8 @@ const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
 
 /**
  * Generates a task's starter (the file that learners fill in) from its reference solution, so that signatures and doc
- * comments can't drift apart. Exported functions and methods of exported objects become stubs; unexported code is
- * removed.
+ * comments can't drift apart. Exported functions and methods of exported objects become stubs. Unexported code is
+ * removed, except that an interface that a signature names loses only its members.
  */
 export function makeStarter(reference: string, task: { readonly id: string; readonly title: string }): string {
   const project = new Project({
@@ -40,19 +40,22 @@ export function makeStarter(reference: string, task: { readonly id: string; read
   const file = project.createSourceFile('part.ts', reference.replace(SOLUTION_HEADER, ''));
   for (const statement of file.getStatements()) {
     const isKept = ts.isImportDeclaration(statement.compilerNode) || isExported(statement.compilerNode);
-    if (!isKept) statement.remove();
+    if (!isKept && !statement.isKind(ts.SyntaxKind.InterfaceDeclaration)) statement.remove();
   }
   for (const declaration of file.getFunctions()) stubFunction(declaration);
   for (const declaration of file.getVariableDeclarations()) stubMethods(declaration);
+  stubPrivateInterfaces(file);
+  // Section headings would otherwise outlast the unexported code below them.
+  file.removeText(file.getStatements().at(-1)?.getEnd() ?? 0, file.getEnd());
   if (UNWRAPPED_STARTERS.has(task.id)) unwrapSignatures(file);
   importNotWritten(file);
   dropUnusedImports(file);
   const label = isElective(task.id) ? 'Elective' : `Task ${taskNumber(task.id)}`;
   const header = `// ${label}: ${task.title}. The statement is in README.md beside this file; \`npx grade ${shortId(task.id)}\` grades it.\n\n`;
-  return `${header}${breakLongImport(file.getFullText().trim())}\n`;
+  return `${header}${breakLongImport(file.getFullText().trim()).replace(/;\n\n(?=import )/g, ';\n')}\n`;
 }
 
-/** Puts each name of an over-long import on its own line, and a blank line after every import. */
+/** Puts each name of an over-long import on its own line, and a blank line after each import. */
 function breakLongImport(text: string): string {
   return text.replace(/^import \{\s*([^}]*?),?\s*\} from (.*)\n+/gm, (_all, listed: string, from: string) => {
     const names = listed.split(/,\s*/);
@@ -91,6 +94,22 @@ function stubMethods(declaration: VariableDeclaration): void {
     method
       ?.getBodyOrThrow()
       .replaceWithText(`{\n  return notWritten('${declaration.getName()}.${method.getName()}');\n}`);
+  }
+}
+
+function stubPrivateInterfaces(file: SourceFile): void {
+  const usedTypes = new Set(
+    file
+      .getFunctions()
+      .flatMap((declaration) => declaration.getDescendantsOfKind(ts.SyntaxKind.TypeReference))
+      .map((reference) => reference.getTypeName().getText()),
+  );
+  for (const declaration of file.getInterfaces().filter((one) => !isExported(one.compilerNode))) {
+    if (!usedTypes.has(declaration.getName())) declaration.remove();
+    else {
+      const docs = declaration.getJsDocs().map((doc) => `${doc.getText()}\n`);
+      declaration.replaceWithText(`${docs.join('')}interface ${declaration.getName()} {\n  // Add your fields.\n}`);
+    }
   }
 }
 

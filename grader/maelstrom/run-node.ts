@@ -12,7 +12,7 @@ import { realTime } from './real-time.ts';
 import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
 
 /** The translator of Maelstrom's client messages for each task module (part) that can serve clients. */
-export const clientBindings: Readonly<Record<string, ClientBinding>> = { store: linKv };
+export const clientBindings: Readonly<Record<string, ClientBinding>> = { store: linKv, wholeRaft: linKv };
 
 export interface NodeSettings {
   /** The folder for the disk file, which is named after the server. */

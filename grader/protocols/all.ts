@@ -10,3 +10,4 @@ export { raft } from './raft/index.ts';
 export { tendermint } from './tendermint/index.ts';
 export { viewChange } from './view-change/index.ts';
 export { viewstamped } from './viewstamped/index.ts';
+export { wholeRaft } from './whole-raft/index.ts';

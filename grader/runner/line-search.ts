@@ -3,6 +3,7 @@ import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { simplestFailure } from '../harness/localize/counterexamples.ts';
 import type { CaseLog } from '../harness/localize/lines/case-log.ts';
 import { locateLines, type InstrumentedSubmission } from '../harness/localize/lines/locate-lines.ts';
+import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../harness/suite/outcome.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
@@ -34,6 +35,7 @@ export async function searchLines({
   openSandbox,
   onFindings,
 }: LineSearch): Promise<void> {
+  if (nodeFactoryOf(binding.part).isWholeNode) return;
   const text = environment.readModule(url);
   if (text.length > COMPILED_LENGTH_MAX) return;
   const { code, probes, source } = openSandbox

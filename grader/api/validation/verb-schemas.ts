@@ -203,7 +203,7 @@ const scriptStep: Schema = union<ScriptStep>({
   connect: { groups: required },
   ask: { node: required, message: anything },
   inject: { from: required, to: required, message: required },
-  hold: { from: required, to: required },
+  hold: { from: required, to: required, duplicates: optional() },
   release: {
     order: keyOf<Extract<ScriptStep, { do: 'release' }>['order']>({ 'oldest-first': true, 'newest-first': true }),
   },
@@ -259,6 +259,7 @@ const scenario: Schema = object<Scenario>({
     }),
   ),
   workload: optional(object<Workload>({ burst: optional(positive), everyMs: required, command: required })),
+  reactions: optional(),
   settleWithinMs: optional(),
   mustAnswer: optional(),
   idle: optional(
@@ -274,13 +275,13 @@ const scenario: Schema = object<Scenario>({
 });
 
 function simulationProblems(
-  { scenario: { name, script = [], faults, settleWithinMs, idle }, checkers }: Simulated,
+  { scenario: { name, script = [], faults, reactions, settleWithinMs, idle }, checkers }: Simulated,
   { path }: Context,
 ): readonly string[] {
   if (idle && settleWithinMs === undefined)
     return [`${path} ends idle in “${name}”, but sets no time limit for converging. Add \`settleWithinMs\`.`];
   if (settleWithinMs !== undefined || script.some((step) => step.do === 'until' || step.do === 'expect')) return [];
-  if (script.length === 0 && !faults)
+  if (script.length === 0 && !faults && !reactions)
     return [`${path} runs nothing in “${name}”. Add a \`script\`, \`faults\` or \`settleWithinMs\`.`];
   return checkers.length > 0
     ? []

@@ -177,9 +177,9 @@ export class Cluster implements FleetEnvironment {
     }
   }
 
-  /** Withholds the messages sent on this link until `release` is called. */
-  hold(from: NodeId, to: NodeId): void {
-    this.#network.hold(from, to);
+  /** Withholds the messages sent on this link, or only a duplicate of each, until `release` is called. */
+  hold(from: NodeId, to: NodeId, duplicates = false): void {
+    this.#network.hold(from, to, duplicates);
   }
 
   release(order: 'oldest-first' | 'newest-first'): void {

@@ -41,7 +41,7 @@ function findLag(options: LivenessCheckOptions, { describeLag }: Convergence): L
     const summary = describeLag(node, leader, states, judge.trace.events);
     if (summary !== undefined) return { summary, nodes: [node] };
   }
-  const unanswered = clients && findUnanswered(cluster, [...states.keys()]);
+  const unanswered = clients && !protocol.serversMayIgnoreRequests && findUnanswered(cluster, [...states.keys()]);
   if (!unanswered) return undefined;
   const { node, request } = unanswered;
   return { summary: `${node} never replied to the request ${JSON.stringify(request)}`, nodes: [node] };

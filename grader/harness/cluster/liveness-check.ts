@@ -154,10 +154,11 @@ export class LivenessCheck {
   // Client progress.
 
   #findUnanswered(): UnansweredRequest | undefined {
-    const { cluster, faulty } = this.#options;
+    const { cluster, faulty, protocol, clients = [] } = this.#options;
+    const nodes = protocol.serversMayIgnoreRequests ? clients : [...cluster.fleet.nodes.keys()];
     return findUnanswered(
       cluster,
-      [...cluster.fleet.nodes.keys()].filter((id) => !faulty.includes(id)),
+      nodes.filter((id) => !faulty.includes(id)),
     );
   }
 

@@ -7,6 +7,7 @@ import type { Rule } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Condition } from './condition.ts';
 import type { MachineOptions } from './fleet.ts';
+import type { Reactions } from './reactions.ts';
 import type { ServerSnapshot } from './stages.ts';
 
 /**
@@ -21,8 +22,11 @@ export type ScriptStep =
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   /** Delivers a message as if `from` had sent it long ago. */
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
-  /** Holds messages sent on this link until `release` delivers them all at once. */
-  | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId }
+  /**
+   * Holds messages sent on this link until `release` delivers them all at once. With `duplicates`, they are delivered as
+   * usual, and a copy of each is held.
+   */
+  | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId; readonly duplicates?: boolean }
   | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first' }
   | { readonly do: 'wait'; readonly ms: Milliseconds }
   /** Makes manual timers fire automatically from now on. */
@@ -97,6 +101,8 @@ export interface Scenario {
   /** Phase 2: random faults generated from the seed, lasting `forMs`. */
   readonly faults?: FaultProfile & { readonly forMs: Milliseconds };
   readonly workload?: Workload;
+  /** Runs during phase 2, beside the random faults and the workload. The phase lasts until both have ended. */
+  readonly reactions?: Reactions;
   /** Phase 3: all faults are healed, and a final command must reach every correct server within this time. */
   readonly settleWithinMs?: Milliseconds;
   /**
@@ -148,6 +154,8 @@ export interface ProtocolView {
   /** The final operations that each client must complete. `isSuccess` recognizes a successful response. */
   readonly lastOperations?: readonly unknown[];
   readonly isSuccess?: (answer: unknown) => boolean;
+  /** Set if a server may leave a request unanswered, so that `mustAnswer` applies only to client nodes. */
+  readonly serversMayIgnoreRequests?: boolean;
   /** Whether the network may duplicate client messages. */
   readonly doublesClients?: boolean;
   /** Explains in one sentence why the final request has not taken effect on this server. */

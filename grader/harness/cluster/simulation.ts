@@ -2,6 +2,7 @@ import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { fastDisk } from '../disk/disk.ts';
 import { cutBetween, type FaultAction } from '../faults/faults.ts';
 import { canonicalText } from '../kernel/plain.ts';
+import { randomFor } from '../kernel/random.ts';
 import { calmNetwork } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
@@ -15,6 +16,7 @@ import { generateRunConditions, clientsOf, serversOf, type RunConditions, type T
 import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
 import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
+import type { ObservedRun, Reaction, Reactions } from './reactions.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
 import { LivenessCheck, runningServers, type LivenessCheckOptions } from './liveness-check.ts';
@@ -127,8 +129,8 @@ class Simulation {
       if (this.#isOver()) break;
       await this.#perform(step);
     }
-    const { faults, idle } = scenario;
-    if (faults || idle) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
+    const { faults, idle, reactions } = scenario;
+    if (faults || idle || reactions) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
     if (idle && !this.#isOver()) await this.#stopClients(idle.quietMs);
     if (scenario.settleWithinMs !== undefined && !this.#isOver())
       await this.#healAndCheckLiveness(scenario.settleWithinMs);
@@ -157,7 +159,7 @@ class Simulation {
         cluster.fleet.inject(step.from, step.to, step.message);
         return cluster.fleet.settle();
       case 'hold':
-        return cluster.hold(step.from, step.to);
+        return cluster.hold(step.from, step.to, step.duplicates);
       case 'release':
         return cluster.release(step.order);
       case 'wait':
@@ -209,6 +211,50 @@ class Simulation {
     return this.#cluster.fleet.node(node).recorded;
   }
 
+  // Reactions.
+
+  async #react(reactions: Reactions): Promise<void> {
+    for (const reaction of reactions(this.#observe())) {
+      await this.#performReaction(reaction);
+      if (this.#isOver()) return;
+    }
+  }
+
+  #observe(): ObservedRun {
+    const { fleet } = this.#cluster;
+    return {
+      servers: this.#servers,
+      clients: clientsOf(this.#options.scenario),
+      events: this.#judge.trace.events,
+      random: randomFor(this.#options.seed, 'reactions'),
+      now: () => this.#cluster.time,
+      state: (node) => (fleet.node(node).isUp ? fleet.node(node).recorded : undefined),
+      disk: (node) => fleet.node(node).disk.contents,
+      isFree: (node) => fleet.isFree(node),
+    };
+  }
+
+  async #performReaction(reaction: Reaction): Promise<void> {
+    switch (reaction.do) {
+      case 'await':
+        return this.#cluster.run(this.#cluster.time + reaction.withinMs, reaction.isReached);
+      case 'fail': {
+        const { do: _do, rule, ...violation } = reaction;
+        return this.#judge.miss(rule, violation);
+      }
+      case 'stabilize':
+        return this.#cluster.stabilize();
+      // Unlike a script's, these faults let no other event of the same instant come before the next reaction.
+      case 'crash':
+      case 'pause':
+      case 'cut':
+      case 'isolate':
+        return this.#injectFault(reaction);
+      default:
+        return this.#perform(reaction);
+    }
+  }
+
   // Faults.
 
   /** Resolves a fault target, such as `leader`, to node ids. */
@@ -251,12 +297,13 @@ class Simulation {
   }
 
   async #runFaults(forMs: Milliseconds): Promise<void> {
-    const { circumstances } = this.#options;
+    const { circumstances, scenario } = this.#options;
     const cluster = this.#cluster;
     const from = cluster.time;
     for (const { atMs, action } of circumstances.faults) cluster.at(from + atMs, () => this.#injectFault(action));
     for (const request of circumstances.requests) cluster.at(from + request.atMs, () => this.#submitRequest(request));
-    await cluster.run(from + forMs);
+    if (scenario.reactions && !this.#isOver()) await this.#react(scenario.reactions);
+    if (!this.#judge.broken && cluster.time <= from + forMs) await cluster.run(from + forMs);
   }
 
   /** Pauses the client nodes, whose retries would be new commands, and lets the faults last for `quietMs`. */

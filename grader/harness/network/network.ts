@@ -41,7 +41,7 @@ export class Network<E extends Envelope> {
   options: NetworkOptions;
   readonly #random: Random;
   #cutLinks = new Set<string>();
-  #heldLinks = new Set<string>();
+  #heldLinks = new Map<string, 'originals' | 'duplicates'>();
   #heldMessages: E[] = [];
 
   constructor(options: NetworkOptions, random: Random) {
@@ -58,9 +58,9 @@ export class Network<E extends Envelope> {
     return this.#cutLinks.size > 0 && this.#cutLinks.has(linkKey(from, to));
   }
 
-  /** Holds future messages on this link until `release`. */
-  hold(from: string, to: string): void {
-    this.#heldLinks.add(linkKey(from, to));
+  /** Holds future messages on this link, or only a duplicate of each, until `release`. */
+  hold(from: string, to: string, duplicates = false): void {
+    this.#heldLinks.set(linkKey(from, to), duplicates ? 'duplicates' : 'originals');
   }
 
   /** Returns all held messages in send order and stops holding on every link. */
@@ -84,10 +84,9 @@ export class Network<E extends Envelope> {
     const lateness = random.chance(late) ? lateMsMax : 0;
     const extraMs = random.between(0, lateMsMax);
     if (this.isCut(envelope.from, envelope.to)) return { kind: 'cut' };
-    if (this.#heldLinks.size > 0 && this.#heldLinks.has(linkKey(envelope.from, envelope.to))) {
-      this.#heldMessages.push(envelope);
-      return { kind: 'held' };
-    }
+    const held = this.#heldLinks.size > 0 ? this.#heldLinks.get(linkKey(envelope.from, envelope.to)) : undefined;
+    if (held) this.#heldMessages.push(envelope);
+    if (held === 'originals') return { kind: 'held' };
     if (isLost) return { kind: 'delays', delaysMs: [] };
     const firstMs = delayMs + Math.min(lateness, extraMs);
     return { kind: 'delays', delaysMs: isDuplicated ? [firstMs, delayMs + extraMs] : [firstMs] };

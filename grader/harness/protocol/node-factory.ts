@@ -25,6 +25,11 @@ export interface NodeFactory<NodeParts = Parts, Module = LoadedModule> {
    * group with the reference solution's only as a whole.
    */
   readonly together?: readonly (readonly string[])[];
+  /**
+   * Set if the submission is a whole node of its own design. The reference then never stands in for any of its
+   * functions, and no function or line is blamed by experiment.
+   */
+  readonly isWholeNode?: true;
   /** By part, the limits on how its functions return. */
   readonly returnRules?: Readonly<Record<string, ReturnRules>>;
   /** Whether the node's supplied code handles this timer. If omitted, no timer is reported as unhandled. */

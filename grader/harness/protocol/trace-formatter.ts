@@ -49,4 +49,6 @@ export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   readonly outcome?: (answer: unknown) => string | undefined;
   /** Describes the application of an entry, as a phrase that follows the node's name. */
   readonly applied?: (effect: Extract<EmittedEffect, { kind: 'apply' }>) => string | undefined;
+  /** Likewise for a value that the node passes to `ctx.decide`. */
+  readonly decided?: (value: unknown) => string | undefined;
 }

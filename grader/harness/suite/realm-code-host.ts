@@ -248,10 +248,10 @@ const TRIAL_INSTANCE: Instance = 3;
 
 /**
  * Creates a host in which the reference can handle selected calls of the submission. Returns undefined if the task has
- * no reference.
+ * no reference, or none that fits the submission's design.
  */
 export function createTrialHost(submission: Submission): CodeHost | undefined {
-  return submission.task in submission.references
+  return submission.task in submission.references && !nodeFactoryOf(submission.part).isWholeNode
     ? new RealmCodeHost({ ...submission, submission: () => submission.submission(TRIAL_INSTANCE), isOnTrial: true })
     : undefined;
 }

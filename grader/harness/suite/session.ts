@@ -113,7 +113,7 @@ export class Session {
     this.#earlyChecker = new EarlyChecker(binding);
     this.#host = this.#monitor(submissionHost);
     this.#reference = reference && this.#monitor(reference);
-    this.#trialHost = onTrial && this.#monitor(onTrial);
+    this.#trialHost = onTrial && !nodeFactoryOf(binding.part).isWholeNode ? this.#monitor(onTrial) : undefined;
   }
 
   #monitor(host: CodeHost): MonitoredCodeHost {

@@ -50,7 +50,15 @@ export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }
 
 /** Describes a decision, as a phrase that follows the node's name. A protocol may wrap the value in a record. */
 export function describeDecision({ value }: Extract<EmittedEffect, { kind: 'decide' }>): string {
-  return `decides ${short(isRecord(value) && 'value' in value ? value['value'] : value)}`;
+  return (
+    describeDecisionByProtocol(value) ??
+    `decides ${short(isRecord(value) && 'value' in value ? value['value'] : value)}`
+  );
+}
+
+/** Returns undefined unless a protocol has words of its own for this decision. */
+export function describeDecisionByProtocol(value: unknown): string | undefined {
+  return findInPresentations(({ formatter }) => formatter.decided?.(value));
 }
 
 /** Returns the names of the coverage counters that sending this message increments. */

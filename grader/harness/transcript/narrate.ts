@@ -8,6 +8,7 @@ import { type StepEvent } from '../protocol/trace-formatter.ts';
 import {
   describeClientReply,
   describeApplied,
+  describeDecisionByProtocol,
   describeDisk,
   describeMessage,
   describeOutcome,
@@ -64,7 +65,10 @@ function narrateEffect(node: string, effect: EmittedEffect): string[] {
     return [`${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? short(effect.reply)}`];
   if (effect.kind === 'answer')
     return [`${node} ──${describeClientReply(effect.reply)}──▶ client, for ${describeRequest(effect.request)}`];
-  if (effect.kind === 'decide') return [`${node} learns the chosen value: ${canonicalText(effect.value)}`];
+  if (effect.kind === 'decide')
+    return [
+      `${node} ${describeDecisionByProtocol(effect.value) ?? `learns the chosen value: ${canonicalText(effect.value)}`}`,
+    ];
   if (effect.kind === 'apply') return [`${node} ${describeApplied(effect)}`];
   return [];
 }

@@ -109,7 +109,7 @@ const safetyCheckers: readonly (keyof typeof raftCheckers)[] = [
 ];
 
 /** The operations offered in interactive play. Each write has a new value, so that stale reads are detectable. */
-function nextOperations(requestCount: number): readonly KvOperation[] {
+export function nextOperations(requestCount: number): readonly KvOperation[] {
   return [
     { type: 'write', key: 'x', value: requestCount + 1 },
     { type: 'read', key: 'x' },

@@ -1,0 +1,36 @@
+import type { Random } from '../kernel/random.ts';
+import type { Milliseconds, NodeId } from '../node/node.ts';
+import type { Rule, Violation } from '../trace/checker.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { ScriptStep } from './scenario.ts';
+
+/** A read-only view of a run in progress. */
+export interface ObservedRun {
+  readonly servers: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  /** The trace so far. It grows as the run continues. */
+  readonly events: readonly TraceEvent[];
+  /** A stream of its own, derived from the run's seed. */
+  readonly random: Random;
+  now(): Milliseconds;
+  /** Returns the node's latest state, or undefined if it is down. */
+  state(node: NodeId): StateCopy | undefined;
+  disk(node: NodeId): StateCopy;
+  /** Whether the node has no unanswered client request. */
+  isFree(node: NodeId): boolean;
+}
+
+export type Reaction =
+  | ScriptStep
+  /** Runs until `isReached`, which is called after every event, returns true. Running out of time is not a failure. */
+  | { readonly do: 'await'; readonly isReached: () => boolean; readonly withinMs: Milliseconds }
+  /** Ends the run with an unmet expectation. */
+  | ({ readonly do: 'fail'; readonly rule: Rule } & Violation)
+  /** Makes the network reliable, and disks and state machines fast. */
+  | { readonly do: 'stabilize' };
+
+/**
+ * A script that adapts to the run. The simulator performs each step before it asks for the next, so a generator can
+ * choose its faults by what the nodes have just done.
+ */
+export type Reactions = (run: ObservedRun) => Iterable<Reaction>;

@@ -1,0 +1,127 @@
+/** Raft's invariants, as far as a server's status and its applied entries show them. */
+import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { isDefinite, isDenial, type KvError } from '../../harness/node/kv.ts';
+import { isClient, type NodeId } from '../../harness/node/node.ts';
+import { Broken, type Rule } from '../../harness/trace/checker.ts';
+import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
+import { applyOrder } from '../raft/checkers/apply-order.ts';
+import { electionSafety, recordLeader, type LeadersByTerm } from '../raft/checkers/election-safety.ts';
+import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
+import type { Index, Term } from '../raft/state.ts';
+import type { WholeRaftTypes } from './trace-types.ts';
+
+const ruleOf = ({ id, name, source }: Rule): Rule => ({ id, name, source });
+
+/** A vote is cast in the candidate's term, so a leader's majority has reached that term. */
+const elected = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Term>>>({
+  id: 'ELECTED',
+  name: 'A leader has the votes of a majority in its own term',
+  source: 'Raft §5.2, Fig. 2 (rules for candidates)',
+  initial: {},
+  onBegin: (_highestTerms, { states }) =>
+    Object.fromEntries(Object.keys(states).flatMap((node) => (isClient(node) ? [] : [[node, 0]]))),
+  onStep: (highestTerms, { node, after: { $status } }) =>
+    $status && $status.term > (highestTerms[node] ?? 0) ? { ...highestTerms, [node]: $status.term } : highestTerms,
+  onDecide(highestTerms, { value: { $leads: term } }, node) {
+    const servers = Object.keys(highestTerms);
+    const reached = servers.filter((server) => (highestTerms[server] ?? 0) >= term);
+    if (2 * reached.length > servers.length) return highestTerms;
+    return new Broken({
+      summary: `${node} leads term ${term}, but only ${reached.join(' and ')} ${reached.length === 1 ? 'has' : 'have'} reached that term`,
+      got: `at most ${reached.length} of ${servers.length} votes`,
+      expected: `${(servers.length >> 1) + 1} votes from different servers, all cast in term ${term}`,
+      nodes: [node],
+    });
+  },
+});
+
+const oneLeaderPerTerm = defineChecker<WholeRaftTypes, LeadersByTerm>({
+  ...ruleOf(electionSafety),
+  initial: {},
+  onDecide: (leaders, { value }, node) => recordLeader(leaders, node, value.$leads),
+});
+
+/** For each index, the first value that any server reported. */
+type FirstReports = Readonly<Record<Index, { readonly node: NodeId; readonly value: unknown }>>;
+
+const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
+  ...ruleOf(stateMachineSafety),
+  initial: {},
+  onApply(reports, { index, entry: { $entry: value } }, node) {
+    const first = reports[index];
+    if (!first) return { ...reports, [index]: { node, value } };
+    if (canonicalText(first.value) === canonicalText(value)) return reports;
+    return new Broken({
+      summary: `${node} applied entry ${index}, but ${first.node === node ? 'it' : first.node} had applied a different entry at that index`,
+      got: short(value),
+      expected: short(first.value),
+      nodes: [...new Set([first.node, node])],
+    });
+  },
+});
+
+/** A snapshot may skip entries, so gaps are allowed. The memory has each server's last index since its start. */
+const appliedInOrder = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Index>>>({
+  ...ruleOf(applyOrder),
+  initial: {},
+  onRestart: (lastIndexes, { node }) => ({ ...lastIndexes, [node]: 0 }),
+  onStep(lastIndexes, { node, before, after }) {
+    const [from = 0, to = 0] = [before.$status?.lastApplied, after.$status?.lastApplied];
+    if (to >= from) return lastIndexes;
+    return new Broken({
+      summary: `${node} lowered its lastApplied`,
+      got: `lastApplied ${from} → ${to}`,
+      expected: `${from} or more`,
+      nodes: [node],
+    });
+  },
+  onApply(lastIndexes, { index }, node) {
+    const last = lastIndexes[node] ?? 0;
+    if (index > last) return { ...lastIndexes, [node]: index };
+    return new Broken({
+      summary: `${node} applied entry ${index} twice or out of order: its last applied entry was ${last}`,
+      got: `entry ${index}`,
+      expected: `entry ${last + 1}`,
+      nodes: [node],
+    });
+  },
+});
+
+/** Returns the part of a result that every server must compute alike, or undefined if it is not an operation's result. */
+function comparablePart(result: unknown): unknown {
+  if (!isRecord(result) || describeKvReply(result) === undefined) return undefined;
+  if (result['type'] === 'read_ok') return { type: 'read_ok', value: result['value'] };
+  if (result['type'] !== 'error') return { type: result['type'] };
+  const { code } = result as unknown as KvError;
+  return isDefinite(code) && !isDenial(code) ? { type: 'error', code } : undefined;
+}
+
+const sameResults = defineChecker<WholeRaftTypes, FirstReports>({
+  id: 'SAME-RESULT',
+  name: 'An entry has the same result on every server',
+  source: 'Raft §2, §7',
+  initial: {},
+  onApply(reports, { index, result }, node) {
+    const [first, value] = [reports[index], comparablePart(result)];
+    if (value === undefined) return reports;
+    if (!first) return { ...reports, [index]: { node, value } };
+    if (canonicalText(first.value) === canonicalText(value)) return reports;
+    return new Broken({
+      summary: `${node} applied entry ${index} with another result than ${first.node === node ? 'before its restart' : first.node}`,
+      got: describeKvReply(value) ?? '',
+      expected: describeKvReply(first.value) ?? '',
+      nodes: [...new Set([first.node, node])],
+    });
+  },
+});
+
+/** Causes come before their consequences. Raft's own checkers have the plain names, and read its state. */
+export const wholeRaftCheckers = {
+  ELECTED: elected,
+  'REPORTED-ES': oneLeaderPerTerm,
+  'REPORTED-SMS': sameEntries,
+  'REPORTED-ORDER': appliedInOrder,
+  'SAME-RESULT': sameResults,
+} as const;

@@ -1,0 +1,122 @@
+import { heal, hold, note, raftRules, release, simulate, simulationOf, test, wait } from '#harness/suite';
+import type { NodeId } from '#harness';
+import { ELECTION_MS } from './driver.ts';
+import { runAll, scripted } from './scenario.ts';
+import { electionSpace } from './spaces.ts';
+import { twoCandidates, waitForWin } from './votes.ts';
+
+const constantDelays = { network: { delayMsMin: 5, delayMsMax: 5 } };
+
+test('elects a leader and keeps it while nothing fails', () =>
+  runAll(
+    2,
+    ...[3, 5, 1].map((servers) =>
+      scripted(
+        `${servers === 1 ? 'a single server' : `${servers} servers`} without faults`,
+        { servers, ...constantDelays },
+        function* (d) {
+          yield* d.requireStableLeader(d.servers, 2000);
+        },
+      ),
+    ),
+  ));
+
+const leaderCutOff = scripted('the leader is cut off and returns, three times', {}, function* (d) {
+  for (let round = 0; round < 3; round++) {
+    const others = d.except(yield* d.requireStableLeader(d.servers, 700));
+    yield* d.connect(others);
+    yield* d.requireStableLeader(others);
+    yield heal;
+  }
+  yield* d.requireStableLeader(d.servers, 700);
+});
+
+const allCutOff = scripted('all links fail for two seconds', { tags: ['failed-election'] }, function* (d) {
+  yield* d.connect();
+  yield wait(2000);
+  yield heal;
+  yield* d.requireStableLeader();
+});
+
+const deposedLeader = scripted(
+  'a leader learns of a newer term, and then hears nothing',
+  { tags: ['deposed-leader'] },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.connect(d.except(old));
+    const successor = yield* d.requireStableLeader(d.except(old));
+    yield* d.connect(d.except(successor));
+    if (!(yield* d.waitFor(() => !d.status(old).isLeader, 1000))) return;
+    yield* d.connect();
+    yield wait(100);
+    if (yield* d.waitForSender((server) => server === old, ELECTION_MS)) return;
+    yield* d.fail(
+      raftRules.progress,
+      [old],
+      `${old} stepped down and then heard from no leader, but it never started an election`,
+      'a server that hears from no leader asks the others for their votes',
+    );
+  },
+);
+
+test('replaces a leader that is cut off', () => runAll(2, leaderCutOff, allCutOff, deposedLeader));
+
+const duplicatedVotes = scripted(
+  'only two of five servers run, and every message arrives twice',
+  { servers: 5, tags: ['duplicated-votes'], network: { duplication: 1, lateMsMax: 10 } },
+  function* (d) {
+    yield* d.each('pause', ['S3', 'S4', 'S5']);
+    yield wait(1200);
+  },
+);
+
+const half = scripted('only two of four servers run', { servers: 4, tags: ['half'] }, function* (d) {
+  yield* d.each('pause', ['S3', 'S4']);
+  yield wait(1200);
+});
+
+const oneVoterAtATime = scripted('S1 reaches one other server at a time', { servers: 5 }, function* (d) {
+  yield* d.each('pause', d.except('S1'));
+  for (const voter of d.except('S1')) {
+    yield* d.connect(['S1', voter]);
+    yield* d.each('resume', [voter]);
+    yield wait(700);
+    yield* d.each('pause', [voter]);
+  }
+});
+
+const lateVotes = scripted('votes arrive during the next election', { tags: ['late-votes'] }, function* (d) {
+  const candidate = yield* d.waitFor(() => d.servers.find((server) => d.status(server).term > 0), 3000);
+  if (candidate === undefined) return;
+  const voters: readonly NodeId[] = d.except(candidate);
+  const { term } = d.status(candidate);
+  yield note(`the replies to ${candidate} are delayed`);
+  yield* hold(voters, [candidate]);
+  yield wait(50);
+  yield* d.each('pause', voters);
+  yield* d.waitFor(() => d.status(candidate).term > term, 700);
+  yield release;
+  yield wait(100);
+});
+
+test('needs one vote each from a majority, in the current term', async () => {
+  await runAll(2, half, duplicatedVotes, oneVoterAtATime, lateVotes);
+  await runAll(
+    8,
+    twoCandidates('a second candidate asks for a vote in the same term', 'second-request', waitForWin),
+    twoCandidates(
+      'a second candidate asks after the winner’s first heartbeat',
+      'request-after-heartbeat',
+      function* (d, winner) {
+        yield* d.waitFor(() => d.status(winner).isLeader, 100);
+        yield wait(15);
+      },
+    ),
+  );
+});
+
+test('has one leader per term under partitions and lost messages', async () => {
+  const faults = ['split', 'one-way', 'bridge', 'pause'] as const;
+  await simulate({ ...simulationOf(electionSpace, { servers: 3, faults, levels: ['slow links'] }), seeds: 4 });
+  await simulate({ ...simulationOf(electionSpace, { servers: 5, faults, levels: ['very late messages'] }), seeds: 4 });
+});

@@ -1,0 +1,83 @@
+import { heal, shuffled, wait } from '#harness/suite';
+import type { NodeId } from '#harness';
+import type { Driver, Steps } from './driver.ts';
+
+export interface NemesisOptions {
+  readonly forMs: number;
+  readonly submits: boolean;
+  readonly crashes: boolean;
+}
+
+/** Interrupts one leader after another, at the moments when its work is half done. */
+export function* attackLeaders(driver: Driver, { forMs, submits, crashes }: NemesisOptions): Steps {
+  const { run } = driver;
+  const endMs = run.now() + forMs;
+  let term = 0;
+  const findNewLeader = (): NodeId | undefined =>
+    driver.servers.find((server) => driver.status(server).isLeader && driver.status(server).term > term);
+  yield* driver.keepDuplicates();
+  while (run.now() < endMs) {
+    const leader = yield* driver.waitFor(findNewLeader, 800);
+    if (leader === undefined) {
+      yield* recover(driver);
+      // The current leader is the next target.
+      term = Math.max(0, term - 1);
+      continue;
+    }
+    term = driver.status(leader).term;
+    if (submits) yield* driver.submit(leader, run.random.pick([0, 1, 1, 2, 3, 12]));
+    const lastActive = yield* waitForMoment(driver, leader);
+    yield* crashes && run.random.chance(0.5) ? crashSome(driver, leader, lastActive) : cutOff(driver, leader);
+  }
+}
+
+/** Returns the server that has just acted. */
+function* waitForMoment(driver: Driver, leader: NodeId): Steps<NodeId> {
+  const { random } = driver.run;
+  switch (random.pick(['elected', 'answered', 'applied', 'applied', 'later'] as const)) {
+    case 'elected':
+      return leader;
+    case 'answered': {
+      let skipped = random.between(0, 5);
+      return (yield* driver.waitForSender((server) => server !== leader && skipped-- === 0, 200)) ?? leader;
+    }
+    case 'applied':
+      yield* driver.waitForApply(leader, 200);
+      return leader;
+    case 'later':
+      yield wait(random.between(20, 200));
+      return leader;
+  }
+}
+
+/** Leaves the leader in a minority, or pauses it while its old messages arrive again. */
+function* cutOff(driver: Driver, leader: NodeId): Steps {
+  const { random } = driver.run;
+  if (random.chance(0.3)) {
+    yield* recover(driver);
+    yield* driver.each('pause', [leader]);
+    yield* driver.deliverDuplicates(random.pick(['newest-first', 'oldest-first']));
+    yield* driver.keepDuplicates();
+    return;
+  }
+  const others = shuffled(driver.except(leader), random);
+  const minority = [leader, ...others.splice(0, random.between(0, Math.max(0, (others.length >> 1) - 1)))];
+  yield* driver.connect(minority, others);
+  yield* driver.each('resume', driver.servers);
+  yield* driver.each('restart', driver.servers);
+}
+
+function* crashSome(driver: Driver, leader: NodeId, lastActive: NodeId): Steps {
+  const { random } = driver.run;
+  if (random.chance(0.3)) return yield* driver.reboot(driver.servers);
+  yield* driver.each('crash', [lastActive, leader]);
+  yield* driver.each('resume', driver.servers);
+  yield* driver.each('restart', random.chance(0.5) ? driver.except(leader) : driver.servers);
+  yield heal;
+}
+
+function* recover(driver: Driver): Steps {
+  yield heal;
+  yield* driver.each('resume', driver.servers);
+  yield* driver.each('restart', driver.servers);
+}

@@ -1,0 +1,126 @@
+import { idleRuns, note, simulate, simulateAll, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#harness';
+import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
+import { AIMED, recoverySpace } from './spaces.ts';
+import { twoCandidates, waitForWin } from './votes.ts';
+
+function powerCuts(servers: number): Scenario {
+  const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
+  return scripted(name, { ...withoutRetries, servers, tags: ['power-cut'] }, function* (d) {
+    yield* d.requireStableLeader();
+    for (const round of [1, 2]) {
+      for (const operation of [write(round), cas(round, 10 * round)]) yield* d.requireResult('C1', operation);
+      yield* d.reboot(d.servers);
+      yield* d.requireStableLeader();
+      yield* d.requireResult('C2', read());
+      yield* d.requireCaughtUp();
+    }
+  });
+}
+
+const oneAtATime = scripted('each server crashes, misses a write and restarts', withoutRetries, function* (d) {
+  for (const server of d.servers) {
+    yield* d.each('crash', [server]);
+    yield* d.requireWrites('C1');
+    yield* d.each('restart', [server]);
+    yield* d.requireCaughtUp();
+  }
+});
+
+test('recovers its data after a restart', async () => {
+  await runAll(2, powerCuts(3), powerCuts(1), oneAtATime);
+  await simulateAll(idleRuns(recoverySpace));
+});
+
+const formerLeader = scripted(
+  'a follower restarts, and then hears from the leader of an earlier term',
+  { ...withoutRetries, tags: ['forgotten-term'] },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1');
+    yield* d.requireCaughtUp();
+    yield* d.connect(d.except(old));
+    yield* d.each('pause', [old]);
+    const second = yield* d.requireStableLeader(d.except(old));
+    const [follower] = d.except(old, second) as [NodeId];
+    yield* d.submit(second);
+    yield* d.waitForApply(second, 500);
+    yield* d.connect([old, follower]);
+    yield* d.reboot([follower]);
+    yield* d.each('resume', [old]);
+    yield* d.submit(old, 2);
+    yield wait(200);
+  },
+);
+
+test('remembers its term and its vote', async () => {
+  await runAll(
+    10,
+    twoCandidates(
+      'a voter restarts, and a second candidate asks in the same term',
+      'restart-after-vote',
+      function* (d, winner, voter) {
+        yield* waitForWin(d, winner, voter);
+        yield wait(10);
+        yield* d.reboot([voter, winner]);
+      },
+    ),
+    twoCandidates('a voter crashes just after it has sent its vote', 'crash-after-vote', function* (d, winner, voter) {
+      yield* d.reboot([voter]);
+      yield* waitForWin(d, winner, voter);
+    }),
+  );
+  await runAll(2, formerLeader);
+});
+
+/** An entry is committed on two of three servers. After a power cut, only one of those two returns. */
+function survivor(role: 'leader' | 'follower'): Scenario {
+  const name = `all servers crash when the leader applies an entry, and only the ${role} returns with it`;
+  const options = { ...withoutRetries, tags: [`${role}-returns`], disk: { writeMsMin: 25, writeMsMax: 30 } };
+  return scripted(name, options, function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [follower, absent] = d.except(leader) as [NodeId, NodeId];
+    yield* d.requireWrites('C1');
+    yield* d.requireCaughtUp();
+    yield* d.each('crash', [absent]);
+    yield* d.submit(leader);
+    yield* d.waitForApply(leader, 1000);
+    yield* d.each('crash', [follower, leader]);
+    yield { do: 'stabilize' };
+    yield* d.each('restart', [role === 'leader' ? leader : follower, absent]);
+    yield* d.requireWrites('C2');
+  });
+}
+
+const overwrittenEntries = scripted(
+  'a follower replaces conflicting entries, and crashes when the leader commits the new ones',
+  { ...withoutRetries, tags: ['crash-after-truncation'] },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1');
+    yield* d.connect(d.except(old));
+    yield* d.submit(old, 3);
+    const second = yield* d.requireLeader(d.except(old));
+    const [absent] = d.except(old, second) as [NodeId];
+    yield note(`${second} can commit only with ${old}`);
+    yield* d.connect([old, second]);
+    yield* d.submit(second);
+    yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000);
+    yield* d.connect([old, absent]);
+    yield* d.reboot([old]);
+    yield* d.requireWrites('C2');
+  },
+);
+
+test('keeps every entry that it has acknowledged', () =>
+  runAll(2, survivor('follower'), survivor('leader'), overwrittenEntries));
+
+test('applies the same entries everywhere under crashes and partitions', async () => {
+  const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
+  const runs = [
+    { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
+    { servers: 3, levels: [AIMED, 'slow disks'] },
+    { servers: 5, levels: [AIMED, 'unreliable links'] },
+  ];
+  for (const configuration of runs) await simulate({ ...simulationOf(recoverySpace, configuration), seeds: 4 });
+});

@@ -1,0 +1,215 @@
+import { heal, note, raftRules, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#harness';
+import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
+import { AIMED, replicationSpace } from './spaces.ts';
+
+function operations(servers: number): Scenario {
+  const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
+  return scripted(name, { ...withoutRetries, servers }, function* (d) {
+    yield* d.requireStableLeader();
+    const first = [write(1), read(), read('y'), cas(1, 2, 'y'), cas(3, 4), cas(1, 0), read(), cas(0, ''), read()];
+    for (const operation of first) yield* d.requireResult('C1', operation);
+    yield* d.begin('C2', write(5, 'y'));
+    yield* d.requireResult('C1', cas('', 6));
+    yield* d.requireCaughtUp();
+  });
+}
+
+test('executes requests and applies them on every server', () => runAll(1, ...[3, 5, 1].map(operations)));
+
+const missedEntries = scripted(
+  'a follower misses entries, and the next leader must find out',
+  withoutRetries,
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [, behind] = d.except(leader) as [NodeId, NodeId];
+    yield* d.connect(d.except(behind));
+    yield* d.requireWrites('C1', 4);
+    yield* d.requireCaughtUp(d.except(behind));
+    yield* d.connect(d.except(leader));
+    yield* d.requireCaughtUp(d.except(leader));
+  },
+);
+
+function divergedLogs(servers: number, uncommitted: number): Scenario {
+  const name = `the leader of ${servers} servers appends ${uncommitted} entries without a majority, and returns two terms later`;
+  return scripted(name, { ...withoutRetries, servers }, function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1');
+    const minority = [old, ...d.except(old).slice(0, (servers >> 1) - 1)];
+    const majority = d.except(...minority);
+    yield* d.connect(minority, majority);
+    yield* d.submit(old, uncommitted);
+    const second = yield* d.requireStableLeader(majority);
+    yield* d.submit(second, 6);
+    yield* d.requireWrites('C2');
+    yield* d.promote(majority.find((server) => server !== second) as NodeId, majority);
+    yield heal;
+    yield* d.requireCaughtUp();
+  });
+}
+
+const halfOfTheServers = scripted(
+  'the leader reaches only two of four servers',
+  { ...withoutRetries, servers: 4 },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    const [partner, ...rest] = d.except(old) as [NodeId, NodeId, NodeId];
+    yield* d.requireWrites('C1');
+    yield* d.requireCaughtUp();
+    const { lastApplied } = d.status(old);
+    yield* d.connect([old, partner]);
+    yield* d.submit(old);
+    if (!(yield* d.waitForApply(old, 300))) return;
+    yield* d.fail(
+      raftRules.commitment,
+      [old],
+      `${old} applied entry ${lastApplied + 1}, which cannot have reached ${rest.join(' or ')}`,
+      'an entry is applied only when three of the four servers store it',
+    );
+  },
+);
+
+test('repairs the logs of servers that were cut off', () =>
+  runAll(2, missedEntries, divergedLogs(3, 3), divergedLogs(5, 12), halfOfTheServers));
+
+const shortLog = scripted(
+  'a server that lacks committed entries runs for leader',
+  { ...withoutRetries, tags: ['short-log'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [, behind] = d.except(leader) as [NodeId, NodeId];
+    yield* d.requireWrites('C1');
+    yield* d.connect(d.except(behind));
+    yield* d.requireWrites('C1', 2);
+    yield* d.connect(d.except(leader));
+    yield* d.promote(behind, d.except(leader), 1);
+    yield* d.requireWrites('C2');
+  },
+);
+
+const longOldLog = scripted(
+  'a server with a longer but older log runs for leader',
+  { ...withoutRetries, tags: ['long-old-log'] },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1');
+    yield* d.connect(d.except(old));
+    yield* d.submit(old, 8);
+    const second = yield* d.requireStableLeader(d.except(old));
+    yield* d.submit(second);
+    yield* d.waitForApply(second, 500);
+    yield wait(100);
+    const group = d.except(second);
+    yield* d.connect(group);
+    yield* d.waitFor(() => !d.status(old).isLeader, 500);
+    yield* d.promote(old, group, 1);
+    yield* d.requireWrites('C2');
+  },
+);
+
+test('elects only a server that has every committed entry', () => runAll(3, shortLog, longOldLog));
+
+/** A design with a no-op shows this bug only if the old entries fill more than one message. */
+function figure8(oldEntries: number): Scenario {
+  const name = `Figure 8: a leader returns with ${oldEntries} uncommitted entries of its earlier term`;
+  return scripted(name, { ...withoutRetries, tags: ['figure-8'] }, function* (d) {
+    const first = yield* d.requireStableLeader();
+    yield* d.submit(first);
+    yield* d.requireCaughtUp();
+    yield* d.connect(d.except(first));
+    yield* d.submit(first, oldEntries);
+    const second = yield* d.requireLeader(d.except(first));
+    const [third] = d.except(first, second) as [NodeId];
+    yield note(`${second} gets an entry of its own term, which reaches nobody`);
+    yield* d.connect([first, third]);
+    yield* d.submit(second);
+    const { term } = d.status(second);
+    if (!(yield* d.waitFor(() => d.status(first).isLeader && d.status(first).term > term, 3000))) return;
+    yield note(`${first} is cut off as soon as it applies an entry`);
+    yield* d.waitForApply(first, 400 + 60 * oldEntries);
+    yield* d.connect([second, third]);
+    yield* d.requireWrites('C1');
+  });
+}
+
+test('does not commit an entry of an earlier term by counting its copies', () =>
+  runAll(2, ...[2, 12, 70].map(figure8)));
+
+const lateRequests = scripted(
+  'old messages of the leader arrive again after it has committed an entry',
+  { ...withoutRetries, tags: ['late-requests'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [follower] = d.except(leader) as [NodeId];
+    yield* d.connect([leader, follower]);
+    yield* d.keepDuplicates([leader], [follower]);
+    for (let i = 0; i < 2; i++) {
+      yield wait(60);
+      yield* d.submit(leader);
+      yield* d.waitForApply(leader, 500);
+    }
+    yield* d.each('pause', [leader]);
+    yield* d.deliverDuplicates('newest-first');
+    yield* d.connect(d.except(leader));
+    yield* d.requireWrites('C1');
+  },
+);
+
+const lateReplies = scripted(
+  'old replies arrive again while a follower is cut off',
+  { ...withoutRetries, tags: ['late-replies'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const followers = d.except(leader);
+    yield* d.keepDuplicates(followers, [leader]);
+    yield* d.requireWrites('C1', 3);
+    yield { do: 'isolate', node: leader, way: 'out' };
+    yield* d.submit(leader);
+    yield* d.deliverDuplicates('oldest-first');
+    yield wait(100);
+    yield* d.connect(followers);
+    yield* d.requireWrites('C2');
+  },
+);
+
+const repliesOfEarlierTerm = scripted(
+  'replies from an earlier term arrive when the same server leads again',
+  { ...withoutRetries, servers: 5, tags: ['replies-of-earlier-term'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [partner, witness, ...rest] = d.except(leader) as [NodeId, NodeId, NodeId, NodeId];
+    const majority = [witness, ...rest];
+    yield* d.connect([leader, partner], majority);
+    yield* d.keepDuplicates([partner], [leader]);
+    yield* d.submit(leader, 8);
+    const second = yield* d.requireStableLeader(majority);
+    yield* d.each('pause', [partner]);
+    yield* d.submit(second);
+    yield* d.waitForApply(second, 500);
+    yield* d.connect([leader, ...majority]);
+    yield* d.requireCaughtUp([leader, ...majority]);
+    if (!(yield* d.promote(leader, [leader, ...majority]))) return;
+    yield* d.connect([leader, partner, witness]);
+    yield* d.submit(leader);
+    yield wait(60);
+    yield* d.deliverDuplicates('oldest-first');
+    yield wait(100);
+    yield* d.connect([partner, ...rest]);
+    yield* d.each('pause', [leader]);
+    yield* d.each('resume', [partner]);
+    yield* d.requireWrites('C1');
+  },
+);
+
+test('is not misled by late and duplicated messages', () => runAll(2, lateRequests, lateReplies, repliesOfEarlierTerm));
+
+test('applies the same entries everywhere under partitions and lost messages', async () => {
+  const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
+  const runs = [
+    { servers: 3, faults, levels: ['very late messages'] },
+    { servers: 3, levels: [AIMED] },
+    { servers: 5, levels: [AIMED, 'unreliable links'] },
+  ];
+  for (const configuration of runs) await simulate({ ...simulationOf(replicationSpace, configuration), seeds: 4 });
+});

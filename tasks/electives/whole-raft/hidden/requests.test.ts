@@ -1,0 +1,118 @@
+import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import { lostReplies } from './retries.ts';
+import { cas, clientsWith, finalPhase, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import { AIMED, requestSpace } from './spaces.ts';
+
+const retryWhilePending = scripted(
+  'a client retries while its first attempt is still uncommitted',
+  { ...clientsWith(1, { timeoutMs: 10 }), ...finalPhase, tags: ['retry-while-pending'] },
+  function* (d) {
+    yield* d.requireStableLeader();
+    yield* d.requireResult('C1', write(0));
+    for (let value = 0; value < 4; value++) {
+      const leader = yield* d.requireLeader();
+      yield* hold(d.except(leader), [leader]);
+      yield* d.begin('C1', cas(value, value + 1));
+      yield wait(130);
+      yield release;
+      yield* d.waitForOutcome('C1', 5000);
+    }
+  },
+);
+
+const lateRequest = scripted(
+  'an old request arrives again after a later one',
+  { ...withRetries, tags: ['late-request'] },
+  function* (d) {
+    yield* d.requireStableLeader();
+    yield* d.keepDuplicates(['C1']);
+    yield* d.requireWrites('C1', 2);
+    yield* d.deliverDuplicates('newest-first');
+    yield wait(200);
+    yield* d.requireResult('C2', read());
+  },
+);
+
+test('executes a retried request only once', () =>
+  runAll(
+    2,
+    lostReplies('at the same leader', 'retry', function* () {
+      yield wait(50);
+    }),
+    retryWhilePending,
+    lateRequest,
+    lostReplies('at the next leader', 'retry-at-next-leader', function* (d) {
+      const old = yield* d.requireLeader();
+      yield* d.promote(d.except(old)[0] ?? old, d.servers);
+    }),
+    lostReplies('after all servers have restarted', 'retry-after-restart', (d) => d.reboot(d.servers)),
+  ));
+
+function staleRead(fault: 'cut off' | 'paused'): Scenario {
+  const options = { ...withRetries, tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
+  return scripted(`a client reads from a leader that was ${fault} and replaced`, options, function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireResult('C1', write(1));
+    yield* d.connect(d.except(old));
+    if (fault === 'paused') yield* d.each('pause', [old]);
+    yield* d.requireLeader(d.except(old));
+    yield* d.requireResult('C2', write(2));
+    yield* d.begin('C1', read());
+    yield wait(10);
+    yield* d.each('resume', [old]);
+    yield* d.waitForOutcome('C1', 5000);
+  });
+}
+
+const readAtNewLeader = scripted(
+  'a client reads from a new leader that does not yet know the last commit',
+  { ...clientsWith(5, {}), ...finalPhase, tags: ['read-at-new-leader'] },
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1', 2);
+    yield* d.connect(d.except(old));
+    yield* d.requireLeader(d.except(old));
+    for (const client of d.run.clients.slice(1)) yield* d.begin(client, read());
+    yield wait(100);
+  },
+);
+
+/** C1 sends a single attempt and waits long for the reply, so it believes whatever the former leader says. */
+function pendingAtFormerLeader(fate: 'overwritten' | 'committed'): Scenario {
+  const start = { C1: { attemptsMax: 1, timeoutMs: 5000 } };
+  const name = `a leader is replaced while a client waits, and the client's entry is ${fate}`;
+  return scripted(name, { ...withRetries, start, tags: [`pending-${fate}`] }, function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireResult('C1', write(1));
+    yield note(fate === 'committed' ? `${old} gets no replies` : `${old} is cut off`);
+    yield { do: 'isolate', node: old, way: fate === 'committed' ? 'in' : 'both' };
+    yield* d.begin('C1', write(2));
+    yield wait(100);
+    yield* d.connect(d.except(old));
+    yield* d.requireLeader(d.except(old));
+    for (const value of [1, 2]) yield* d.requireResult('C2', write(value, 'y'));
+    yield heal;
+    yield* d.waitFor(() => d.run.isFree('C1'), 5000);
+    yield* d.requireResult('C2', read());
+  });
+}
+
+test('gives no wrong reply when the leader changes', () =>
+  runAll(
+    2,
+    staleRead('cut off'),
+    staleRead('paused'),
+    readAtNewLeader,
+    pendingAtFormerLeader('overwritten'),
+    pendingAtFormerLeader('committed'),
+  ));
+
+test('stays linearizable with retries under crashes and partitions', async () => {
+  const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;
+  const runs = [
+    { servers: 3, faults, levels: ['impatient clients', 'three values', 'unreliable links'] },
+    { servers: 3, levels: [AIMED, 'five clients', 'drifting clocks'] },
+    { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
+  ];
+  for (const configuration of runs) await simulate({ ...simulationOf(requestSpace, configuration), seeds: 3 });
+});

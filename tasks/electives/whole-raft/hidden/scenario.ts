@@ -1,0 +1,47 @@
+import { simulateAll, type Scenario } from '#harness/suite';
+import type { KvOperation, NodeId } from '#harness';
+import { driven, PROGRESS_MS, type Driver, type Steps } from './driver.ts';
+
+/** Raft's invariants come first, because a violation of one of them is the root cause. */
+export const checkers = ['ELECTED', 'REPORTED-ES', 'REPORTED-SMS', 'REPORTED-ORDER', 'SAME-RESULT', 'LIN'] as const;
+
+export const read = (key = 'x'): KvOperation => ({ type: 'read', key });
+export const write = (value: number | string, key = 'x'): KvOperation => ({ type: 'write', key, value });
+export const cas = (from: number | string, to: number | string, key = 'x'): KvOperation => ({
+  type: 'cas',
+  key,
+  from,
+  to,
+});
+
+/** The length of the values in step 5, which the lesson states. */
+const LARGE_VALUE_LENGTH = 1000;
+export const largeValue = (n: number): string => `${n}`.padEnd(LARGE_VALUE_LENGTH, '.');
+
+/** Settings of the workbook's client (grader/protocols/whole-raft/client.ts). */
+export interface ClientSettings {
+  readonly retries?: boolean;
+  readonly attemptsMax?: number;
+  readonly timeoutMs?: number;
+}
+
+export function clientsWith(count: number, settings: ClientSettings): Pick<Scenario, 'clients' | 'start'> {
+  const ids: readonly NodeId[] = Array.from({ length: count }, (_, i) => `C${i + 1}`);
+  return { clients: count, start: Object.fromEntries(ids.map((id) => [id, { ...settings }])) };
+}
+
+/** Ends a run: all faults heal, a final write must reach every server, and every client must read both keys. */
+export const finalPhase = { settleWithinMs: PROGRESS_MS, mustAnswer: true, stabilizes: true } as const;
+
+/** Before step 4, servers have no sessions, so a client must not resend a request that may have taken effect. */
+export const withoutRetries = { ...clientsWith(2, { retries: false }), ...finalPhase } as const;
+export const withRetries = { clients: 2, ...finalPhase } as const;
+
+/** Builds a scenario of three servers, unless `options` says otherwise. */
+export function scripted(name: string, options: Partial<Scenario>, script: (driver: Driver) => Steps): Scenario {
+  return { name, servers: 3, ...options, reactions: driven(script) };
+}
+
+export function runAll(seeds: number, ...scenarios: readonly Scenario[]): Promise<void> {
+  return simulateAll({ scenarios, checkers, seeds });
+}

@@ -1,0 +1,125 @@
+import { heal, note, simulate, simulationOf, test, wait } from '#harness/suite';
+import type { NodeId } from '#harness';
+import type { Driver, Steps } from './driver.ts';
+import { lostReplies } from './retries.ts';
+import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import { AIMED, snapshotSpace } from './spaces.ts';
+
+/** The lesson states this limit. It holds the state machine and about thirty entries. */
+const DISK_SIZE_MAX = 40_000;
+/** This many large writes exceed the limit, so every correct design takes a snapshot during them. */
+const WRITES_PER_SNAPSHOT = 42;
+
+const compaction = { id: 'COMPACTION', name: 'A snapshot replaces the applied entries', source: 'Raft §7' };
+
+function* requireSmallDisks(d: Driver, group: readonly NodeId[]): Steps {
+  const findLarge = (): NodeId | undefined => group.find((server) => d.diskSize(server) > DISK_SIZE_MAX);
+  yield* d.requireCaughtUp(group);
+  // A design may compact in the background.
+  for (let waitedMs = 0; waitedMs < 2000 && findLarge() !== undefined; waitedMs += 100) yield wait(100);
+  const large = findLarge();
+  if (large === undefined) return;
+  yield {
+    do: 'fail',
+    rule: compaction,
+    nodes: [large],
+    summary: `${large}'s durable state is too large`,
+    got: `${d.diskSize(large)} characters after ${d.status(large).lastApplied} applied entries`,
+    expected: `at most ${DISK_SIZE_MAX} characters`,
+  };
+}
+
+const writeMany = (d: Driver, client = 'C1'): Steps => d.requireWrites(client, WRITES_PER_SNAPSHOT, largeValue);
+
+const longHistory = scripted('many large writes, at first with a server down', withRetries, function* (d) {
+  yield* d.each('crash', ['S3']);
+  yield* writeMany(d);
+  yield* requireSmallDisks(d, ['S1', 'S2']);
+  yield* d.each('restart', ['S3']);
+  yield* requireSmallDisks(d, d.servers);
+  yield* writeMany(d);
+  yield* requireSmallDisks(d, d.servers);
+});
+
+test('keeps its durable state small', () => runAll(1, longHistory));
+
+const restartFromSnapshot = scripted(
+  'all servers restart from their snapshots',
+  { ...withRetries, tags: ['restart-from-snapshot'] },
+  function* (d) {
+    yield* d.requireResult('C2', write(1, 'y'));
+    yield* writeMany(d);
+    for (const value of [1, 2, 3]) {
+      yield* d.requireResult('C2', cas(value, value + 1, 'y'));
+      yield* d.reboot(d.servers);
+    }
+    yield* d.requireResult('C2', read('y'));
+  },
+);
+
+const installedSnapshot = scripted(
+  'a follower needs a snapshot, gets old messages again, restarts and becomes the leader',
+  { ...withRetries, tags: ['installed-snapshot'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [other, behind] = d.except(leader) as [NodeId, NodeId];
+    yield* d.keepDuplicates([leader], [behind]);
+    yield* d.requireResult('C2', write(1, 'y'));
+    yield* d.each('crash', [behind]);
+    yield* d.requireResult('C2', cas(1, 2, 'y'));
+    yield* writeMany(d);
+    yield* d.each('restart', [behind]);
+    yield* d.requireCaughtUp();
+    yield* d.connect([leader, behind]);
+    yield* d.requireResult('C2', cas(2, 3, 'y'));
+    yield* d.each('pause', [leader]);
+    yield* d.deliverDuplicates('oldest-first');
+    yield* d.connect([other, behind]);
+    yield* d.reboot([behind]);
+    yield* d.requireResult('C1', read('y'));
+  },
+);
+
+const emptyLog = scripted(
+  'a server with an old log runs against one that has just compacted its log',
+  { ...withRetries, tags: ['vote-after-snapshot'] },
+  function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [, behind] = d.except(leader) as [NodeId, NodeId];
+    yield* d.requireWrites('C1');
+    yield* d.requireCaughtUp();
+    yield* d.each('crash', [behind]);
+    for (let count = 0, size = 0; count < WRITES_PER_SNAPSHOT && d.diskSize(leader) >= size; count++) {
+      size = d.diskSize(leader);
+      yield* d.requireWrites('C1', 1, largeValue);
+      yield wait(5);
+    }
+    yield note(`${leader} restarts right after a snapshot`);
+    yield* d.connect([leader, behind]);
+    yield* d.reboot([leader, behind]);
+    yield* d.promote(behind, [leader, behind], 1);
+    yield* d.requireWrites('C2');
+    yield heal;
+  },
+);
+
+test('recovers and catches up from snapshots', () =>
+  runAll(
+    1,
+    restartFromSnapshot,
+    installedSnapshot,
+    emptyLog,
+    lostReplies('after a snapshot and a restart', 'retry-after-snapshot', function* (d) {
+      yield* writeMany(d, 'C2');
+      yield* d.reboot(d.servers);
+    }),
+  ));
+
+test('stays linearizable with snapshots under crashes and partitions', async () => {
+  const faults = ['crash', 'reboot', 'power-cut', 'isolate', 'split'] as const;
+  const runs = [
+    { servers: 3, faults, levels: ['lasting faults', 'many duplicates', 'five clients'] },
+    { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
+  ];
+  for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 3 });
+});

@@ -1,0 +1,96 @@
+/** The generated configurations of each step. A step's space asks for nothing that a later step adds. */
+import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
+import type { KvOperation } from '#harness';
+import { driven } from './driver.ts';
+import { attackLeaders, type NemesisOptions } from './nemesis.ts';
+import { cas, checkers, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
+
+const { links, disks, clocks, length, faultRate, load } = commonDimensions;
+
+/** No test knows the name of the learner's election timer. */
+const allFaults = raftSpace.faults.filter((kind) => kind !== 'election');
+const faultsWithoutCrashes = allFaults.filter((kind) => !['crash', 'reboot', 'power-cut'].includes(kind));
+
+export const AIMED = 'faults aimed at each new leader';
+
+function aim(options: Omit<NemesisOptions, 'forMs'>): Dimension {
+  return {
+    'random faults only': {},
+    [AIMED]: ({ forMs }) => ({
+      forMs: 2 * forMs,
+      reactions: driven((d) => attackLeaders(d, { forMs: 2 * forMs, ...options })),
+    }),
+  };
+}
+
+export const electionSpace: ConfigurationSpace = {
+  servers: raftSpace.servers,
+  faults: faultsWithoutCrashes,
+  base: { checkers },
+  dimensions: {
+    links,
+    clocks,
+    length,
+    faultRate,
+    aim: {
+      [AIMED]: ({ forMs }) => ({
+        reactions: driven(function* (d) {
+          yield* attackLeaders(d, { forMs, submits: false, crashes: false });
+          yield heal;
+          yield* d.each('resume', d.servers);
+          yield { do: 'stabilize' };
+          yield* d.requireStableLeader(d.servers, 400);
+        }),
+      }),
+    },
+  },
+};
+
+/** Cycles through operations on two keys. `valueOf` maps an operation's number to the value that it stores. */
+function operations(valueOf: (count: number) => number | string): (count: number) => KvOperation {
+  return (count) => {
+    const key = count % 7 < 5 ? 'x' : 'y';
+    if (count % 3 === 0) return read(key);
+    return count % 4 === 0 ? cas(valueOf(count - 2), valueOf(count), key) : write(valueOf(count), key);
+  };
+}
+
+const values: Dimension = {
+  'distinct values': { command: operations((count) => count) },
+  'three values': { command: operations((count) => Math.floor(count / 2) % 3) },
+};
+
+export const replicationSpace: ConfigurationSpace = {
+  servers: raftSpace.servers,
+  faults: faultsWithoutCrashes,
+  base: { checkers, ...finalPhase, ...clientsWith(3, { retries: false }) },
+  dimensions: { links, clocks, length, faultRate, load, values, aim: aim({ submits: true, crashes: false }) },
+};
+
+export const recoverySpace: ConfigurationSpace = {
+  ...replicationSpace,
+  faults: allFaults,
+  dimensions: { ...replicationSpace.dimensions, disks, aim: aim({ submits: true, crashes: true }) },
+};
+
+export const requestSpace: ConfigurationSpace = {
+  ...recoverySpace,
+  dimensions: {
+    ...recoverySpace.dimensions,
+    clients: {
+      'clients that retry': clientsWith(3, {}),
+      'impatient clients': clientsWith(3, { timeoutMs: 15 }),
+      'clients that give up early': clientsWith(3, { attemptsMax: 2 }),
+      'five clients': clientsWith(5, { timeoutMs: 120 }),
+    },
+  },
+};
+
+export const snapshotSpace: ConfigurationSpace = {
+  ...requestSpace,
+  base: { ...requestSpace.base, everyMs: 30, forMs: 1600 },
+  dimensions: {
+    ...requestSpace.dimensions,
+    values: { 'large values': { command: operations(largeValue) } },
+  },
+};

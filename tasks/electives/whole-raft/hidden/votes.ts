@@ -1,0 +1,38 @@
+import { note, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#harness';
+import type { Driver, Steps } from './driver.ts';
+import { scripted } from './scenario.ts';
+
+/** What happens between a voter's first vote and the other candidate's request. */
+type Interlude = (driver: Driver, winner: NodeId, voter: NodeId) => Steps;
+
+/** Two of three servers run for the same term. One request is delayed until the other candidate has won. */
+export function twoCandidates(name: string, tag: string, interlude: Interlude): Scenario {
+  return scripted(name, { tags: [tag], disk: { writeMsMin: 2, writeMsMax: 4 } }, function* (d) {
+    yield* d.keepDuplicates();
+    const rival = yield* d.waitForSender((server) => d.status(server).term > 0, 3000);
+    if (rival === undefined) return;
+    const { term } = d.status(rival);
+    yield note(`${rival}'s request for votes is delayed`);
+    yield* d.connect(d.except(rival));
+    const hasJoined = (server: NodeId): boolean => server !== rival && d.status(server).term === term;
+    const winner = yield* d.waitForSender(hasJoined, 1000);
+    const voter = yield* d.waitForSender((server) => server !== winner && hasJoined(server), 200);
+    if (winner === undefined || voter === undefined) return;
+    yield* interlude(d, winner, voter);
+    yield* d.connect([rival, voter], [rival, winner]);
+    yield* d.deliverDuplicates('oldest-first');
+    yield wait(150);
+  });
+}
+
+/** Runs until the candidate has won, and keeps its first heartbeat from the voter. */
+export function* waitForWin(driver: Driver, winner: NodeId, voter: NodeId): Steps {
+  yield {
+    do: 'cut',
+    links: driver.servers.flatMap((from) =>
+      driver.except(from).flatMap((to) => (from === voter && to === winner ? [] : [[from, to] as const])),
+    ),
+  };
+  yield* driver.waitFor(() => driver.status(winner).isLeader, 100);
+}
