@@ -6,7 +6,7 @@ import type { LoadProblem, Task } from '../results/model.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
 import { fileCompiler } from '../runner/compile/file-compiler.ts';
-import { hasStubs, readSource } from '../runner/read-source.ts';
+import { isUnplayable } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';
@@ -40,7 +40,7 @@ export async function compilePlay(
   options: PlayOptions = {},
 ): Promise<PlayScripts | LoadProblem> {
   const { puzzle } = options;
-  const isReference = await hasStubs(await readSource(task.submission, task.submission));
+  const isReference = await isUnplayable(task);
   const learnerCode = isReference ? {} : await compileLearnerFiles(root, task, toolkit);
   if ('message' in learnerCode) return learnerCode as LoadProblem;
   const references = referencesFor(task.manifest.part, puzzle ? [] : [task.id]);

@@ -1,3 +1,4 @@
+import { isWholeNodeTask } from '../harness/protocol/registry.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
@@ -38,6 +39,8 @@ export interface PlaySetup {
   readonly startingPoints: readonly [StartingPoint, ...StartingPoint[]];
   /** Enables the comparison with the reference solution. */
   readonly runsLearnerCode: boolean;
+  /** Set if the reference can't handle a step of the learner's design, so that the two can't be compared. */
+  readonly isWholeNode?: true;
   readonly puzzle?: PuzzleView;
 }
 
@@ -68,6 +71,7 @@ export function playSetupOf({ id, manifest }: Task, scripts: LearnerScripts, opt
     task: id,
     startingPoints: startingPointsOf(manifest.part, options),
     runsLearnerCode: id in scripts && !puzzle,
+    ...(isWholeNodeTask(id) && { isWholeNode: true }),
     ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
   };
 }
@@ -80,6 +84,7 @@ export function describeCode(
 ): string {
   if (puzzle) return 'This cluster runs code with a deliberate bug. You control the network.';
   if (!(id in scripts)) return `${file} isn’t written yet, so the cluster runs the reference solution.`;
+  if (isWholeNodeTask(id)) return `Every server runs your ${file}.`;
   return Object.keys(scripts).length > 1
     ? `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven’t written.`
     : `The cluster runs your ${file}, with reference solutions for the other parts.`;

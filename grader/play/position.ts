@@ -9,7 +9,7 @@ import type { RunEnding } from '../harness/suite/outcome.ts';
 import { traceTail } from '../harness/transcript/trace-tail.ts';
 import { endingOf } from '../harness/suite/run-ending.ts';
 import { formatTrigger } from '../harness/transcript/transcript.ts';
-import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';
+import { describeMessage, describeReply, describeRequest, formatterOf } from '../harness/transcript/describe.ts';
 import type { Diagram } from '../results/diagram.ts';
 import { diagramOfEvents, renameEnding } from '../report/diagram/diagram-of.ts';
 import { labelOf, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
@@ -110,7 +110,9 @@ function statesAfter(events: readonly TraceEvent[]): PlayPosition['states'] {
   }
   return Object.entries(states).map(([node, state]) => ({
     node,
-    fields: Object.entries(state).map(([field, value]) => escapeText(`${field}: ${canonicalText(value)}`)),
+    fields: Object.entries(state)
+      .filter(([field]) => !formatterOf(state).hiddenFields?.includes(field))
+      .map(([field, value]) => escapeText(`${field}: ${canonicalText(value)}`)),
   }));
 }
 

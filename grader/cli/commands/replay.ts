@@ -17,7 +17,8 @@ import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts
 import { jsonReport } from '../../report/json.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
 import { renderReplay } from '../../report/html/replay-page.ts';
-import { hasStubs, readSource } from '../../runner/read-source.ts';
+import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
+import { isUnplayable, readSource } from '../../runner/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
@@ -115,8 +116,8 @@ async function replaySavedRun(
 ): Promise<ExitCode> {
   const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
   if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
-  // As on the play page, use the reference if the learner's file still has stubs.
-  const isUnwritten = await hasStubs(await readSource(task.submission, task.submission));
+  // As on the play page, use the reference if the learner's file can't be played yet.
+  const isUnwritten = await isUnplayable(task);
   if (isUnwritten && !args.reference)
     session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
   return withReplayTask(task, run, async (singleTestTask) =>
@@ -168,6 +169,10 @@ async function replayPuzzle(
 }
 
 async function replay(session: Session, task: Task, args: ReplayArguments): Promise<RunResult> {
+  if (args.against && isWholeNodeTask(task.id))
+    throw new UsageError(
+      `Your server has its own messages and timers, so its runs can't be compared with the reference's. To see the reference's runs: npx grade replay ${task.id} --reference --whole`,
+    );
   const run = args.reference ? withReferenceSolution(session, task) : task;
   const tests = resolveTestNames(task, args.test);
   const last = (await readLastRunOf(session.root, task))?.result;

@@ -1,3 +1,4 @@
+import { isWholeNodeTask } from '../protocol/registry.ts';
 import type { FailureFacts } from './findings.ts';
 
 /** A failed test. `step` is the lesson's step to which the failure belongs, if the task has steps. */
@@ -18,7 +19,8 @@ export function simplestFailure<Test extends Candidate>(task: string, tests: rea
     Number(!failure.rows),
     Number(!failure.cause),
     Number('states' in failure),
-    failure.rows ? 0 : (failure.events ?? Infinity),
+    // A whole node stalls in every test of a step that is not written yet, and the first test is the plainest.
+    failure.rows ? 0 : 'stalledState' in failure && isWholeNodeTask(task) ? Infinity : (failure.events ?? Infinity),
   ];
   return tests.toSorted((a, b) => compareKeys(keyOf(a), keyOf(b)))[0];
 }

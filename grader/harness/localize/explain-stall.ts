@@ -12,6 +12,7 @@ import {
 } from '../protocol/stall.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
+import type { Emission } from '../trace/typed-events.ts';
 import { describeMessage, describeReply } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import { describePrivateFields } from './private-fields.ts';
@@ -87,6 +88,7 @@ interface NodeHistory extends FinalNode {
   isDown: boolean;
   readonly received: Delivery[];
   readonly sent: Content[];
+  readonly emitted: Emission[];
   /** The steps that changed its state. */
   readonly changes: StepEvent[];
   lastDelivery?: StepEvent;
@@ -102,7 +104,7 @@ function readEnd(events: readonly TraceEvent[]): RunEnd {
   const end: RunEnd = { nodes: new Map(), cut: [], faulty: [] };
   const start = (id: NodeId, state: StateCopy, disk: StateCopy | undefined): NodeHistory => {
     const hasRestarted = end.nodes.has(id);
-    const node = { id, state, disk, hasRestarted, isDown: false, received: [], sent: [], changes: [] };
+    const node = { id, state, disk, hasRestarted, isDown: false, received: [], sent: [], emitted: [], changes: [] };
     end.nodes.set(id, node);
     return node;
   };
@@ -118,22 +120,24 @@ function readEnd(events: readonly TraceEvent[]): RunEnd {
     else if (event.kind === 'step') recordStep(node ?? start(event.node, event.before, undefined), event, number);
     else if (node && event.kind === 'written') node.disk = event.disk;
     else if (node && event.kind === 'crash') Object.assign(node, { isDown: true, disk: event.disk });
-    else if (node && event.kind === 'leave' && event.departure.kind === 'send')
-      node.sent.push(contentOf(event.departure.message));
+    else if (node && event.kind === 'leave') {
+      node.emitted.push({ node: node.id, at: event.at, effect: event.departure });
+      if (event.departure.kind === 'send') node.sent.push(contentOf(event.departure.message));
+    }
   }
   return end;
 }
 
 function recordStep(node: NodeHistory, step: StepEvent, number: number): void {
-  const { event } = step;
+  const { event, at } = step;
   node.state = step.after;
   if (step.changed.length > 0) node.changes.push(step);
   if (event.kind !== 'message' && event.kind !== 'reply') return;
   node.lastDelivery = step;
   node.received.push(
     event.kind === 'message'
-      ? { number, from: event.from, content: contentOf(event.message) }
-      : { number, from: event.from, content: contentOf(event.reply), request: event.request },
+      ? { number, at, from: event.from, content: contentOf(event.message) }
+      : { number, at, from: event.from, content: contentOf(event.reply), request: event.request },
   );
 }
 

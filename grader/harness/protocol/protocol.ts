@@ -1,5 +1,6 @@
+import type { Message } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
-import type { StateCopy } from '../trace/events.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { DiagramAdapter } from './diagram-adapter.ts';
 import type { TraceFormatter } from './trace-formatter.ts';
@@ -29,10 +30,17 @@ export interface ProtocolDefinition {
 export interface Presentation {
   /** Whether a node state, or a disk's contents, belongs to this protocol. */
   readonly recognizes: (state: StateCopy) => boolean;
+  /** Whether no other protocol may interpret this message or a reply to it, whatever its type. */
+  readonly ownsMessage?: (message: Message) => boolean;
   readonly formatter: TraceFormatter;
   readonly diagram: DiagramAdapter;
   /** Describes the node at which a run is stuck. Without it, reports show the waiting node's last message. */
   readonly explainStall?: StallExplainer;
+  /**
+   * Selects the events that explain the violation with which `events` end, the most telling first. Without it, reports
+   * show the latest changes at the nodes involved.
+   */
+  readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
   /**
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
    */

@@ -1,3 +1,4 @@
+import type { Message } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
@@ -19,6 +20,11 @@ export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
 /** Returns the factory for `part` (the name of a task's module), falling back to the first one registered. */
 export function nodeFactoryOf(part: string): NodeFactory {
   return requireRegistered(factories.find(({ tasks }) => part in tasks) ?? factories[0]);
+}
+
+/** Whether the learner writes the whole node in this task, so that no reference code fits together with theirs. */
+export function isWholeNodeTask(task: string): boolean {
+  return factories.some(({ isWholeNode, tasks }) => isWholeNode && Object.values(tasks).includes(task));
 }
 
 /** Returns the folder name of the task that implements `part`, or '' if there is none. */
@@ -63,19 +69,31 @@ export function presentationOfTrace([first]: readonly TraceEvent[]): Presentatio
   return presentationOf(...(first?.kind === 'begin' ? Object.values(first.states) : []));
 }
 
-/** Applies `select` to each presentation and returns the first defined result. */
-export function findInPresentations<T>(select: (presentation: Presentation) => T | undefined): T | undefined {
-  for (const presentation of presentations) {
+/** Returns the presentations that may interpret a message. */
+function presentationsFor(message: Message | undefined): readonly Presentation[] {
+  const owner = message && presentations.find(({ ownsMessage }) => ownsMessage?.(message));
+  return owner ? [owner] : presentations;
+}
+
+/** Applies `select` to each presentation that may interpret `message`, and returns the first defined result. */
+export function findInPresentations<T>(
+  select: (presentation: Presentation) => T | undefined,
+  message?: Message,
+): T | undefined {
+  for (const presentation of presentationsFor(message)) {
     const result = select(presentation);
     if (result !== undefined) return result;
   }
   return undefined;
 }
 
-export function collectFromPresentations<T>(select: (presentation: Presentation) => readonly T[] | undefined): T[] {
+export function collectFromPresentations<T>(
+  select: (presentation: Presentation) => readonly T[] | undefined,
+  message?: Message,
+): T[] {
   const all: T[] = [];
   // This runs for every sent message, and `flatMap` is many times slower.
-  for (const presentation of presentations) all.push(...(select(presentation) ?? []));
+  for (const presentation of presentationsFor(message)) all.push(...(select(presentation) ?? []));
   return all;
 }
 

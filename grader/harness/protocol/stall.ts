@@ -1,6 +1,6 @@
 import { short } from '../kernel/short.ts';
-import type { Message, NodeId } from '../node/node.ts';
-import type { ProtocolTypes } from '../trace/typed-events.ts';
+import type { Message, Milliseconds, NodeId } from '../node/node.ts';
+import type { Emission, ProtocolTypes } from '../trace/typed-events.ts';
 
 /** The fields of a message or reply. Submitted code and Byzantine nodes may have put anything in them. */
 export type Content = Readonly<Record<string, unknown>>;
@@ -9,13 +9,14 @@ export type Content = Readonly<Record<string, unknown>>;
 export interface Delivery {
   /** The event's number in reports. */
   readonly number: number;
+  readonly at: Milliseconds;
   readonly from: NodeId;
   readonly content: Content;
   /** For a reply, the message that it answers. */
   readonly request?: Message;
 }
 
-/** A node at the end of a run. `received` and `sent` start at its last restart. */
+/** A node at the end of a run. `received`, `sent` and `emitted` start at its last restart. */
 export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
   readonly id: NodeId;
   readonly state: Types['state'];
@@ -24,6 +25,8 @@ export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
   readonly hasRestarted: boolean;
   readonly received: readonly Delivery[];
   readonly sent: readonly Content[];
+  /** All its effects, including replies. */
+  readonly emitted: readonly Emission[];
 }
 
 /** The end of a run that missed an expectation or a deadline. */

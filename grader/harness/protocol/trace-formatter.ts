@@ -13,14 +13,25 @@ export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   readonly toldFields: readonly string[];
   /** State fields with implementation-defined contents. They are ignored when two solutions are compared. */
   readonly freeFields: readonly string[];
+  /** State fields that the node adds to the submission's own. No report shows them. */
+  readonly hiddenFields?: readonly string[];
+  /** A condensed transcript omits the middle of a step's effects if there are more than this. */
+  readonly effectsMax?: number;
   /** Formats a field whose representation varies between solutions, or is too long to show. */
   readonly value?: (field: string, value: unknown) => string | undefined;
   /** Summarizes a node's persistent state. */
   readonly disk: (state: Types['disk']) => string;
+  /** Lists the changes of persistent fields that a crash loses. The default shows memory and disk in full. */
+  readonly unwritten?: (state: Types['state'], disk: Types['disk']) => string[];
   /** Set if the protocol's nodes have no disk, so that a restart is described without one. */
   readonly isDiskless?: true;
   /** Describes a step's state changes, one per line. */
   readonly changes: (event: StepEvent<Types>) => string[];
+  /**
+   * Describes the changes that `changes` omits, for a full transcript. A summary then skips a step that has only these.
+   * The default is the raw value of each changed field that is not in `toldFields`.
+   */
+  readonly rawChanges?: (event: StepEvent<Types>) => string[];
   /** Returns the changed field that labels the step in a diagram. The default label is the last line of `changes`. */
   readonly headlineField?: (event: StepEvent<Types>) => string | undefined;
   /** Whether a step is important enough for the summary of a run. */

@@ -63,5 +63,5 @@ export function describeDecisionByProtocol(value: unknown): string | undefined {
 
 /** Returns the names of the coverage counters that sending this message increments. */
 export function coverageOfSend(message: Message): string[] {
-  return collectFromPresentations(({ formatter }) => formatter.sent?.(message));
+  return collectFromPresentations(({ formatter }) => formatter.sent?.(message), message);
 }

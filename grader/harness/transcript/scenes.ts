@@ -1,6 +1,6 @@
 import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
-import { describeDisk, describeMessage } from './describe.ts';
+import { describeDisk, describeMessage, formatterOf } from './describe.ts';
 import { narrate, narrateChanges } from './narrate.ts';
 import {
   isNumberedEvent,
@@ -46,6 +46,7 @@ interface Draft extends Pick<CondensedEvent, 'number' | 'at' | 'nodes' | 'text' 
   readonly changes: readonly string[];
   readonly request?: Message;
   readonly effects: EmittedEffect[];
+  readonly effectsMax?: number | undefined;
   /** A node's start is omitted unless it has changes or effects. */
   readonly isStart?: true;
 }
@@ -142,6 +143,7 @@ class TraceCondenser {
         eventKey: eventKeyOf(cause),
         changed: event.changed,
         changes,
+        effectsMax: formatterOf(after).effectsMax,
         ...request,
         ...(cause.kind === 'start' && { isStart: true }),
       },
@@ -165,11 +167,11 @@ function textOf(event: TraceEvent): string {
 }
 
 function finishDraft(
-  { number, at, nodes, text, changes, effects, request, eventKey, changed }: Draft,
+  { number, at, nodes, text, changes, effects, effectsMax = Infinity, request, eventKey, changed }: Draft,
   written: ReadonlySet<EmittedEffect | undefined>,
 ): CondensedEvent {
   const [node = ''] = nodes;
-  const effectsText = describeEffects(effects, (effect) =>
+  const effectsText = describeEffects(effects, effectsMax, (effect) =>
     effect.kind === 'persist'
       ? `${written.has(effect) ? 'writes' : 'begins to write'} to disk`
       : describeEffect(node, effect, request),
@@ -191,18 +193,24 @@ function finishDraft(
 }
 
 /** Describes effects in order. ", then" marks those that waited for a write. */
-function describeEffects(effects: readonly EmittedEffect[], describe: (effect: EmittedEffect) => string): string {
-  let text = '';
+function describeEffects(
+  effects: readonly EmittedEffect[],
+  countMax: number,
+  describe: (effect: EmittedEffect) => string,
+): string {
+  const phrases: string[] = [];
   // Merge consecutive writes.
   const shown = effects.filter(({ kind }, i) => kind !== 'persist' || effects[i + 1]?.kind !== 'persist');
   for (const [i, effect] of shown.entries()) {
     const before = shown[i - 1];
     // Merge sends of the same type. Their contents are shown on arrival.
     if (effect.kind === 'send' && before?.kind === 'send' && before.message.type === effect.message.type)
-      text += `, ${effect.to}`;
-    else text += `${i === 0 ? '' : before?.kind === 'persist' ? ', then ' : '; '}${describe(effect)}`;
+      phrases.push(`${phrases.pop() ?? ''}, ${effect.to}`);
+    else phrases.push(`${i === 0 ? '' : before?.kind === 'persist' ? ', then ' : '; '}${describe(effect)}`);
   }
-  return text;
+  if (phrases.length <= countMax) return phrases.join('');
+  const kept = countMax >> 1;
+  return [...phrases.slice(0, kept), `; … ${phrases.length - kept - 1} more effects`, ...phrases.slice(-1)].join('');
 }
 
 function describeEffect(node: NodeId, effect: EmittedEffect, request: Message | undefined): string {
@@ -234,6 +242,8 @@ function describeDisks(disks: Readonly<Record<NodeId, StateCopy>>): readonly str
 function describeLostState(state: StateCopy | undefined, disk: StateCopy): readonly string[] {
   if (!state || Object.keys(disk).length === 0) return [];
   try {
+    const unwritten = formatterOf(state).unwritten?.(state, disk);
+    if (unwritten) return unwritten.length === 0 ? [] : [`not on its disk: ${unwritten.join(' · ')}`];
     const [inMemory, onDisk] = [describeDisk(state), describeDisk(disk)];
     return inMemory === onDisk ? [] : [`in memory: ${inMemory}`, `on disk: ${onDisk}`];
   } catch {

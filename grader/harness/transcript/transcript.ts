@@ -90,8 +90,9 @@ export function formatStep(event: StepEvent, rawChanges: readonly string[] = [])
 /** Lists the changed fields that the protocol's formatter doesn't describe, with their raw values. */
 export function formatRawChanges(event: StepEvent): readonly string[] {
   const { node, before, after, changed } = event;
+  const { toldFields, rawChanges } = formatterOf(before);
+  if (rawChanges) return rawChanges(event);
   const narrated = narrateChanges(event);
-  const { toldFields } = formatterOf(before);
   return changed
     .filter((field) => !toldFields.includes(field))
     .map((field) => `${node} ${field} ${formatField(before, field)} → ${formatField(after, field)}`)

@@ -1,6 +1,5 @@
 /** Raft's invariants, as far as a server's status and its applied entries show them. */
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import { isDefinite, isDenial, type KvError } from '../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { Broken, type Rule } from '../../harness/trace/checker.ts';
@@ -10,6 +9,7 @@ import { applyOrder } from '../raft/checkers/apply-order.ts';
 import { electionSafety, recordLeader, type LeadersByTerm } from '../raft/checkers/election-safety.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
 import type { Index, Term } from '../raft/state.ts';
+import { formatValue } from './presentation/format-value.ts';
 import type { WholeRaftTypes } from './trace-types.ts';
 
 const ruleOf = ({ id, name, source }: Rule): Rule => ({ id, name, source });
@@ -46,6 +46,9 @@ const oneLeaderPerTerm = defineChecker<WholeRaftTypes, LeadersByTerm>({
 /** For each index, the first value that any server reported. */
 type FirstReports = Readonly<Record<Index, { readonly node: NodeId; readonly value: unknown }>>;
 
+/** Long enough to show where two entries differ. */
+const ENTRY_LENGTH_MAX = 200;
+
 const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
   ...ruleOf(stateMachineSafety),
   initial: {},
@@ -55,8 +58,8 @@ const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
     if (canonicalText(first.value) === canonicalText(value)) return reports;
     return new Broken({
       summary: `${node} applied entry ${index}, but ${first.node === node ? 'it' : first.node} had applied a different entry at that index`,
-      got: short(value),
-      expected: short(first.value),
+      got: formatValue(value, ENTRY_LENGTH_MAX),
+      expected: formatValue(first.value, ENTRY_LENGTH_MAX),
       nodes: [...new Set([first.node, node])],
     });
   },

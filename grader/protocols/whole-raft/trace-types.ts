@@ -17,6 +17,8 @@ export interface NodeFields {
   $durable: readonly string[];
 }
 
+export const nodeFieldNames: readonly string[] = ['$status', '$durable'] satisfies (keyof NodeFields)[];
+
 export interface WrappedMessage extends Message {
   readonly $message: Message;
 }

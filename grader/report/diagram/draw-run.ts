@@ -180,7 +180,7 @@ class DiagramBuilder {
         node,
         trigger.kind === 'message'
           ? voteIn(trigger.message, this.#names.nameOf)
-          : acceptanceIn(trigger.reply, trigger.from),
+          : acceptanceIn(trigger.request, trigger.reply, trigger.from),
       );
     }
     if (isQuiet && changed.length === 0) return;

@@ -27,10 +27,10 @@ export function timerLabelOf(node: string, timer: string): string {
 
 /** Returns the vote that a message carries, if its protocol's diagram tallies votes. */
 export function voteIn(message: Message, nameOf: DigestNamer): ReceivedVote | undefined {
-  return findInPresentations(({ diagram }) => diagram.vote?.(message, nameOf));
+  return findInPresentations(({ diagram }) => diagram.vote?.(message, nameOf), message);
 }
 
 /** Returns the vote that a reply represents, if it accepts a proposal. */
-export function acceptanceIn(reply: unknown, from: string): ReceivedVote | undefined {
-  return findInPresentations(({ diagram }) => diagram.acceptance?.(reply, from));
+export function acceptanceIn(request: Message, reply: unknown, from: string): ReceivedVote | undefined {
+  return findInPresentations(({ diagram }) => diagram.acceptance?.(reply, from), request);
 }

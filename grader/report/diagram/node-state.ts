@@ -21,7 +21,9 @@ export function fieldsOf(
       ...Object.fromEntries(
         described.map(([name, value]) => [name, typeof value === 'string' ? rename(value) : value]),
       ),
-      own: own === undefined || short(own) === '{}' ? undefined : short(own),
+      ...(own !== undefined &&
+        short(own) !== '{}' &&
+        !described.some(([name]) => name === 'own') && { own: short(own) }),
     };
     return Object.fromEntries(
       Object.entries(fields).filter((field): field is [string, DiagramValue] => field[1] !== undefined),

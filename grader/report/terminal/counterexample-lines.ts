@@ -1,4 +1,4 @@
-import type { CounterexampleView, StepView } from '../views/counterexample-view.ts';
+import type { CounterexampleView } from '../views/counterexample-view.ts';
 import type { FrameRow, FrameView } from '../views/frame-view.ts';
 import { blankLine, linesOf, type Block } from './blocks.ts';
 import type { ReportOptions } from './paint.ts';
@@ -13,7 +13,7 @@ export function counterexampleLines(view: CounterexampleView, layout: Layout): r
 
 export function counterexampleBlocks(view: CounterexampleView, layout: Layout): readonly Block[] {
   const { width, paint } = layout;
-  const { headline, isExample, steps, frame, bestMark } = view;
+  const { headline, isExample, frame, bestMark } = view;
   const setting: Block = {
     kind: 'setting',
     section: isExample ? 'the example' : 'the run',
@@ -29,19 +29,26 @@ export function counterexampleBlocks(view: CounterexampleView, layout: Layout): 
     },
     blankLine(),
     setting,
-    ...stepBlocks(steps, setting, layout),
+    ...stepBlocks(view, setting, layout),
     ...factBlocks(view, width),
     ...(frame ? [blankLine(), ...frameBlocks(frame, bestMark, layout)] : []),
   ];
 }
 
-function stepBlocks(steps: readonly StepView[], setting: Block, { width, paint }: Layout): readonly Block[] {
+function stepBlocks(
+  { steps, hasLinePerChange }: CounterexampleView,
+  setting: Block,
+  { width, paint }: Layout,
+): readonly Block[] {
   const numberWidth = Math.max(0, ...steps.map(({ number }) => number.length));
   const prefixOf = (marker: string, number: string): string =>
     `  ${marker} ${numberWidth === 0 ? '' : `${number.padStart(numberWidth)} `}`;
   return steps.map(({ number, text, changes, isFaulty, isCited }, i) => {
     const prefix = prefixOf(isFaulty ? '▶' : ' ', number);
-    const lines = wrapAfter(prefix, [text, ...changes].join(' · '), width, ' '.repeat(widthOf(prefix) + 2));
+    const indent = ' '.repeat(widthOf(prefix) + 2);
+    const lines = hasLinePerChange
+      ? [text, ...changes].flatMap((line, n) => wrapAfter(n === 0 ? prefix : indent, line, width, `${indent}  `))
+      : wrapAfter(prefix, [text, ...changes].join(' · '), width, indent);
     const isOuter = i === 0 || i === steps.length - 1;
     return {
       ...setting,

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import type { SourceLocation } from '../../harness/cluster/fault.ts';
+import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
 import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
@@ -25,6 +26,8 @@ export interface CounterexampleView {
   readonly setting: string;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
+  /** Set if a step's changes are too long to share a line with it, as those of a whole node are. */
+  readonly hasLinePerChange?: true;
   readonly facts: readonly { readonly label: string; readonly text: string }[];
   /** The action that the faulty function omits, as a clause, or empty. */
   readonly missing: string;
@@ -65,6 +68,7 @@ export function counterexampleView(
     headline: escapeText(headlineOf(test)),
     setting: escapeText(settingOf(test)),
     steps: stepsOf(failure, omittedLines),
+    ...(isWholeNodeTask(result.task) && { hasLinePerChange: true }),
     facts: factsOf(test, omittedLines),
     missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
     frame: failure.frame

@@ -73,7 +73,7 @@ export class PlayController {
     [this.#startingPoint] = setup.startingPoints;
     this.#history = new StepHistory(this.#startingPoint.initialSteps);
     this.#undoAutoplay.hidden = true;
-    this.#compareButton.hidden = !setup.runsLearnerCode;
+    this.#compareButton.hidden = !setup.runsLearnerCode || setup.isWholeNode === true;
     this.#puzzle =
       setup.puzzle &&
       new PuzzlePanel(

@@ -4,7 +4,7 @@ import type { LoadProblem, Task } from '../../../results/model.ts';
 import type { Book, Sources } from '../book.ts';
 import { memoryCompiler } from './memory-compiler.ts';
 
-export { hasStubs } from '../language/client.ts';
+export { hasStubs, isStarter } from '../language/client.ts';
 
 export function compileForPlay(book: Book, task: Task, sources: Sources): Promise<LearnerScripts | LoadProblem> {
   const outputs = new Map<string, string>();

@@ -12,6 +12,11 @@ export async function hasStubs(source: string): Promise<boolean> {
   return source.includes('notWritten') && askWorker((worker) => worker.hasStubs(source)).catch(() => false);
 }
 
+/** Whether every function of the source is a stub. */
+export async function isStarter(source: string): Promise<boolean> {
+  return source.includes('notWritten') && askWorker((worker) => worker.isStarter(source)).catch(() => false);
+}
+
 /** Starts the type check that `diagnoseRun` may need, so that it overlaps with the tests. */
 export function prepareDiagnosis(task: Task, source: string): void {
   askWorker((worker) => worker.typeCheck({ path: task.submission, source })).catch(() => undefined);

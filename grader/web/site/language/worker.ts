@@ -35,6 +35,7 @@ const worker = {
   hover: async (file: SourceText, position: number) => (await compiler()).hover(file, position),
   callHelp: async (file: SourceText, position: number) => (await compiler()).callHelp(file, position),
   typeCheck: async (file: SourceText) => (await compiler()).typeCheck(file),
+  isStarter: async (source: string) => (await import('./compiler.ts')).inspectSource(source).isStarter,
   hasStubs: async (source: string) => (await import('./compiler.ts')).inspectSource(source).hasStubs,
 
   /** Without a source, this uses only the evidence from the run and doesn't need TypeScript. */

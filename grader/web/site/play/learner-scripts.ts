@@ -1,3 +1,4 @@
+import { isWholeNodeTask } from '../../../harness/protocol/registry.ts';
 import type { LearnerScripts } from '../../../play/play-setup.ts';
 import type { LoadProblem, Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
@@ -14,8 +15,9 @@ export async function loadLearnerScripts(page: AppPage, task: Task): Promise<Lea
   if (source === undefined) return {};
   app.replaceChildren(progressNote('Compiling your code…'));
   // Imported on demand because it loads the compiler.
-  const { compileForPlay, hasStubs } = await import('../grading/compile-for-play.ts');
-  if (await hasStubs(source)) return {};
+  const { compileForPlay, hasStubs, isStarter } = await import('../grading/compile-for-play.ts');
+  // A whole node is playable from its first step.
+  if (await (isWholeNodeTask(task.id) ? isStarter : hasStubs)(source)) return {};
   const scripts = await compileForPlay(book, task, sources);
   if ('message' in scripts) {
     app.replaceChildren(problemNotice(task, scripts as LoadProblem));

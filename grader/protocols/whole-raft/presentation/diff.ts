@@ -1,0 +1,120 @@
+import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
+import { countOf, formatKey, formatValue } from './format-value.ts';
+
+/** A change of one member of a state. */
+export interface Change {
+  /** The top-level field, and the keys that lead from it to the member. */
+  readonly path: readonly unknown[];
+  /** `truncate` removes or replaces the end of an array, `items` is any other change of a collection's items. */
+  readonly kind: 'set' | 'items' | 'truncate';
+  readonly before: unknown;
+  readonly after: unknown;
+  /** Such as `progress[S2].next 3 → 4`. */
+  readonly text: string;
+}
+
+/** A member's path, and its name in reports. */
+interface Member {
+  readonly path: readonly unknown[];
+  readonly name: string;
+}
+
+/** Stands for a member that doesn't exist, as opposed to one that is undefined. */
+const absent = Symbol('absent');
+
+/** Lists the innermost members that differ between two values of a state's field. */
+export function diffField(field: string, before: object, after: object): readonly Change[] {
+  const [old, current] = [before, after].map((state) => memberOf(new Map(Object.entries(state)), field));
+  return diff({ path: [field], name: field }, old, current);
+}
+
+function diff(member: Member, before: unknown, after: unknown): readonly Change[] {
+  if (isEqual(before, after)) return [];
+  const change = (kind: Change['kind'], text: string): readonly Change[] => [
+    {
+      path: member.path,
+      kind,
+      before: before === absent ? undefined : before,
+      after: after === absent ? undefined : after,
+      text: `${member.name} ${text}`,
+    },
+  ];
+  if (before === absent) return change('set', `= ${formatValue(after)}`);
+  if (after === absent) return change('set', 'is deleted');
+  if (Array.isArray(before) && Array.isArray(after))
+    return isTable(before, after)
+      ? diffMembers(member, new Map(before.entries()), new Map(after.entries()), nameInBrackets)
+      : change(...describeArrayChange(before, after));
+  if (before instanceof Set && after instanceof Set) return change('items', describeSetChange(before, after));
+  if (before instanceof Map && after instanceof Map && !isBulkChange(before, after))
+    return diffMembers(member, before, after, nameInBrackets);
+  if (isObject(before) && isObject(after)) {
+    const [old, current] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
+    if (!isBulkChange(old, current)) return diffMembers(member, old, current, nameAfterDot);
+  }
+  return change('set', `${formatValue(before)} → ${formatValue(after)}`);
+}
+
+type Members = ReadonlyMap<unknown, unknown>;
+
+function diffMembers(parent: Member, before: Members, after: Members, nameOf: (key: unknown) => string): Change[] {
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((key) => {
+    const [old, current] = [memberOf(before, key), memberOf(after, key)];
+    return old === current ? [] : diff({ path: [...parent.path, key], name: parent.name + nameOf(key) }, old, current);
+  });
+}
+
+const memberOf = (members: Members, key: unknown): unknown => (members.has(key) ? members.get(key) : absent);
+const nameInBrackets = (key: unknown): string => `[${formatValue(key)}]`;
+const nameAfterDot = (key: unknown): string => `.${formatKey(String(key))}`;
+
+function isObject(value: unknown): value is object {
+  return isRecord(value) && !(value instanceof Map) && !(value instanceof Set);
+}
+
+/** Whether several keys appear or disappear while hardly any stay. The two whole values are then easier to read. */
+function isBulkChange(before: Members, after: Members): boolean {
+  const kept = [...before.keys()].filter((key) => after.has(key)).length;
+  return kept <= 1 && before.size + after.size - 2 * kept > 1;
+}
+
+/** Whether an array holds a fixed number of numbers or flags, such as one for each server. */
+function isTable(before: readonly unknown[], after: readonly unknown[]): boolean {
+  return before.length === after.length && after.every((item) => typeof item === 'number' || typeof item === 'boolean');
+}
+
+function describeArrayChange(before: readonly unknown[], after: readonly unknown[]): [Change['kind'], string] {
+  const lengths =
+    before.length === after.length ? `length ${after.length}` : `length ${before.length} → ${after.length}`;
+  const describe = (lost: string | false, gained: readonly unknown[]): string =>
+    `${joinLossAndGain(lost, gained)} (${lengths})`;
+  let kept = 0;
+  while (kept < Math.min(before.length, after.length) && isEqual(before[kept], after[kept])) kept++;
+  if (kept === before.length) return ['items', describe(false, after.slice(kept))];
+  // Compaction removes the start of a log.
+  const dropped = before.findIndex(
+    (_, start) => kept === 0 && before.slice(start).every((item, i) => i < after.length && isEqual(item, after[i])),
+  );
+  if (dropped > 0)
+    return ['items', describe(`its first ${countOf(dropped, 'item')}`, after.slice(before.length - dropped))];
+  const lost = before.slice(kept);
+  return ['truncate', describe(`${formatItems(lost)}${kept > 0 ? ' at its end' : ''}`, after.slice(kept))];
+}
+
+function describeSetChange(before: ReadonlySet<unknown>, after: ReadonlySet<unknown>): string {
+  const [old, current] = [formatValue(before), formatValue(after)];
+  if (!`${old}${current}`.includes('…')) return `${old} → ${current}`;
+  const lost = [...before].filter((item) => !after.has(item));
+  const gained = [...after].filter((item) => !before.has(item));
+  return `${joinLossAndGain(lost.length > 0 && formatItems(lost), gained)} (size ${before.size} → ${after.size})`;
+}
+
+function joinLossAndGain(lost: string | false, gained: readonly unknown[]): string {
+  return [...(lost ? [`loses ${lost}`] : []), ...(gained.length > 0 ? [`gains ${formatItems(gained)}`] : [])].join(
+    ' and ',
+  );
+}
+
+function formatItems(items: readonly unknown[]): string {
+  return formatValue(items.length === 1 ? items[0] : items, 80);
+}

@@ -1,0 +1,39 @@
+import { defineFormatter } from '../../../harness/protocol/define.ts';
+import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
+import {
+  isLeaderReport,
+  isWrappedEntry,
+  isWrappedMessage,
+  nodeFieldNames,
+  type WholeRaftTypes,
+} from '../trace-types.ts';
+import { diffField } from './diff.ts';
+import { formatMessage, formatValue } from './format-value.ts';
+import { CHANGES_PER_FIELD_MAX, changesOf, isElection } from './step-changes.ts';
+
+export const wholeRaftFormatter = defineFormatter<WholeRaftTypes>({
+  toldFields: [],
+  freeFields: [],
+  hiddenFields: nodeFieldNames,
+  effectsMax: 6,
+  disk: (state) =>
+    (state.$durable ?? []).map((field) => `${field} ${formatValue(state[field])}`).join(', ') || 'nothing',
+  unwritten: (state, disk) =>
+    (state.$durable ?? [])
+      .flatMap((field) => diffField(field, disk, state).slice(0, CHANGES_PER_FIELD_MAX))
+      .map(({ text }) => text),
+  changes: (step) => changesOf(step).shown.map(({ text }) => `  ${step.node} ${text}`),
+  rawChanges: (step) => changesOf(step).omitted.map(({ text }) => `${step.node} ${text}`),
+  headlineField: (step) => changesOf(step).shown[0]?.path[0] as string | undefined,
+  isTurningPoint: isElection,
+  reached: (step) => (isElection(step) ? ['elections won'] : []),
+  message: (message) => (isWrappedMessage(message) ? formatMessage(message.$message) : undefined),
+  reply: (request, reply) =>
+    isWrappedMessage(request) ? `${formatValue(reply)} for ${formatMessage(request.$message)}` : undefined,
+  applied: ({ index, entry, result }) => {
+    if (!isWrappedEntry(entry)) return undefined;
+    const outcome = describeKvReply(result);
+    return `applies entry ${index}: ${formatValue(entry.$entry)}${outcome === undefined ? '' : ` → ${outcome}`}`;
+  },
+  decided: (value) => (isLeaderReport(value) ? `reports that it leads term ${value.$leads}` : undefined),
+});

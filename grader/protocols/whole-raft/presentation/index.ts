@@ -1,0 +1,17 @@
+import { defineStallExplainer } from '../../../harness/protocol/define.ts';
+import type { Presentation } from '../../../harness/protocol/protocol.ts';
+import { isWrappedMessage } from '../trace-types.ts';
+import { wholeRaftDiagram } from './diagram.ts';
+import { wholeRaftFormatter } from './formatter.ts';
+import { explainViolation } from './key-events.ts';
+import { explainWholeRaftStall } from './stall.ts';
+
+/** Shows the states and messages of any design. It never relies on the name of a field or of a message type. */
+export const wholeRaftPresentation = {
+  recognizes: (state) => '$durable' in state,
+  ownsMessage: isWrappedMessage,
+  formatter: wholeRaftFormatter,
+  diagram: wholeRaftDiagram,
+  explainStall: defineStallExplainer(explainWholeRaftStall),
+  explainViolation,
+} satisfies Presentation;
