@@ -77,6 +77,7 @@ function isTaskResult(value: unknown): value is TaskResult {
     isAbsentOr(value['problem'], (problem) => hasFields(problem, { kind: 'string', message: 'string' })) &&
     isListOf(value['tests'], isTestResult) &&
     isAbsentOr(value['cause'], (cause) => hasFields(cause, { function: 'string' })) &&
+    isAbsentOr(value['scorecard'], (scorecard) => isListOf(scorecard, isMeasurement)) &&
     isAbsentOr(value['diagnoses'], (diagnoses) => isListOf(diagnoses, isDiagnosis))
   );
 }
@@ -85,6 +86,13 @@ function isTestResult(value: unknown): boolean {
   return (
     hasFields(value, { name: 'string', suite: 'string', source: 'string', points: 'number', verdict: 'string' }) &&
     isAbsentOr(value['failure'], isFailure)
+  );
+}
+
+function isMeasurement(value: unknown): boolean {
+  return (
+    hasFields(value, { label: 'string' }) &&
+    [value['value'], value['reference']].every((figure) => figure === null || typeof figure === 'number')
   );
 }
 

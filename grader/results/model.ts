@@ -3,6 +3,7 @@ import type {
   DeclaredCase,
   EarlyCheck,
   Failure,
+  Measurement,
   Reach,
   SuiteFault,
   TestVerdict,
@@ -132,6 +133,8 @@ export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step'
   readonly suiteProblems?: readonly string[];
   /** The test's table rows and scenarios. Only `grade dev check` collects them. */
   readonly cases?: readonly DeclaredCase[];
+  /** Only until the task's result is built, which collects them in its `scorecard`. */
+  readonly measurements?: readonly Measurement[];
   /** Full transcripts of the runs, if requested. */
   readonly told?: readonly RunTranscript[];
   readonly runs: number;
@@ -180,6 +183,8 @@ export interface TaskResult {
   readonly counterexample?: string;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
+  /** Figures without points, beside the reference's. Only a solved task whose suites measure something has them. */
+  readonly scorecard?: readonly Measurement[];
   /** Set if no test ran, because an earlier grading had the same inputs. */
   readonly cached?: true;
   readonly points: number;

@@ -129,6 +129,7 @@ export function createLedger(
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
       ...(line.suiteProblems && { suiteProblems: line.suiteProblems }),
       ...(line.cases && { cases: line.cases }),
+      ...(line.measurements && { measurements: line.measurements }),
       ...(entry.transcripts.length > 0 && { told: entry.transcripts }),
       runs: line.runs,
       events: line.events,

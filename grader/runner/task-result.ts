@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { isSolved } from '../results/is-conclusive.ts';
 import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '../results/model.ts';
 import { pathIn } from '../support/path-in.ts';
 
@@ -16,17 +17,19 @@ export function taskResult(
   const problem = compileProblem ?? findLoadProblem(tests);
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0);
-  return {
+  const result = {
     task: task.id,
     title: task.manifest.title,
     file: pathIn(root, task.submission),
     ...(problem && { problem }),
     ...(replacedParts.length > 0 && { standIns: replacedParts }),
     ...(task.manifest.steps && { steps: task.manifest.steps }),
-    tests,
+    tests: tests.map(({ measurements: _measurements, ...test }) => test),
     points: sum(tests.filter(({ verdict }) => verdict === 'pass')),
     maxPoints: sum(tests),
   };
+  const scorecard = tests.flatMap(({ measurements = [] }) => measurements);
+  return scorecard.length > 0 && isSolved(result) ? { ...result, scorecard } : result;
 }
 
 /** Reports a single load problem if every test failed while loading the file. */

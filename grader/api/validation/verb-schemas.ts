@@ -14,7 +14,8 @@ import type { Explored } from '../../harness/suite/explore.ts';
 import type { ResultsQuery } from '../../harness/suite/results.ts';
 import type { Row, RowStep } from '../../harness/suite/row.ts';
 import { listSteps } from '../../harness/suite/steps.ts';
-import type { Simulated } from '../../harness/suite/simulate.ts';
+import type { Measure } from '../../harness/suite/measure.ts';
+import type { Measured, Simulated } from '../../harness/suite/simulate.ts';
 import type { Table } from '../../harness/suite/table.ts';
 import type { Compared } from '../../protocols/comparison/compare.ts';
 import { goals, type LoneAttacked } from '../../protocols/faults/lone-attack.ts';
@@ -290,6 +291,8 @@ function simulationProblems(
       ];
 }
 
+const measure: Schema = object<Measure>({ label: required, unit: optional(keyOf({ ms: true })), of: required });
+
 const simulatedFields: Fields<Simulated> = { scenario, checkers, seeds: positive };
 const toleranceFields: Fields<ToleranceCase> = { scenario, rule, seeds: positive };
 
@@ -350,7 +353,9 @@ export const verbSchemas = {
     servers: optional(),
     calls: list(call),
   }),
-  simulate: object<Simulated>(simulatedFields, simulationProblems),
+  simulate: object<Measured>({ ...simulatedFields, measures: optional(nonEmptyList(measure)) }, (simulated, context) =>
+    simulated.measures ? [] : simulationProblems(simulated, context),
+  ),
   simulateAll: object<Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }>(
     { scenarios: nonEmptyList(scenario), checkers, seeds: positive },
     ({ scenarios, ...rest }, context) =>

@@ -38,10 +38,11 @@ export async function reportFooter(
   const statuses = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
   const next = nextTask(statuses);
   const goal = next ? await readTaskGoal(next.task) : '';
-  return solvedLines(
+  const lines = solvedLines(
     solvedView(root, task.id, await readQuestions([task])),
     { statuses, next, goal },
     hasKeys,
     options,
   );
+  return result.scorecard ? ['', ...lines] : lines;
 }

@@ -148,6 +148,15 @@ export const INCOMPLETE_EXPLORATIONS = 'explorations cut at their bound';
  */
 export const NO_PROGRESS = 'stack made no progress';
 
+/** A figure of the submission beside the reference's. Either is null if its runs did not finish. */
+export interface Measurement {
+  readonly label: string;
+  /** Absent for a count. */
+  readonly unit?: 'ms';
+  readonly value: number | null;
+  readonly reference: number | null;
+}
+
 /** The full transcript of a run. */
 export interface RunTranscript {
   /** The scenario's or model's name. */
@@ -218,7 +227,7 @@ export type TestLine =
    * A heartbeat, which resets the watchdog. `done` counts runs, rows or explored states; `of` is the total, if known.
    */
   | { readonly kind: 'alive'; readonly test: string; readonly done: number; readonly of?: number }
-  /** The verdict, sent before a search for the faulty function or lines. It stands if no `end` line follows. */
+  /** The verdict, sent before measurements or a search for the faulty code. It stands if no `end` line follows. */
   | { readonly kind: 'ended'; readonly test: string; readonly verdict: TestVerdict; readonly failure?: Failure }
   | {
       readonly kind: 'end';
@@ -239,4 +248,5 @@ export type TestLine =
       readonly suiteFaults?: readonly SuiteFault[];
       readonly suiteProblems?: readonly string[];
       readonly cases?: readonly DeclaredCase[];
+      readonly measurements?: readonly Measurement[];
     };

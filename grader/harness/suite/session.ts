@@ -21,7 +21,7 @@ import { MonitoredCodeHost } from './monitored-code-host.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
-import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
+import type { DeclaredCase, Failure, Measurement, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
 
 /** Searching a longer run for the faulty function takes about a second. */
 const SHORT_RUN_EVENTS = 300;
@@ -57,6 +57,8 @@ export interface SessionHosts {
   readonly onTrial?: CodeHost | undefined;
 }
 
+type Measurer = (submission: CodeHost, reference: CodeHost | undefined) => Promise<readonly Measurement[]>;
+
 /** Statistics of the current test. */
 interface TestStats {
   runs: number;
@@ -67,6 +69,7 @@ interface TestStats {
   readonly suiteFaults: SuiteFault[];
   readonly suiteProblems: string[];
   readonly cases: DeclaredCase[];
+  readonly measurers: Measurer[];
   /** Whether the test builds its inputs from the submission's own results. */
   usesSubmissionResults: boolean;
 }
@@ -79,6 +82,7 @@ const emptyStats = (): TestStats => ({
   suiteFaults: [],
   suiteProblems: [],
   cases: [],
+  measurers: [],
   usesSubmissionResults: false,
 });
 
@@ -88,6 +92,7 @@ const copyStats = (stats: TestStats): TestStats => ({
   suiteFaults: [...stats.suiteFaults],
   suiteProblems: [...stats.suiteProblems],
   cases: [...stats.cases],
+  measurers: [...stats.measurers],
 });
 
 /** Runs the tests of one suite file in sequence and tracks the state of the current test. */
@@ -103,6 +108,7 @@ export class Session {
   readonly #testNames: string[] = [];
   #test = '';
   #stats = emptyStats();
+  #hasFailedTest = false;
   /** True during a warm-up or a trial, when nothing is emitted. */
   #isRerun = false;
   /** The seed of the generated case that is running. */
@@ -308,6 +314,11 @@ export class Session {
     this.#stats.cases.push(declared);
   }
 
+  /** Schedules a measurement for when the current test has passed. */
+  measureAfterPass(measurer: Measurer): void {
+    this.#stats.measurers.push(measurer);
+  }
+
   /** Folds a trace's hash into the test's hash. */
   seal(hash: string): void {
     this.#stats.hash = digestOf(this.#stats.hash + hash);
@@ -335,12 +346,26 @@ export class Session {
     try {
       await body();
     } catch (error) {
+      this.#hasFailedTest = true;
       this.#end(error instanceof TestFailure ? await this.#investigate(error, body) : toGraderError(error));
       throw error;
     }
     await this.#checkEarly(body);
     const output = this.#host.printed;
-    this.#end({ verdict: 'pass', ...(output.length > 0 && { output }) });
+    const measurements = await this.#measure();
+    this.#end({ verdict: 'pass', ...(output.length > 0 && { output }) }, measurements);
+  }
+
+  async #measure(): Promise<readonly Measurement[]> {
+    const { measurers } = this.#stats;
+    const { untilFailure, onlyScripts, tell } = this.binding.options;
+    // Only the report of a solved task shows measurements.
+    if (measurers.length === 0 || this.#hasFailedTest || untilFailure || onlyScripts || tell) return [];
+    // Emit the verdict first: the submission may hang or crash.
+    this.binding.emit({ kind: 'ended', test: this.#test, verdict: 'pass' });
+    const measurements: Measurement[] = [];
+    for (const measurer of measurers) measurements.push(...(await measurer(this.#host, this.#reference)));
+    return measurements;
   }
 
   recordPassedTable(rows: readonly Row[]): void {
@@ -475,15 +500,18 @@ export class Session {
     };
   }
 
-  #end({
-    verdict,
-    failure,
-    output,
-  }: {
-    readonly verdict: TestVerdict;
-    readonly failure?: Failure;
-    readonly output?: readonly string[];
-  }): void {
+  #end(
+    {
+      verdict,
+      failure,
+      output,
+    }: {
+      readonly verdict: TestVerdict;
+      readonly failure?: Failure;
+      readonly output?: readonly string[];
+    },
+    measurements: readonly Measurement[] = [],
+  ): void {
     const { reach, runs, events, hash, suiteFaults, suiteProblems, cases } = this.#stats;
     // The functions that ran before the stub was reached may have printed in any row.
     if (failure?.finding === 'NOT-WRITTEN' && this.#host.printed.length > 0)
@@ -501,6 +529,7 @@ export class Session {
       ...(suiteFaults.length > 0 && { suiteFaults }),
       ...(suiteProblems.length > 0 && { suiteProblems }),
       ...(cases.length > 0 && { cases }),
+      ...(measurements.length > 0 && { measurements }),
     });
   }
 }

@@ -3,10 +3,9 @@ import { defaultRunLimits, type RunLimits } from '../cluster/cluster.ts';
 import { isEndlessLoop } from '../cluster/fault.ts';
 import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { replay } from '../cluster/replay.ts';
-import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
+import type { Scenario } from '../cluster/scenario.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, runScenario, type Run, type SimulationOptions } from '../cluster/simulation.ts';
-import type { Checker } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
@@ -17,10 +16,11 @@ import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
 import { failWithRun, encodeTraceTail } from './failed-run.ts';
 import type { SuiteBinding } from './binding.ts';
-import type { Instance } from '../cluster/code-host.ts';
+import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
+import { takeMeasurements, type Measure } from './measure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { TestFailure, type Session } from './session.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
@@ -30,6 +30,11 @@ export interface Simulated {
   readonly checkers: readonly string[];
   /** The number of seeds to run, unless overridden on the command line. */
   readonly seeds: number;
+}
+
+export interface Measured extends Simulated {
+  /** Makes the runs a measurement for the task's scorecard. They follow the test's verdict, and can't change it. */
+  readonly measures?: readonly Measure[];
 }
 
 /**
@@ -44,7 +49,14 @@ const RERUN_SHARES: Record<keyof RunLimits, number> = { queue: 0.1, messages: 0.
 
 /** Creates `simulate`, which runs a scenario with many seeds and fails at the first violation. */
 export function defineSimulate(session: Session) {
-  return (simulated: Simulated): Promise<void> => runSeeds(session, simulated, () => undefined);
+  return async ({ measures, ...simulated }: Measured): Promise<void> => {
+    if (!measures) return runSeeds(session, simulated, () => undefined);
+    const simulate = (host: CodeHost, seed: number): Promise<Run> =>
+      runScenario({ ...optionsOf(simulated, session.binding), seed, open: (init) => host.openNode(0, init) });
+    session.measureAfterPass((submission, reference) =>
+      takeMeasurements({ measures, seeds: simulated.seeds, simulate }, submission, reference),
+    );
+  };
 }
 
 /** Creates `simulateAll`, which simulates several scenarios in sequence. */
@@ -122,26 +134,29 @@ function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
 
+type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'checkers'> & { readonly ceilings: RunLimits };
+
+function optionsOf({ scenario, checkers }: Simulated, { part, messagesMax }: SuiteBinding): ScenarioOptions {
+  return {
+    scenario,
+    protocol: nodeFactoryOf(part).view,
+    checkers: checkersNamed(checkers),
+    ceilings: { ...defaultRunLimits, messages: messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1) },
+  };
+}
+
 /** Runs one scenario against the submission, for any seed. */
 class ScenarioRunner {
   readonly scenario: Scenario;
   readonly host: MonitoredCodeHost;
   readonly firstSeed: number;
-  readonly #checkers: readonly Checker[];
-  readonly #protocol: ProtocolView;
-  readonly #limits: RunLimits;
+  readonly #options: ScenarioOptions;
 
-  constructor(
-    { scenario, checkers }: Simulated,
-    { part, options, messagesMax }: SuiteBinding,
-    host: MonitoredCodeHost,
-  ) {
-    this.scenario = scenario;
-    this.firstSeed = options.firstSeed;
+  constructor(simulated: Simulated, binding: SuiteBinding, host: MonitoredCodeHost) {
+    this.scenario = simulated.scenario;
+    this.firstSeed = binding.options.firstSeed;
     this.host = host;
-    this.#limits = { ...defaultRunLimits, messages: messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1) };
-    this.#checkers = checkersNamed(checkers);
-    this.#protocol = nodeFactoryOf(part).view;
+    this.#options = optionsOf(simulated, binding);
   }
 
   /** Runs a seed. If `isRepeated` and the run passes, also returns a repetition in separate module instances. */
@@ -177,7 +192,7 @@ class ScenarioRunner {
       clockRates,
       start,
       open,
-      checkers: this.#checkers,
+      checkers: this.#options.checkers,
       schedule: steps,
     });
   }
@@ -186,7 +201,7 @@ class ScenarioRunner {
   reproducerOf(run: Run): Reproducer {
     const { seed, circumstances, ceiling } = run;
     const limits = {
-      ...this.#limits,
+      ...this.#options.ceilings,
       ...(ceiling && { [ceiling.ceiling]: ceiling.limit * RERUN_SHARES[ceiling.ceiling] }),
     };
     return repeatRun((open) =>
@@ -240,15 +255,7 @@ class ScenarioRunner {
     seed: number,
     overrides: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
   ): Promise<Run> {
-    return runScenario({
-      scenario: this.scenario,
-      seed,
-      open: this.#open,
-      protocol: this.#protocol,
-      checkers: this.#checkers,
-      ceilings: this.#limits,
-      ...overrides,
-    });
+    return runScenario({ seed, open: this.#open, ...this.#options, ...overrides });
   }
 
   readonly #open = (init: NodeInit): HostedNode | Promise<HostedNode> => this.host.openNode(0, init);

@@ -93,6 +93,7 @@ async function htmlPage(
       counterexample: 'report-counterexample.html.hbs',
       diagnoses: 'report-diagnoses.html.hbs',
       tests: 'report-tests.html.hbs',
+      scorecard: 'report-scorecard.html.hbs',
       // The increasingly specific hints for a mistake.
       ladder: 'report-ladder.html.hbs',
     },

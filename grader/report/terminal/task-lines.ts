@@ -8,6 +8,7 @@ import type { NextView } from '../views/next-view.ts';
 import { plural } from '../../support/plural.ts';
 import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
 import { printedLines } from './printed-lines.ts';
+import { scorecardLines } from './scorecard-lines.ts';
 import { stepListLines } from './step-lines.ts';
 import { warningLines } from './warning-lines.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
@@ -45,6 +46,7 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...warningLines(next?.warning ?? [], options),
     ...printedLines(task, options),
     ...(steps ? stepListLines(steps, options) : []),
+    ...(task.scorecard ? scorecardLines(task.scorecard, options) : []),
     ...(next ? nextLines(next, options) : []),
   ];
 }

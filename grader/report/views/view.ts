@@ -10,6 +10,7 @@ import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
+import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
@@ -61,6 +62,7 @@ export interface TaskView {
   readonly cause: CauseView | null;
   readonly counterexample: CounterexampleView | null;
   readonly diagnoses: readonly DiagnosisView[];
+  readonly scorecard: ScorecardView | null;
   readonly next: NextView | null;
 }
 
@@ -160,6 +162,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     cause: hasResults && cause ? causeView(cause, task.file) : null,
     counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
+    scorecard: scorecardView(task),
     next: hasResults ? nextView(task, root) : null,
   };
 }

@@ -3,6 +3,7 @@ import type { NodeId } from '#harness';
 import type { Driver, Steps } from './driver.ts';
 import { lostReplies } from './retries.ts';
 import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import { measureScorecard } from './scorecard.ts';
 import { AIMED, snapshotSpace } from './spaces.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
@@ -122,4 +123,5 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
   ];
   for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 3 });
+  await measureScorecard();
 });

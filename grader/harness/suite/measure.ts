@@ -1,0 +1,54 @@
+import type { CodeHost } from '../cluster/code-host.ts';
+import { hasFailed, type Run } from '../cluster/simulation.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import type { Measurement } from './outcome.ts';
+import { TestFailure } from './session.ts';
+
+/** A row of a task's scorecard. A lower figure is better. */
+export interface Measure {
+  readonly label: string;
+  /** `ms` of simulated time. Absent for a count. */
+  readonly unit?: 'ms';
+  /** Returns a run's figure, or undefined if the run has none. */
+  readonly of: (events: readonly TraceEvent[]) => number | undefined;
+}
+
+export interface MeasuredRuns {
+  readonly measures: readonly Measure[];
+  readonly seeds: number;
+  readonly simulate: (host: CodeHost, seed: number) => Promise<Run>;
+}
+
+/** Averages each measure over the seeds from 1. Fixed seeds make the figures of two gradings comparable. */
+export async function takeMeasurements(
+  runs: MeasuredRuns,
+  submission: CodeHost,
+  reference: CodeHost | undefined,
+): Promise<readonly Measurement[]> {
+  const own = await tracesOf(runs, submission);
+  const references = reference ? await tracesOf(runs, reference) : [];
+  return runs.measures.map(({ label, unit, of }) => ({
+    label,
+    ...(unit && { unit }),
+    value: meanOf(own.map(of)),
+    reference: meanOf(references.map(of)),
+  }));
+}
+
+/** Returns no traces if any run fails. */
+async function tracesOf({ seeds, simulate }: MeasuredRuns, host: CodeHost): Promise<(readonly TraceEvent[])[]> {
+  try {
+    if (await host.load(0)) return [];
+    const runs = await Promise.all(Array.from({ length: seeds }, (_, i) => simulate(host, i + 1)));
+    return runs.some(hasFailed) ? [] : runs.map(({ trace }) => trace.events);
+  } catch (thrown) {
+    // Isolated code has exceeded a limit of its process.
+    if (thrown instanceof TestFailure) return [];
+    throw thrown;
+  }
+}
+
+function meanOf(figures: readonly (number | undefined)[]): number | null {
+  const mean = figures.reduce<number>((sum, figure) => sum + (figure ?? NaN), 0) / figures.length;
+  return Number.isFinite(mean) ? Math.round(100 * mean) / 100 : null;
+}
