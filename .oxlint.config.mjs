@@ -202,6 +202,8 @@ export default defineConfig({
         'no-unused-vars': ['error', { args: 'none' }],
       },
     },
+    // This starter leaves the fields of its state to the learner.
+    { files: ['tasks/electives/whole-raft/whole-raft.ts'], rules: { 'typescript/no-empty-object-type': 'off' } },
     // A handler that may return a value may also be declared `void`.
     { files: ['tasks/**/contract.ts'], rules: { 'typescript/no-invalid-void-type': 'off' } },
     {

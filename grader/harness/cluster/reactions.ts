@@ -2,7 +2,7 @@ import type { Random } from '../kernel/random.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule, Violation } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
-import type { ScriptStep } from './scenario.ts';
+import type { ScriptStep } from './script-step.ts';
 
 /** A read-only view of a run in progress. */
 export interface ObservedRun {

@@ -91,6 +91,7 @@ function wrap(message: Message): Message {
 
 /** Extends `context` in place. */
 function withWrapping(context: Context): Context {
+  // oxlint-disable-next-line typescript/unbound-method -- a context's members don't use `this`
   const { id, peers, send, rpc, apply } = context;
   const requirePeer = (to: NodeId): NodeId => {
     if (peers.includes(to)) return to;
