@@ -71,3 +71,39 @@ test('omits the header that explains the solution, but keeps any other leading c
   );
   expect(makeStarter(`// Copyright of the course.\n${code}`, task)).toContain('// Copyright of the course.');
 });
+
+test('empties an unexported interface that a signature names, and removes other interfaces and section headings', () => {
+  const starter = makeStarter(
+    `import type { NodeId, Term } from '#harness';
+import type { Status } from '#tasks/electives/whole-raft';
+
+/** A server's state. */
+interface State {
+  // Persistent.
+  votedFor: NodeId;
+  log: Entry[];
+}
+
+interface Entry { term: Term }
+
+export function status(state: State): Status { const last: Entry = state.log[0]; return report(last); }
+
+// Leader election.
+
+function report(entry: Entry): Status { return entry; }
+`,
+    task,
+  );
+  expect(starter.slice(starter.indexOf('import'))).toBe(`import { notWritten } from '#harness';
+import type { Status } from '#tasks/electives/whole-raft';
+
+/** A server's state. */
+interface State {
+  // Add your fields.
+}
+
+export function status(state: State): Status {
+  return notWritten('status');
+}
+`);
+});

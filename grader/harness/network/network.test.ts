@@ -110,6 +110,14 @@ describe('holding', () => {
     expect(network.decideDelivery(createEnvelope('S1', 'S2')).kind).toBe('delays');
   });
 
+  test.each([0, 1])('of duplicates leaves the original to the network, with loss %i', (loss) => {
+    const network = networkOf({ loss });
+    const envelope = createEnvelope('S1', 'S2');
+    network.hold('S1', 'S2', true);
+    expect(network.decideDelivery(envelope)).toEqual(networkOf({ loss }).decideDelivery(envelope));
+    expect(network.release()).toEqual([envelope]);
+  });
+
   test('held messages are not subject to loss', () => {
     const network = networkOf({ loss: 1 });
     network.hold('S1', 'S2');
