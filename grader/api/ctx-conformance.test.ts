@@ -60,6 +60,8 @@ function expectAnswered(
 /** Whether the function under test is the one that answers the message. */
 const answersMessage = ({ returned }: Subject): boolean => returned !== undefined;
 
+const isWholeNode = ({ wholeNodeOf }: Subject): boolean => wholeNodeOf !== undefined;
+
 function membersOf(section: string): readonly string[] {
   const text = page.split(/^## /m).find((one) => one.startsWith(`${section}\n`)) ?? '';
   const base = /^Extends \[(\w+)\]/m.exec(text)?.[1];
@@ -100,6 +102,7 @@ const guarantees: readonly Guarantee[] = [
   {
     name: 'emits effects in the order of the calls',
     covers: ['apply', 'decide'],
+    appliesTo: (subject) => !isWholeNode(subject),
     run: (ctx) => {
       ctx.decide('x');
       void ctx.persist();
@@ -112,6 +115,22 @@ const guarantees: readonly Guarantee[] = [
         { kind: 'persist' },
         { kind: 'send' },
         { kind: 'apply', index: 1, result: 'done' },
+      ]),
+  },
+  {
+    name: 'emits effects in the order of the calls, in a task without ctx.decide',
+    covers: ['apply'],
+    appliesTo: isWholeNode,
+    run: (ctx) => {
+      void ctx.persist();
+      ctx.send('S1', note);
+      ctx.apply(1, 'entry', 'done');
+    },
+    check: ({ effects }) =>
+      expect(effects.slice(0, 3)).toMatchObject([
+        { kind: 'persist' },
+        { kind: 'send' },
+        { kind: 'apply', index: 1, entry: 'entry', result: 'done' },
       ]),
   },
   {
@@ -263,6 +282,7 @@ const guarantees: readonly Guarantee[] = [
   {
     name: 'says that no handler receives a timer',
     covers: ['setTimer'],
+    appliesTo: (subject) => !isWholeNode(subject),
     run: (ctx) => ctx.setTimer('mine', 100),
     caveat: () => 'No handler receives the timer “mine” in this task: wait with ctx.after instead.',
   },
@@ -291,12 +311,17 @@ const forms: Readonly<Record<string, (ctx: Context) => Context>> = {
 
 const REPORT = 'report';
 
-function report(ctx: Context, value: unknown): void {
-  if (value !== undefined) ctx.decide({ [REPORT]: value });
+function report(subject: Subject, ctx: Context, value: unknown): void {
+  if (value === undefined) return;
+  if (isWholeNode(subject)) ctx.apply(1, null, { [REPORT]: value });
+  else ctx.decide({ [REPORT]: value });
 }
 
 function distinctReports({ effects }: Observed): readonly unknown[] {
-  const reports = effects.flatMap((one) => (one.kind === 'decide' && isRecord(one.value) ? [one.value[REPORT]] : []));
+  const reports = effects.flatMap((one) => {
+    const value = one.kind === 'decide' ? one.value : one.kind === 'apply' && one.result;
+    return isRecord(value) && REPORT in value ? [value[REPORT]] : [];
+  });
   return reports.filter((one, i) => reports.findIndex((other) => isEqual(one, other)) === i);
 }
 
@@ -310,15 +335,17 @@ function functionsFor(guarantee: Guarantee, subject: Subject, hold: (ctx: Contex
       if (ctx.id === SENDER && guarantee.covers.includes('rpc')) ctx.reply(response);
     } else if (!isRepeated(state)) {
       const result = run(ctx, { ...subject, state, response });
-      if (result instanceof Promise) void result.then((value) => report(ctx, value));
-      else report(ctx, result);
+      if (result instanceof Promise) void result.then((value) => report(subject, ctx, value));
+      else report(subject, ctx, result);
       if (returnsResponse) return response;
     }
     return subject.result;
   };
   return {
     [subject.handler]: handler,
-    ...(onTimer && { onTimer: (_: State, name: string, ctx: Context) => report(ctx, onTimer(hold(ctx), name)) }),
+    ...(onTimer && {
+      onTimer: (_: State, name: string, ctx: Context) => report(subject, ctx, onTimer(hold(ctx), name)),
+    }),
   };
 }
 
@@ -330,7 +357,8 @@ function isRepeated(state: State): boolean {
 }
 
 describe.each(subjects)('ctx in the part $part', (subject) => {
-  describe.each(Object.keys(environments) as EnvironmentName[])('in the %s', (environment) => {
+  const names = Object.keys(environments) as EnvironmentName[];
+  describe.each(names.filter((name) => name !== 'table' || !isWholeNode(subject)))('in the %s', (environment) => {
     const applicable = guarantees.filter(
       ({ appliesTo = () => true, explorerExemption }) =>
         appliesTo(subject) && !(environment === 'explorer' && explorerExemption !== undefined),

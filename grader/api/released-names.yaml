@@ -1057,3 +1057,28 @@ tasks:
       - recovers without losing what it acknowledged
       - keeps every rule through random crashes and partitions
       - loses no operation in any order of view changes and a restart
+  whole-raft:
+    file: whole-raft.ts
+    starter: sha256:273fb1141f172e9f
+    designs: [reference]
+    tests:
+      - elects a leader and keeps it while nothing fails
+      - replaces a leader that is cut off
+      - needs one vote each from a majority, in the current term
+      - has one leader per term under partitions and lost messages
+      - executes requests and applies them on every server
+      - repairs the logs of servers that were cut off
+      - elects only a server that has every committed entry
+      - does not commit an entry of an earlier term by counting its copies
+      - is not misled by late and duplicated messages
+      - applies the same entries everywhere under partitions and lost messages
+      - recovers its data after a restart
+      - remembers its term and its vote
+      - keeps every entry that it has acknowledged
+      - applies the same entries everywhere under crashes and partitions
+      - executes a retried request only once
+      - gives no wrong reply when the leader changes
+      - stays linearizable with retries under crashes and partitions
+      - keeps its durable state small
+      - recovers and catches up from snapshots
+      - stays linearizable with snapshots under crashes and partitions

@@ -67,6 +67,7 @@ try {
     'grade membership': grade('membership'),
     'grade view-change': grade('view-change'),
     'grade viewstamped': grade('viewstamped'),
+    'grade whole-raft': grade('whole-raft'),
     'grade all': grade('all'),
     'grade all, cached': gradeCommand(solved, 'all'),
   };

@@ -52,7 +52,13 @@ test('lists the tasks that can be played interactively', () => {
   expect(playableTasks().flatMap((task) => taskNumber(task) ?? [])).toEqual([
     1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 20,
   ]);
-  expect(playableTasks().filter(isElective)).toEqual(['lock-service', 'membership', 'view-change', 'viewstamped']);
+  expect(playableTasks().filter(isElective)).toEqual([
+    'lock-service',
+    'membership',
+    'view-change',
+    'viewstamped',
+    'whole-raft',
+  ]);
 });
 
 test.each(playable)('the reference violates no rule under random choices: %s', async (part) => {

@@ -36,7 +36,7 @@ test('the types include no solution, suite or mistake', () => {
 
 describe('the editor', () => {
   test('finds no error in any starter or reference', async () => {
-    expect(tasks.length).toBeGreaterThanOrEqual(24);
+    expect(tasks.length).toBeGreaterThanOrEqual(25);
     for (const task of tasks) {
       const path = `${WORKBOOK_ROOT}/${taskFolder(task.id)}/${task.manifest.file}`;
       const reference = readFileSync(referenceIn(root, task.id) ?? '', 'utf8');

@@ -8,6 +8,7 @@ import { NodeFixture, type Call, type FixtureOutcome } from '../../harness/suite
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import '../../protocols/index.ts';
+import { isWrappedEntry, isWrappedMessage } from '../../protocols/whole-raft/trace-types.ts';
 import { discover } from '../../workbook/discover.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { SELF, SENDER, SERVERS, type Subject } from './subjects.ts';
@@ -94,8 +95,17 @@ const explorer: Environment = async (host, { message }, watch) => {
 };
 
 function emittedIn(events: readonly TraceEvent[]): Emitted {
-  const effects = events.flatMap((event) => (event.kind === 'leave' && event.node === SELF ? [event.departure] : []));
+  const effects = events.flatMap((event) =>
+    event.kind === 'leave' && event.node === SELF ? [unwrap(event.departure)] : [],
+  );
   return { effects, replies: repliesIn(effects) };
+}
+
+/** Returns an effect as the code emitted it, without the wrapper that a whole node adds. */
+function unwrap(effect: EmittedEffect): EmittedEffect {
+  if (effect.kind === 'send' && isWrappedMessage(effect.message))
+    return { ...effect, message: effect.message.$message };
+  return effect.kind === 'apply' && isWrappedEntry(effect.entry) ? { ...effect, entry: effect.entry.$entry } : effect;
 }
 
 function repliesIn(effects: readonly EmittedEffect[]): readonly unknown[] {
@@ -111,9 +121,14 @@ export async function observe(
   subject: Subject,
   functions: LoadedModule,
 ): Promise<Observed> {
-  const { part, overrides } = subject;
+  const { part, overrides, wholeNodeOf } = subject;
   const task = taskOf(part);
-  const module = { ...(await references[task]?.()), idle: () => undefined, ...overrides, ...functions };
+  const module = {
+    ...(await references[task]?.()),
+    idle: () => undefined,
+    ...overrides,
+    ...(wholeNodeOf?.(functions) ?? functions),
+  };
   const submission = (): Promise<LoadedModule> => Promise.resolve(module);
   const host = new RealmCodeHost({ task, part, exports: [], submissionFile: 'none', submission, references });
   await host.load(0);

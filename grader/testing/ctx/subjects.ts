@@ -9,7 +9,7 @@ import type {
   TendermintContext,
   VrContext,
 } from '../../api/harness.ts';
-import type { Message, NodeId } from '../../harness/node/node.ts';
+import type { Context, Message, NodeEvent, NodeId } from '../../harness/node/node.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
 
@@ -42,6 +42,11 @@ export interface Subject {
   readonly hasOnTimer?: true;
   /** Whether another server runs the same handler, and so can answer an RPC. Defaults to true. */
   readonly hasPeerHandler?: false;
+  /**
+   * Set for a whole node, which has one `step` for all events. Builds its exports from the handler and `onTimer`. Such a task
+   * has no tables and no `ctx.decide`.
+   */
+  readonly wholeNodeOf?: (functions: LoadedModule) => LoadedModule;
   /** Uses members of the section, and gives the expected result. */
   readonly members?: readonly [use: (ctx: never, state: never) => unknown, expected: unknown];
 }
@@ -68,6 +73,16 @@ function useLog({ log: { append, lastIndex, termAt, entriesFrom } }: RaftContext
 
 function useSigning({ sign, verify, digest }: SigningContext): unknown {
   return [sign({}).signer, verify(sign({})), verify(1), digest({ a: 1, b: 2 }) === digest({ b: 2, a: 1 })];
+}
+
+function dispatchEvents(functions: LoadedModule): LoadedModule {
+  const { onMessage, onTimer } = functions as Partial<Record<string, (...args: unknown[]) => unknown>>;
+  return {
+    step: (state: object, event: NodeEvent, ctx: Context): unknown => {
+      if (event.kind === 'timer') return onTimer?.(state, event.name, ctx);
+      return event.kind === 'message' ? onMessage?.(state, event.message, ctx) : undefined;
+    },
+  };
 }
 
 const signing = [SELF, true, false, true];
@@ -185,5 +200,15 @@ export const subjects: readonly Subject[] = [
     durable: ['values', { a: 1 }],
     returned: 'is sent',
     hasPeerHandler: false,
+  },
+  {
+    part: 'wholeRaft',
+    section: 'Context',
+    handler: 'onMessage',
+    message: requestVote,
+    durable: ['votedFor', 'S3'],
+    returned: 'is sent',
+    hasOnTimer: true,
+    wholeNodeOf: dispatchEvents,
   },
 ];

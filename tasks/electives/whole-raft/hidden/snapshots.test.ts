@@ -10,7 +10,7 @@ const DISK_SIZE_MAX = 40_000;
 /** This many large writes exceed the limit, so every correct design takes a snapshot during them. */
 const WRITES_PER_SNAPSHOT = 42;
 
-const compaction = { id: 'COMPACTION', name: 'A snapshot replaces the applied entries', source: 'Raft §7' };
+const compaction = { id: 'COMPACTION', name: 'A snapshot replaces applied entries', source: 'Raft §7; thesis §5.1' };
 
 function* requireSmallDisks(d: Driver, group: readonly NodeId[]): Steps {
   const findLarge = (): NodeId | undefined => group.find((server) => d.diskSize(server) > DISK_SIZE_MAX);
