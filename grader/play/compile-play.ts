@@ -6,7 +6,7 @@ import type { LoadProblem, Task } from '../results/model.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
 import { fileCompiler } from '../runner/compile/file-compiler.ts';
-import { isUnplayable } from '../runner/read-source.ts';
+import { isUnplayable, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { archivePlugin } from '../workbook/archive.ts';

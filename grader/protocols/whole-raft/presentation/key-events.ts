@@ -1,10 +1,15 @@
 /** Chooses the events that explain a violation, from what the servers reported. */
+import { canonicalText } from '../../../harness/kernel/plain.ts';
+import { isKvRequest } from '../../../harness/node/kv.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';
 import { isWrappedMessage, type WholeRaftTypes } from '../trace-types.ts';
 import { isElection, isTruncation, type Step } from './step-changes.ts';
 
 type Event = TypedEvent<WholeRaftTypes>;
+
+/** Enough for a request that was executed twice, and another one in between. */
+const UPDATES_MAX = 3;
 
 /** Returns the most telling events first. The last of `trace` is the violation. */
 export function explainViolation(trace: readonly TraceEvent[]): readonly TraceEvent[] {
@@ -65,16 +70,33 @@ function explainEntries(events: readonly Event[], firstApply: Event): readonly E
   ];
 }
 
-/** The servers' latest replies to clients, and the latest change of leader and crash. */
+/** The latest reply to a client, the entries that last changed its key, and the latest crash and change of leader. */
 function explainReply(events: readonly Event[]): readonly Event[] {
-  const replies = events
-    .filter(
-      (event) =>
-        event.kind === 'leave' && event.departure.kind === 'reply' && !isWrappedMessage(event.departure.request),
-    )
-    .reverse();
+  const reply = events.findLast(
+    (event) => event.kind === 'leave' && event.departure.kind === 'reply' && !isWrappedMessage(event.departure.request),
+  );
+  const request = reply?.kind === 'leave' && reply.departure.kind === 'reply' ? reply.departure.request : undefined;
+  const updates = request && isKvRequest(request) ? firstUpdatesOf(request.key, events).reverse() : [];
   const wins = electionsIn(events);
-  return [...replies.slice(0, 2), ...(wins.length > 1 ? wins.slice(-1) : []), ...latestCrashes(events).slice(0, 1)];
+  return [
+    ...(reply ? [reply] : []),
+    ...updates.slice(0, UPDATES_MAX),
+    ...latestCrashes(events).slice(0, 1),
+    ...wins.slice(1).reverse(),
+  ];
+}
+
+/** Returns the first apply of each entry that names the key, except reads. An entry of another form is missed. */
+function firstUpdatesOf(key: string, events: readonly Event[]): Event[] {
+  const byIndex = new Map<number, Event>();
+  for (const event of events) {
+    if (event.kind !== 'leave' || event.departure.kind !== 'apply') continue;
+    const { index, entry } = event.departure;
+    const text = canonicalText(entry);
+    if (!byIndex.has(index) && text.includes(`:${canonicalText(key)}`) && /"(?:write|cas)"/.test(text))
+      byIndex.set(index, event);
+  }
+  return [...byIndex.values()];
 }
 
 const appliesIndex =
