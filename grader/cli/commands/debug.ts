@@ -23,6 +23,7 @@ import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { rerunTests } from '../actions/rerun-tests.ts';
 import { resolveTestNames } from '../actions/resolve-test-names.ts';
+import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 const PORT_MAX = 65_535;
@@ -117,8 +118,10 @@ function targetNamed({ manifest }: Task, name: string, seed: number | undefined)
 
 /** Finds the first simulated test that fails with this seed. */
 async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
-  // Skip exhaustive tests, which use no seed.
-  const tests = task.manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name);
+  // Skip unit and exhaustive tests, which use no seed. A whole node has none.
+  const tests = task.manifest.tests
+    .filter(({ suite }) => suite === 'cluster' || isWholeNodeTask(task.id))
+    .map(({ name }) => name);
   const results = await rerunTests(session, task, tests, suiteOptions({ seed, seeds: 1 }));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');

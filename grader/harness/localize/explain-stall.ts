@@ -5,10 +5,10 @@ import { presentationOfTrace } from '../protocol/registry.ts';
 import {
   sinceRestart,
   type Content,
-  type Delivery,
   type FinalNode,
   type StalledRun,
   type StuckNode,
+  type TimedDelivery,
 } from '../protocol/stall.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
@@ -86,7 +86,7 @@ interface NodeHistory extends FinalNode {
   state: StateCopy;
   disk: StateCopy | undefined;
   isDown: boolean;
-  readonly received: Delivery[];
+  readonly received: TimedDelivery[];
   readonly sent: Content[];
   readonly emitted: Emission[];
   /** The steps that changed its state. */

@@ -9,11 +9,14 @@ export type Content = Readonly<Record<string, unknown>>;
 export interface Delivery {
   /** The event's number in reports. */
   readonly number: number;
-  readonly at: Milliseconds;
   readonly from: NodeId;
   readonly content: Content;
   /** For a reply, the message that it answers. */
   readonly request?: Message;
+}
+
+export interface TimedDelivery extends Delivery {
+  readonly at: Milliseconds;
 }
 
 /** A node at the end of a run. `received`, `sent` and `emitted` start at its last restart. */
@@ -23,7 +26,7 @@ export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
   /** Absent if a client has never written to its disk. */
   readonly disk: Types['disk'] | undefined;
   readonly hasRestarted: boolean;
-  readonly received: readonly Delivery[];
+  readonly received: readonly TimedDelivery[];
   readonly sent: readonly Content[];
   /** All its effects, including replies. */
   readonly emitted: readonly Emission[];

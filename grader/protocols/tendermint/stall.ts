@@ -46,7 +46,7 @@ export function explainTendermintStall({ waiting }: StalledRun<TendermintTypes>)
 }
 
 /** Returns the messages that the validator has received, directly or by gossip, and its own, which have number 0. */
-function messagesOf({ id, received, sent }: FinalNode<TendermintTypes>): readonly Omit<Delivery, 'at'>[] {
+function messagesOf({ id, received, sent }: FinalNode<TendermintTypes>): readonly Delivery[] {
   return [
     ...sent.map((content) => ({ number: 0, from: id, content })),
     ...received.flatMap(({ number, from, content, request }) =>

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { coverageOfSend, describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
+import { acceptanceIn, labelOf, voteIn } from '../../../report/diagram/labels.ts';
+import { fieldsOf } from '../../../report/diagram/node-state.ts';
+import '../../index.ts';
+
+test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'commit', 'reply', 'read', 'GetState'])(
+  'no other protocol interprets a message of type %s',
+  (type) => {
+    const message = { type, $message: { type, term: 2 } };
+    const reply = { type: 'accepted', n: 1 };
+    expect(describeMessage(message)).toBe(`${type}(term: 2)`);
+    expect(describeReply(message, reply)).toBe(`{type: accepted, n: 1} for ${type}(term: 2)`);
+    expect(labelOf(message, String)).toBe(`${type}(term: 2)`);
+    expect(coverageOfSend(message)).toEqual([]);
+    expect([voteIn(message, String), acceptanceIn(message, reply, 'S2')]).toEqual([undefined, undefined]);
+  },
+);
+
+test('a diagram shows fields with other protocols’ names as they are', () => {
+  const state = { currentTerm: 1, log: 'none', own: { b: 1, a: 2 }, status: 'up', $status: null, $durable: [] };
+  expect(fieldsOf(state, () => 0, String)).toEqual({
+    currentTerm: '1',
+    log: 'none',
+    own: '{b: 1, a: 2}',
+    status: 'up',
+  });
+});

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { diagramOf } from '../../../report/diagram/diagram-of.ts';
+import { gradeCode, root } from '../../../testing/grade-code.ts';
+
+const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
+
+async function grade(code: string, ...tests: string[]) {
+  const { result, failure } = await gradeCode('whole-raft', code, { wanted: (name) => tests.includes(name) });
+  if (!failure) throw new Error('The code passed.');
+  return { result, failure };
+}
+
+test('two leaders are explained by the votes, the wins and the crash, and by no function or line', async () => {
+  const unsavedVote = reference.replace(/(state\.votedFor = candidate;)\s+void ctx\.persist\(\);/, '$1');
+  const { result, failure } = await grade(unsavedVote, 'remembers its term and its vote');
+  const story = failure.keyEvents?.flatMap(({ text, more }) => [text, ...more]).join('\n');
+  expect(story).toMatch(
+    /votedFor null → .*leads term.*crashes\nnot on its disk: votedFor.*votedFor null → .*leads term/s,
+  );
+  const claims = [result.cause, failure.cause, failure.frame, failure.faultyEvent, failure.location];
+  expect(claims.filter((claim) => claim !== undefined)).toEqual([]);
+
+  const diagram = diagramOf(failure);
+  expect(diagram?.fault).toBeUndefined();
+  expect(JSON.stringify([story, failure.schedule, diagram?.moments ?? '$'])).not.toContain('$');
+});
+
+test('a thrown error has its line', async () => {
+  const [before = ''] = reference.split('state.currentTerm++;');
+  const code = reference.replace('state.currentTerm++;', "throw new Error('no election');");
+  const { failure } = await grade(code, 'elects a leader and keeps it while nothing fails');
+  expect(failure.location?.line).toBe(before.split('\n').length);
+  expect(failure.cause).toBeUndefined();
+});
+
+test('a server that ignores requests is told what a leader does with one', async () => {
+  const code = reference
+    .replace('return onClientRequest(state, event.message, ctx);', 'return undefined;')
+    .replace('appendAndReplicate(state, null, ctx);', '');
+  const { failure } = await grade(code, 'executes requests and applies them on every server');
+  expect(failure.stalledState?.[0]).toMatch(/It has not answered write x = 1.* A leader must replicate a request/);
+});
