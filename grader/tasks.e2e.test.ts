@@ -48,7 +48,8 @@ describe('the starter', () => {
 });
 
 describe('the first half of the reference', () => {
-  const divisible = sample(tasks.filter(({ manifest }) => manifest.exports.length > 1));
+  // The reference can't stand in for the stubs of a whole node, so such a file gets no early check.
+  const divisible = sample(tasks.filter(({ id, manifest }) => manifest.exports.length > 1 && id !== 'whole-raft'));
   // Every row that calls these also calls a later function that reads their private data.
   const untestable: Readonly<Record<string, readonly string[]>> = { 'task-14-multi-paxos': ['onPromise', 'propose'] };
   const written = new Map<string, readonly string[]>();

@@ -4,7 +4,7 @@ import { loadMutant } from '../authoring/load-mutant.ts';
 import { loadPuzzles } from '../authoring/puzzles.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../harness/protocol/manual-run.ts';
-import { playableTasks } from '../harness/protocol/registry.ts';
+import { nodeFactoryOf, playableTasks } from '../harness/protocol/registry.ts';
 import { discover } from '../workbook/discover.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 import { positionOf, type PlayPosition } from './position.ts';
@@ -17,6 +17,9 @@ const puzzles = await loadPuzzles(root, playableTasks());
 
 /** Matches a digest or signature, a raw object, and cut-off text. */
 const UNREADABLE = /\b(?=\d*[a-f])[\da-f]{6,}\b|\{[^}]*(?::|=>)|\{\}|…/;
+
+/** A whole node's data has the learner's own form, and is shown as it is. Only the grader's wrappers must not show. */
+const WRAPPER = /\$[a-z]+/;
 
 /** Returns the position after each step of the stored solution. */
 async function playSolution({ task, code, breaks, schedule }: Puzzle): Promise<readonly PlayPosition[]> {
@@ -55,7 +58,8 @@ test.each(tasksWithoutPuzzles)('%s: random play shows no digest or raw object', 
     for (const text of textsOf(positionOf(run))) texts.add(text);
   }
   run.close();
-  expect([...texts].filter((text) => UNREADABLE.test(text))).toEqual([]);
+  const unreadable = nodeFactoryOf(part).isWholeNode ? WRAPPER : UNREADABLE;
+  expect([...texts].filter((text) => unreadable.test(text))).toEqual([]);
 });
 
 test('names a block by a letter, points out a conflicting vote and keeps the full state available', async () => {

@@ -1,4 +1,5 @@
 import type { Variant } from '../testing/harness/variants.ts';
+import { simulatedTestNames } from '../workbook/manifest.ts';
 import { gradingInputs } from './cache.ts';
 import { correctDesigns, gradeDesigns, tallyFalseFailures, type FalseFailureCount } from './designs.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
@@ -13,7 +14,7 @@ const FIRST_SEEDS = { reference: 50_000_000, others: 60_000_000 } as const;
 /** Runs a task's scripts, the cluster scenarios with handwritten steps, on new seeds. Stops at a false failure. */
 export async function sweepScripts({ root, task, cached, log }: MeasurementContext): Promise<Tally<FalseFailureCount>> {
   const all = correctDesigns(root, task.id);
-  const tests = new Set(task.manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name));
+  const tests = new Set(simulatedTestNames(task.manifest));
   const inputs = await gradingInputs(root, task.id);
   const runBatch = (designs: readonly Variant[], firstSeed: number): Promise<Tally<FalseFailureCount>> =>
     cached(`${task.id}-scripts`, JSON.stringify([firstSeed, designs, inputs]), async () => {

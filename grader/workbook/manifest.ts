@@ -133,3 +133,8 @@ function isStringList(value: unknown): boolean {
 function isNonEmptyString(value: unknown): value is string {
   return typeof value === 'string' && value.trim() !== '';
 }
+
+/** Returns the names of the tests that may simulate clusters. A task can name their suites freely. */
+export function simulatedTestNames({ tests }: TaskManifest): readonly string[] {
+  return tests.filter(({ suite }) => suite !== 'unit' && suite !== 'exhaustive').map(({ name }) => name);
+}

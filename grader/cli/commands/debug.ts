@@ -10,6 +10,7 @@ import { DEBUG_PORT, attachDebuggerLines } from '../../report/terminal/debug-lin
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { testLines } from '../../report/terminal/replay-lines.ts';
 import type { Limits } from '../../runner/limits.ts';
+import { simulatedTestNames } from '../../workbook/manifest.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
@@ -118,7 +119,7 @@ function targetNamed({ manifest }: Task, name: string, seed: number | undefined)
 /** Finds the first simulated test that fails with this seed. */
 async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
-  const tests = task.manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name);
+  const tests = simulatedTestNames(task.manifest);
   const results = await rerunTests(session, task, tests, suiteOptions({ seed, seeds: 1 }));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');

@@ -69,7 +69,7 @@ export function defineTraces(session: Session) {
 async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
   const { options } = session.binding;
-  if (options.onlyScripts && !scenario.script?.length) return;
+  if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   const count = options.seeds ?? seeds;
   const { runs } = session;
   let done = 0;
