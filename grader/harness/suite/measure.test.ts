@@ -44,7 +44,7 @@ async function measure(bound: ReturnType<typeof bind>) {
 test('reports the figures of the submission and the reference, and null for a missing one', async () => {
   const { measurements } = await measure(bind(neverCommits));
   expect(measurements).toEqual([
-    { label: 'Applied', value: 0, reference: expect.any(Number) },
+    { label: 'Applied', value: 0, reference: expect.any(Number) as number },
     { label: 'Never', unit: 'ms', value: null, reference: null },
   ]);
   expect(measurements?.[0]?.reference).toBeGreaterThan(0);
@@ -58,7 +58,7 @@ test('passes a test whose measured run fails, and sends the verdict before the r
   const bound = bind(throws);
   expect(await measure(bound)).toMatchObject({
     verdict: 'pass',
-    measurements: [{ value: null, reference: expect.any(Number) }, {}],
+    measurements: [{ value: null, reference: expect.any(Number) as number }, {}],
   });
   expect(bound.lines.at(-2)).toMatchObject({ kind: 'ended', verdict: 'pass' });
 });

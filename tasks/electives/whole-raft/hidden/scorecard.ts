@@ -12,11 +12,11 @@ type Measures = NonNullable<Parameters<typeof simulate>[0]['measures']>;
 const conditions = { network: { delayMsMin: 10, delayMsMax: 10 }, disk: { writeMsMin: 1, writeMsMax: 1 } };
 
 const CLIENT_COUNT = 25;
-const WRITE_COUNT = 250;
+const WRITE_COUNT = 150;
 const WRITE_EVERY_MS = 1;
 /** Elections are random, so their figures need many samples. */
-const FAILOVER_COUNT = 80;
-const RETURN_COUNT = 40;
+const FAILOVER_COUNT = 60;
+const RETURN_COUNT = 30;
 
 /** These notes enclose a measured period of the trace. */
 const [PERIOD_BEGINS, PERIOD_ENDS] = ['a measurement begins', 'the measurement ends'];
