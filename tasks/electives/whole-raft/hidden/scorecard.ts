@@ -1,7 +1,6 @@
 /** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
 import { heal, note, simulate, wait } from '#harness/suite';
-import type { KvReply, KvRequest, NodeId } from '#harness';
-import type { Status } from '#tasks/electives/whole-raft';
+import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 import { scripted } from './scenario.ts';
 
