@@ -92,6 +92,7 @@ interface NodeHistory extends FinalNode {
   /** The steps that changed its state. */
   readonly changes: StepEvent[];
   lastDelivery?: StepEvent;
+  lastTimerAt?: Milliseconds;
 }
 
 interface RunEnd {
@@ -132,6 +133,7 @@ function recordStep(node: NodeHistory, step: StepEvent, number: number): void {
   const { event, at } = step;
   node.state = step.after;
   if (step.changed.length > 0) node.changes.push(step);
+  if (event.kind === 'timer') node.lastTimerAt = at;
   if (event.kind !== 'message' && event.kind !== 'reply') return;
   node.lastDelivery = step;
   node.received.push(

@@ -30,6 +30,8 @@ export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
   readonly sent: readonly Content[];
   /** All its effects, including replies. */
   readonly emitted: readonly Emission[];
+  /** When a timer or a delay last ended, if any has since the last restart. */
+  readonly lastTimerAt?: Milliseconds;
 }
 
 /** The end of a run that missed an expectation or a deadline. */

@@ -65,7 +65,11 @@ function appendLabel({ term, prevLogIndex, entries }: AppendEntries): string {
 const MAX_UNGROUPED_ENTRIES = 12;
 
 /** Renders a log as in the paper: a cell per entry, labelled and coloured by term. */
-function logCells(log: RaftStateCopy['log'], discarded: number, eraOf: EraOf): readonly Cell[] | string {
+export function logCells(
+  log: readonly { readonly term: number }[],
+  discarded: number,
+  eraOf: EraOf,
+): readonly Cell[] | string {
   if (log.length === 0) return discarded > 0 ? `up to ${discarded} discarded` : '–';
   const boxes: { term: number; count: number }[] = [];
   for (const { term } of log) {

@@ -1,5 +1,6 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { DiagramAdapter } from '../../../harness/protocol/diagram-adapter.ts';
+import { logCells } from '../../raft/diagram.ts';
 import { isWrappedMessage, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { formatKey, formatValue } from './format-value.ts';
 
@@ -7,11 +8,14 @@ const FIELD_LENGTH_MAX = 48;
 const LABEL_LENGTH_MAX = 34;
 
 export const wholeRaftDiagram: DiagramAdapter = {
-  fields: (state) =>
+  fields: (state, eraOf) =>
     Object.fromEntries(
       Object.entries(state)
         .filter(([field]) => !nodeFieldNames.includes(field))
-        .map(([field, value]) => [field, formatValue(value, FIELD_LENGTH_MAX)]),
+        .map(([field, value]) => [
+          field,
+          isLog(value) ? logCells(value, 0, eraOf) : formatValue(value, FIELD_LENGTH_MAX),
+        ]),
     ),
   standing: ({ $status }: WholeRaftTypes['state'], eraOf) => {
     if (!$status) return undefined;
@@ -27,9 +31,17 @@ export const wholeRaftDiagram: DiagramAdapter = {
   },
 };
 
-/** Adds as many fields to a name as an arrow has room for. Flags and non-empty lists come first, then numbers. */
+/** Whether a value is a list of entries that each have a term. Messages, which have a type, are not entries. */
+function isLog(value: unknown): value is readonly { readonly term: number }[] {
+  const isEntry = (item: unknown): boolean => isRecord(item) && Number.isInteger(item['term']) && !('type' in item);
+  return Array.isArray(value) && value.length > 0 && value.every(isEntry);
+}
+
+/** Adds as many fields to a name as an arrow has room for. Flags and non-empty lists come first, then the term. */
 function labelOf(name: string, content: object): string {
-  const fields: readonly (readonly [string, unknown])[] = Object.entries(content);
+  const fields: readonly (readonly [string, unknown])[] = Object.entries(content).sort(
+    ([a], [b]) => Number(b === 'term') - Number(a === 'term'),
+  );
   const candidates = [
     ...fields.flatMap(([key, value]) => (typeof value === 'boolean' ? [`${formatKey(key)}: ${value}`] : [])),
     ...fields.flatMap(([key, value]) =>

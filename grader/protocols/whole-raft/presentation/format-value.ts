@@ -54,6 +54,8 @@ function fit(formatWith: (detail: Detail) => string, lengthMax: number): string 
 function format(value: unknown, detail: Detail): string {
   if (typeof value === 'string') return formatString(value);
   if (typeof value === 'bigint') return `${value}n`;
+  // A random deadline has a dozen decimals.
+  if (typeof value === 'number' && Math.abs(value) > 1) return String(Number(value.toFixed(2)));
   if (typeof value !== 'object' || value === null) return String(value);
   const inner = { ...detail, depth: detail.depth - 1 };
   const list = <Item>(items: readonly Item[], formatItem: (item: Item) => string): string =>

@@ -6,7 +6,7 @@ import { wholeRaftFormatter } from './formatter.ts';
 import { explainViolation } from './key-events.ts';
 import { explainWholeRaftStall } from './stall.ts';
 
-/** Shows the states and messages of any design. It never relies on the name of a field or of a message type. */
+/** Shows the states and messages of any design. No message type and no top-level field has a meaning here. */
 export const wholeRaftPresentation = {
   recognizes: (state) => '$durable' in state,
   ownsMessage: isWrappedMessage,

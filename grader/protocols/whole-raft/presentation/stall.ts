@@ -17,7 +17,7 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
     node: node.id,
     situation: [
       describeStatus(node),
-      ...(request ? describeRequestHandling(node, request.content) : []),
+      ...(request ? describeRequestHandling(node, request.content) : [describeLastTimer(node)]),
       describeLastReceived(node),
       describeLastSent(node),
     ],
@@ -48,6 +48,12 @@ function describeRequestHandling({ emitted, state }: Node, request: unknown): re
   return state.$status?.lastApplied === 0
     ? [handling, 'A leader must replicate a request, apply it and then reply.']
     : [handling];
+}
+
+function describeLastTimer({ lastTimerAt, hasRestarted }: Node): string {
+  return lastTimerAt === undefined
+    ? `No timer of its own has fired${sinceRestart(hasRestarted)}.`
+    : `Its last timer fired at ${lastTimerAt} ms.`;
 }
 
 function describeLastReceived({ received, hasRestarted }: Node): string {

@@ -4,6 +4,7 @@
  */
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
+import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
 import { nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { diffField, type Change } from './diff.ts';
 
@@ -70,12 +71,13 @@ function isCounterOrFlag(value: unknown): boolean {
 
 const isServer = (value: unknown): boolean => typeof value === 'string' && /^S\d+$/.test(value);
 
-/** Whether the change is to an array whose items each have a server's name and a message. */
+/** Whether the change is to an array whose items each have a server's name and a message, or a reply to a client. */
 function isMessageQueue({ before, after }: Change): boolean {
   if (!Array.isArray(before) || !Array.isArray(after)) return false;
   const isMessage = (value: unknown): boolean => isRecord(value) && typeof value['type'] === 'string';
   const isAddressed = (item: unknown): boolean => {
     const members: unknown[] = typeof item === 'object' && item !== null ? Object.values(item) : [];
+    if (members.some((member) => isRecord(member) && describeKvReply(member) !== undefined)) return true;
     return members.some(isServer) && (isMessage(item) || members.some(isMessage));
   };
   return before.every(isAddressed) && after.every(isAddressed);
