@@ -8,7 +8,7 @@ import {
   type WholeRaftTypes,
 } from '../trace-types.ts';
 import { diffField } from './diff.ts';
-import { formatMessage, formatValue } from './format-value.ts';
+import { countOf, formatMessage, formatValue } from './format-value.ts';
 import { CHANGES_PER_FIELD_MAX, changesOf, isElection } from './step-changes.ts';
 
 export const wholeRaftFormatter = defineFormatter<WholeRaftTypes>({
@@ -22,7 +22,11 @@ export const wholeRaftFormatter = defineFormatter<WholeRaftTypes>({
     (state.$durable ?? [])
       .flatMap((field) => diffField(field, disk, state).slice(0, CHANGES_PER_FIELD_MAX))
       .map(({ text }) => text),
-  changes: (step) => changesOf(step).shown.map(({ text }) => `  ${step.node} ${text}`),
+  changes: (step) => {
+    const { shown, overflowCount } = changesOf(step);
+    const lines = shown.map(({ text }) => `  ${step.node} ${text}`);
+    return overflowCount === 0 ? lines : [...lines, `  … ${countOf(overflowCount, 'more change')}`];
+  },
   rawChanges: (step) => changesOf(step).omitted.map(({ text }) => `${step.node} ${text}`),
   headlineField: (step) => changesOf(step).shown[0]?.path[0] as string | undefined,
   isTurningPoint: isElection,

@@ -1,5 +1,5 @@
 /** Chooses the events that explain a violation, from what the servers reported. */
-import { canonicalText } from '../../../harness/kernel/plain.ts';
+import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import { isKvRequest } from '../../../harness/node/kv.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';
@@ -18,7 +18,15 @@ export function explainViolation(trace: readonly TraceEvent[]): readonly TraceEv
   const effect = last?.kind === 'leave' ? last.departure : undefined;
   if (effect?.kind === 'decide') return explainLeaders(events, effect.value.$leads);
   const firstApply = effect?.kind === 'apply' ? events.find(appliesIndex(effect.index)) : undefined;
-  return firstApply ? explainEntries(events, firstApply) : explainReply(events);
+  if (!firstApply || effect?.kind !== 'apply') return explainReply(events);
+  // If the entries are equal, the state machines differ, so the key's earlier updates matter.
+  const key = /"key":"([^"]*)"/.exec(canonicalText(effect.entry))?.[1];
+  const isSameEntry =
+    firstApply.kind === 'leave' &&
+    firstApply.departure.kind === 'apply' &&
+    isEqual(firstApply.departure.entry, effect.entry);
+  const updates = isSameEntry && key !== undefined ? firstUpdatesOf(key, events).reverse().slice(0, UPDATES_MAX) : [];
+  return [firstApply, ...updates, ...explainEntries(events, firstApply)];
 }
 
 /** The term's wins, the last vote for each, and the crashes, in which a server may have forgotten a vote. */
@@ -51,14 +59,13 @@ function lastRequestBefore(events: readonly Event[], win: Step): Step | undefine
   return requests.at(-1);
 }
 
-/** The earlier apply of the same index, and what may have lost its entry: crashes, truncations and new leaders. */
+/** What may have lost the entry that `firstApply` applied: crashes, truncations and new leaders. */
 function explainEntries(events: readonly Event[], firstApply: Event): readonly Event[] {
   const at = events.indexOf(firstApply);
   const [before, between] = [events.slice(0, at), events.slice(at)];
   const [winsBefore, winsBetween] = [electionsIn(before).reverse(), electionsIn(between).reverse()];
   const crashes = latestCrashes(events);
   return [
-    firstApply,
     ...winsBetween.slice(0, 1),
     ...stepsIn(between).filter(isTruncation).slice(0, 1),
     ...crashes.slice(0, 1),

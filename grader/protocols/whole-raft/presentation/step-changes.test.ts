@@ -44,7 +44,7 @@ test('shows the numbers of a step that changes a durable field or the status', (
 });
 
 test('prefers other changes to counters if a step has too many', () => {
-  const counters = (value: number) => Object.fromEntries([...'abcdefghij'].map((name) => [name, value]));
+  const counters = (value: number) => Object.fromEntries('a b c d e f g h i j'.split(' ').map((name) => [name, value]));
   const { shown, omitted } = describeStep({ ...counters(0), role: 'x' }, { ...counters(1), role: 'y' });
   expect(shown.at(-1)).toBe('role x → y');
   expect(omitted).toEqual(['h 0 → 1', 'i 0 → 1', 'j 0 → 1']);

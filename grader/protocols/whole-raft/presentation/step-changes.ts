@@ -2,7 +2,7 @@
  * Decides which of a step's changes a report shows. Many designs count ticks, move deadlines or queue messages in
  * almost every step. Only the shape of a change tells them apart, because the fields' names are the learner's.
  */
-import { isRecord } from '../../../harness/kernel/plain.ts';
+import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
 import { nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
@@ -18,6 +18,8 @@ export interface StepChanges {
   readonly shown: readonly Change[];
   /** The rest, which only a full transcript has. */
   readonly omitted: readonly Change[];
+  /** How many of those were omitted only for lack of room. */
+  readonly overflowCount: number;
 }
 
 export function changesOf(step: Step): StepChanges {
@@ -25,13 +27,23 @@ export function changesOf(step: Step): StepChanges {
     .filter((field) => !nodeFieldNames.includes(field))
     .flatMap((field) => diffField(field, step.before, step.after));
   const significant = all.filter((change) => !isBookkeeping(change, step));
-  if (significant.length === 0 && !changesStatus(step)) return { shown: [], omitted: all };
+  if (significant.length === 0 && !changesStatus(step)) return { shown: [], omitted: all, overflowCount: 0 };
   const shown: Change[] = [];
-  for (const change of new Set([...significant, ...all.filter((one) => !isMessageQueue(one))])) {
+  const candidates = all.filter((one) => !isMessageQueue(one));
+  const isTopLevel = ({ path }: Change): boolean => path.length === 1;
+  // In a step that changes the status, even the numbers at the top level matter more than nested members.
+  const first = [...significant, ...(changesStatus(step) ? candidates : [])].filter(isTopLevel);
+  const byPriority = new Set([...first, ...significant, ...candidates]);
+  const siblingsMax = byPriority.size > CHANGES_MAX ? CHANGES_PER_FIELD_MAX : CHANGES_MAX;
+  for (const change of byPriority) {
     const siblings = shown.filter(({ path }) => path[0] === change.path[0]);
-    if (shown.length < CHANGES_MAX && siblings.length < CHANGES_PER_FIELD_MAX) shown.push(change);
+    if (shown.length < CHANGES_MAX && siblings.length < siblingsMax) shown.push(change);
   }
-  return { shown: all.filter((one) => shown.includes(one)), omitted: all.filter((one) => !shown.includes(one)) };
+  return {
+    shown: all.filter((one) => shown.includes(one)),
+    omitted: all.filter((one) => !shown.includes(one)),
+    overflowCount: byPriority.size - shown.length,
+  };
 }
 
 export function isElection({ before, after }: Step): boolean {
@@ -41,10 +53,11 @@ export function isElection({ before, after }: Step): boolean {
 /** Whether a message made the server remove the end of an array, as a follower does with conflicting entries. */
 export function isTruncation(step: Step): boolean {
   if (step.event.kind !== 'message') return false;
-  // A snapshot empties the log too, but it also raises lastApplied.
+  // A snapshot may replace the whole log too, but it comes with a higher lastApplied.
   const hasApplied = step.before.$status?.lastApplied !== step.after.$status?.lastApplied;
+  const firstOf = (array: unknown): unknown => (array as readonly unknown[])[0];
   return changesOf(step).shown.some(
-    ({ kind, after }) => kind === 'truncate' && !(hasApplied && (after as readonly unknown[]).length === 0),
+    ({ kind, before, after }) => kind === 'truncate' && (!hasApplied || isEqual(firstOf(before), firstOf(after))),
   );
 }
 
