@@ -1,5 +1,5 @@
 /** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
-import { heal, note, simulate, wait } from '#harness/suite';
+import { heal, note, raftRules, simulate, wait } from '#harness/suite';
 import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 import { scripted } from './scenario.ts';
@@ -49,8 +49,7 @@ function* requireWrite(d: Driver, seq: number, group = d.servers): Steps {
 }
 
 function giveUp(d: Driver): Steps<never> {
-  const rule = { id: 'MEASUREMENT', name: 'A measurement finishes', source: 'the scorecard' };
-  return d.fail(rule, d.servers, 'the measurement did not finish', `progress within ${PROGRESS_MS} ms`);
+  return d.fail(raftRules.progress, d.servers, 'the measurement did not finish', `progress within ${PROGRESS_MS} ms`);
 }
 
 /** Nothing here is random, so the figures don't depend on the seed. */
