@@ -1,3 +1,5 @@
+import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRunOf } from '../../report/last-run.ts';
 import type { Task, TestResult } from '../../results/model.ts';
@@ -16,12 +18,14 @@ import { titleOf } from '../../results/test-title.ts';
  */
 export async function reproduceFailedRun(session: Session, task: Task): Promise<PlayOptions | ExitCode> {
   const taskName = shortId(task.id);
-  const lastResults = (await readLastRunOf(session.root, task))?.result.tests ?? [];
+  const last = (await readLastRunOf(session.root, task))?.result;
+  const lastResults = last?.tests ?? [];
   const runs = lastResults.filter(
     (test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test),
   );
-  // Pick the shortest run, as the report does.
-  const [failed] = runs.sort((a, b) => scheduleLength(a) - scheduleLength(b));
+  // Pick the shortest run, as the report does. A whole node's summary has a line per change, so it is no measure.
+  const reported = last && isWholeNodeTask(task.id) ? counterexampleOf(last) : undefined;
+  const failed = reported ?? runs.sort((a, b) => scheduleLength(a) - scheduleLength(b))[0];
   if (!failed) {
     printMessage(
       session,
