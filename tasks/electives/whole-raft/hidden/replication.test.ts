@@ -70,8 +70,27 @@ const halfOfTheServers = scripted(
   },
 );
 
+const partlyReplicated = scripted(
+  'a leader returns with entries that the others have committed, followed by entries that they never got',
+  withoutRetries,
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    yield* d.requireWrites('C1');
+    yield { do: 'isolate', node: old, way: 'in' };
+    yield* d.submit(old, 20);
+    yield wait(60);
+    yield* d.connect(d.except(old));
+    yield* d.submit(old, 3);
+    const second = yield* d.requireStableLeader(d.except(old));
+    yield* d.submit(second);
+    yield* d.waitForApply(second, 500);
+    yield heal;
+    yield* d.requireCaughtUp();
+  },
+);
+
 test('repairs the logs of servers that were cut off', () =>
-  runAll(2, missedEntries, divergedLogs(3, 3), divergedLogs(5, 12), halfOfTheServers));
+  runAll(2, missedEntries, divergedLogs(3, 3), divergedLogs(5, 12), partlyReplicated, halfOfTheServers));
 
 const shortLog = scripted(
   'a server that lacks committed entries runs for leader',

@@ -58,7 +58,7 @@ const restartFromSnapshot = scripted(
 );
 
 const installedSnapshot = scripted(
-  'a follower needs a snapshot, gets old messages again, restarts and becomes the leader',
+  'a follower installs a snapshot, restarts, gets old messages again and becomes the leader',
   { ...withRetries, tags: ['installed-snapshot'] },
   function* (d) {
     const leader = yield* d.requireStableLeader();
@@ -66,9 +66,12 @@ const installedSnapshot = scripted(
     yield* d.keepDuplicates([leader], [behind]);
     yield* d.requireResult('C2', write(1, 'y'));
     yield* d.each('crash', [behind]);
+    const { lastApplied } = d.status(leader);
     yield* d.requireResult('C2', cas(1, 2, 'y'));
     yield* writeMany(d);
     yield* d.each('restart', [behind]);
+    yield* d.waitForSender((server) => server === behind && d.status(behind).lastApplied > lastApplied, 2000);
+    yield* d.reboot([behind]);
     yield* d.requireCaughtUp();
     yield* d.connect([leader, behind]);
     yield* d.requireResult('C2', cas(2, 3, 'y'));
