@@ -3,6 +3,7 @@ import type { NodeId } from '#harness';
 import type { Driver, Steps } from './driver.ts';
 import { lostReplies } from './retries.ts';
 import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import { measureScorecard } from './scorecard.ts';
 import { AIMED, snapshotSpace } from './spaces.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
@@ -10,7 +11,7 @@ const DISK_SIZE_MAX = 40_000;
 /** This many large writes exceed the limit, so every correct design takes a snapshot during them. */
 const WRITES_PER_SNAPSHOT = 42;
 
-const compaction = { id: 'COMPACTION', name: 'A snapshot replaces the applied entries', source: 'Raft §7' };
+const compaction = { id: 'COMPACTION', name: 'A snapshot replaces applied entries', source: 'Raft §7; thesis §5.1' };
 
 function* requireSmallDisks(d: Driver, group: readonly NodeId[]): Steps {
   const findLarge = (): NodeId | undefined => group.find((server) => d.diskSize(server) > DISK_SIZE_MAX);
@@ -125,4 +126,5 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
   ];
   for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 3 });
+  await measureScorecard();
 });
