@@ -207,6 +207,7 @@ const scriptStep: Schema = union<ScriptStep>({
   hold: { from: required, to: required, duplicates: optional() },
   release: {
     order: keyOf<Extract<ScriptStep, { do: 'release' }>['order']>({ 'oldest-first': true, 'newest-first': true }),
+    from: optional(),
   },
   wait: { ms: required },
   'free-timers': {},

@@ -182,8 +182,8 @@ export class Cluster implements FleetEnvironment {
     this.#network.hold(from, to, duplicates);
   }
 
-  release(order: 'oldest-first' | 'newest-first'): void {
-    const envelopes = this.#network.release();
+  release(order: 'oldest-first' | 'newest-first', from?: NodeId): void {
+    const envelopes = this.#network.release(from);
     if (order === 'newest-first') envelopes.reverse();
     for (const envelope of envelopes) this.#queue.push(this.#now, { kind: 'envelope', envelope });
   }

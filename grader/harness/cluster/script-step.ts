@@ -17,10 +17,11 @@ export type ScriptStep =
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
   /**
    * Holds messages sent on this link until `release` delivers them all at once. With `duplicates`, they are delivered as
-   * usual, and a copy of each is held.
+   * usual, and a copy of each is held, even while the link is cut.
    */
   | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId; readonly duplicates?: boolean }
-  | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first' }
+  /** With `from`, releases only that node's messages. */
+  | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first'; readonly from?: NodeId }
   | { readonly do: 'wait'; readonly ms: Milliseconds }
   /** Makes manual timers fire automatically from now on. */
   | { readonly do: 'free-timers' }

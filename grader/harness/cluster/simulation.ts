@@ -161,7 +161,7 @@ class Simulation {
       case 'hold':
         return cluster.hold(step.from, step.to, step.duplicates);
       case 'release':
-        return cluster.release(step.order);
+        return cluster.release(step.order, step.from);
       case 'wait':
         return cluster.run(cluster.time + step.ms);
       case 'free-timers':

@@ -63,11 +63,13 @@ export class Network<E extends Envelope> {
     this.#heldLinks.set(linkKey(from, to), duplicates ? 'duplicates' : 'originals');
   }
 
-  /** Returns all held messages in send order and stops holding on every link. */
-  release(): E[] {
-    const held = this.#heldMessages;
-    this.#heldMessages = [];
-    this.#heldLinks.clear();
+  /** Returns the held messages in send order and stops holding: on every link, or on those from one sender. */
+  release(from?: string): E[] {
+    const isReleased = (envelope: E): boolean => from === undefined || envelope.from === from;
+    const held = this.#heldMessages.filter(isReleased);
+    this.#heldMessages = this.#heldMessages.filter((envelope) => !isReleased(envelope));
+    for (const link of this.#heldLinks.keys())
+      if (from === undefined || link.startsWith(linkKey(from, ''))) this.#heldLinks.delete(link);
     return held;
   }
 
@@ -83,10 +85,13 @@ export class Network<E extends Envelope> {
     const isDuplicated = random.chance(duplication);
     const lateness = random.chance(late) ? lateMsMax : 0;
     const extraMs = random.between(0, lateMsMax);
-    if (this.isCut(envelope.from, envelope.to)) return { kind: 'cut' };
     const held = this.#heldLinks.size > 0 ? this.#heldLinks.get(linkKey(envelope.from, envelope.to)) : undefined;
-    if (held) this.#heldMessages.push(envelope);
-    if (held === 'originals') return { kind: 'held' };
+    if (held === 'duplicates') this.#heldMessages.push(envelope);
+    if (this.isCut(envelope.from, envelope.to)) return { kind: 'cut' };
+    if (held === 'originals') {
+      this.#heldMessages.push(envelope);
+      return { kind: 'held' };
+    }
     if (isLost) return { kind: 'delays', delaysMs: [] };
     const firstMs = delayMs + Math.min(lateness, extraMs);
     return { kind: 'delays', delaysMs: isDuplicated ? [firstMs, delayMs + extraMs] : [firstMs] };

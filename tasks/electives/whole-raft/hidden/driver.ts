@@ -196,10 +196,14 @@ export class Driver {
   }
 
   /** Hands writes directly to a server, each from a client of its own that never retries. No client reads their key. */
-  *submit(server: NodeId, count = 1): Steps {
+  *submit(server: NodeId, count = 1, valueOf: (n: number) => number | string = (n) => n): Steps {
     for (let i = 0; i < count; i++) {
-      const value = ++this.#submittedCount;
-      yield { do: 'ask', node: server, message: { type: 'write', key: 'z', value, clientId: `D${value}`, seq: 1 } };
+      const n = ++this.#submittedCount;
+      yield {
+        do: 'ask',
+        node: server,
+        message: { type: 'write', key: 'z', value: valueOf(n), clientId: `D${n}`, seq: 1 },
+      };
     }
   }
 
@@ -208,6 +212,12 @@ export class Driver {
   /** Partitions the servers into these groups. A server in no group is cut off. */
   *connect(...groups: readonly (readonly NodeId[])[]): Steps {
     yield { do: 'connect', groups };
+  }
+
+  /** Cuts every link between servers, except these one-way links. */
+  *allowOnly(...allowed: readonly (readonly [from: NodeId, to: NodeId])[]): Steps {
+    const all = this.servers.flatMap((from) => this.except(from).map((to) => [from, to] as const));
+    yield { do: 'cut', links: all.filter(([from, to]) => !allowed.some(([a, b]) => a === from && b === to)) };
   }
 
   *each(action: 'crash' | 'restart' | 'pause' | 'resume', nodes: readonly NodeId[]): Steps {
@@ -224,8 +234,8 @@ export class Driver {
     for (const from of senders) for (const to of receivers) yield { do: 'hold', from, to, duplicates: true };
   }
 
-  *deliverDuplicates(order: 'oldest-first' | 'newest-first'): Steps {
-    yield { do: 'release', order };
+  *deliverDuplicates(order: 'oldest-first' | 'newest-first', from?: NodeId): Steps {
+    yield { do: 'release', order, ...(from && { from }) };
     yield wait(0);
   }
 

@@ -1,4 +1,4 @@
-import { heal, shuffled, wait } from '#harness/suite';
+import { heal, isEqual, shuffled, wait } from '#harness/suite';
 import type { NodeId } from '#harness';
 import type { Driver, Steps } from './driver.ts';
 
@@ -28,6 +28,25 @@ export function* attackLeaders(driver: Driver, { forMs, submits, crashes }: Neme
     if (submits) yield* driver.submit(leader, run.random.pick([0, 1, 1, 2, 3, 12]));
     const lastActive = yield* waitForMoment(driver, leader);
     yield* crashes && run.random.chance(0.5) ? crashSome(driver, leader, lastActive) : cutOff(driver, leader);
+  }
+}
+
+/** Restarts one server after another, each just after it has sent something that it must remember. */
+export function* rebootSenders(driver: Driver, forMs: number): Steps {
+  const { run } = driver;
+  const endMs = run.now() + forMs;
+  while (run.now() < endMs) {
+    yield wait(run.random.between(20, 200));
+    const leader = driver.leaderOf();
+    const before = new Map(driver.servers.map((server) => [server, driver.status(server)]));
+    const hasAdvanced = (server: NodeId): boolean => !isEqual(driver.status(server), before.get(server));
+    // A leader's restart stops all progress for a while, so it is the rarer choice.
+    const sparesLeader = run.random.chance(0.75);
+    const sender = yield* driver.waitForSender(
+      (server) => hasAdvanced(server) && !(sparesLeader && server === leader),
+      400,
+    );
+    if (sender !== undefined) yield* driver.reboot([sender]);
   }
 }
 

@@ -1,8 +1,8 @@
 import { idleRuns, note, simulate, simulateAll, simulationOf, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#harness';
 import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
-import { AIMED, recoverySpace } from './spaces.ts';
-import { twoCandidates, waitForWin } from './votes.ts';
+import { AIMED, REBOOTS, recoverySpace } from './spaces.ts';
+import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
 
 function powerCuts(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
@@ -70,6 +70,7 @@ test('remembers its term and its vote', async () => {
       yield* waitForWin(d, winner, voter);
     }),
   );
+  await runAll(8, voterKnowsTerm);
   await runAll(2, formerLeader);
 });
 
@@ -120,6 +121,7 @@ test('applies the same entries everywhere under crashes and partitions', async (
   const runs = [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [AIMED, 'slow disks'] },
+    { servers: 3, faults: ['isolate'] as const, levels: [REBOOTS, 'slow disks'] },
     { servers: 5, levels: [AIMED, 'unreliable links'] },
   ];
   for (const configuration of runs) await simulate({ ...simulationOf(recoverySpace, configuration), seeds: 4 });

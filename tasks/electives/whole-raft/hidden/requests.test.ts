@@ -1,4 +1,5 @@
 import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#harness';
 import { lostReplies } from './retries.ts';
 import { cas, clientsWith, finalPhase, read, runAll, scripted, withRetries, write } from './scenario.ts';
 import { AIMED, requestSpace } from './spaces.ts';
@@ -48,32 +49,56 @@ test('executes a retried request only once', () =>
     lostReplies('after all servers have restarted', 'retry-after-restart', (d) => d.reboot(d.servers)),
   ));
 
+/** C1 behaves as usual. Each other client sends its first request to a server of its own, and waits long for the reply. */
+const withClientPerServer = {
+  ...finalPhase,
+  clients: 4,
+  start: Object.fromEntries([1, 2, 3].map((n) => [`C${n + 1}`, { leaderId: `S${n}`, timeoutMs: 2000 }])),
+};
+const clientOf = (server: NodeId): NodeId => `C${Number(server.slice(1)) + 1}`;
+
 function staleRead(fault: 'cut off' | 'paused'): Scenario {
-  const options = { ...withRetries, tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
+  const options = { ...withClientPerServer, tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
   return scripted(`a client reads from a leader that was ${fault} and replaced`, options, function* (d) {
-    const old = yield* d.requireStableLeader();
+    yield* d.requireStableLeader();
+    yield* d.promote('S1', d.servers, 2);
     yield* d.requireResult('C1', write(1));
-    yield* d.connect(d.except(old));
+    const old = yield* d.requireLeader();
+    const others = d.except(old);
+    yield note(`the last replies to ${old} arrive only after the read`);
+    yield* hold(others, [old]);
+    yield* d.waitForSender((server) => server !== old, 200);
+    yield* d.connect(others);
     if (fault === 'paused') yield* d.each('pause', [old]);
-    yield* d.requireLeader(d.except(old));
-    yield* d.requireResult('C2', write(2));
-    yield* d.begin('C1', read());
+    yield* d.requireResult(clientOf(yield* d.requireLeader(others)), write(2));
+    yield* d.begin(clientOf(old), read());
     yield wait(10);
     yield* d.each('resume', [old]);
-    yield* d.waitForOutcome('C1', 5000);
+    yield* d.allowOnly(...others.map((server) => [server, old] as const));
+    yield* d.deliverDuplicates('oldest-first');
+    yield* d.connect(others);
+    yield* d.waitFor(() => d.run.isFree(clientOf(old)), 500);
   });
 }
 
 const readAtNewLeader = scripted(
   'a client reads from a new leader that does not yet know the last commit',
-  { ...clientsWith(5, {}), ...finalPhase, tags: ['read-at-new-leader'] },
+  { ...withClientPerServer, tags: ['read-at-new-leader'] },
   function* (d) {
     const old = yield* d.requireStableLeader();
-    yield* d.requireWrites('C1', 2);
-    yield* d.connect(d.except(old));
-    yield* d.requireLeader(d.except(old));
-    for (const client of d.run.clients.slice(1)) yield* d.begin(client, read());
-    yield wait(100);
+    const [next, behind] = d.except(old) as [NodeId, NodeId];
+    yield* d.requireResult('C1', write(1));
+    yield* d.requireCaughtUp();
+    yield* d.connect([old, next]);
+    yield* d.begin('C1', write(2));
+    yield* d.waitForApply(old, 500);
+    yield* d.connect([next, behind]);
+    yield* d.waitFor(() => d.run.isFree('C1'), 100);
+    yield* hold([clientOf(next)], [next]);
+    yield* d.begin(clientOf(next), read());
+    yield* d.requireLeader([next, behind]);
+    yield release;
+    yield* d.waitFor(() => d.run.isFree(clientOf(next)), 500);
   },
 );
 

@@ -1,10 +1,10 @@
-import { heal, note, simulate, simulationOf, test, wait } from '#harness/suite';
+import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#harness';
 import type { Driver, Steps } from './driver.ts';
 import { lostReplies } from './retries.ts';
 import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
-import { AIMED, snapshotSpace } from './spaces.ts';
+import { AIMED, REBOOTS, snapshotSpace } from './spaces.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
 const DISK_SIZE_MAX = 40_000;
@@ -107,12 +107,44 @@ const emptyLog = scripted(
   },
 );
 
+/** A design takes its snapshot at an index of its own choosing, so the script is tried with several lengths. */
+function lateSnapshot(entries: number): Scenario {
+  const name = `a snapshot of ${entries} entries arrives just after the follower has acknowledged later ones`;
+  const options = { ...withRetries, tags: ['late-snapshot'], network: { delayMsMin: 1, delayMsMax: 2 } };
+  return scripted(name, options, function* (d) {
+    const leader = yield* d.requireStableLeader();
+    const [other, follower] = d.except(leader) as [NodeId, NodeId];
+    function* waitForLeader(): Steps {
+      yield* d.waitForSender((server) => server === leader, 110);
+      yield wait(3);
+    }
+    yield* d.requireWrites('C1');
+    yield* waitForLeader();
+    yield* hold([leader], [follower]);
+    yield* hold([other], [leader]);
+    yield* d.submit(leader, entries, largeValue);
+    yield wait(15 + entries);
+    yield* d.allowOnly([leader, follower], [follower, leader], [other, leader]);
+    yield* d.submit(leader, 2);
+    yield* waitForLeader();
+    yield* d.deliverDuplicates('oldest-first', other);
+    yield* d.waitForApply(leader, 20);
+    yield* waitForLeader();
+    yield release;
+    yield* d.waitForApply(leader, 30);
+    yield* d.connect([other, follower]);
+    yield* d.requireWrites('C2');
+  });
+}
+
 test('recovers and catches up from snapshots', () =>
   runAll(
     1,
     restartFromSnapshot,
     installedSnapshot,
     emptyLog,
+    lateSnapshot(10),
+    lateSnapshot(25),
     lostReplies('after a snapshot and a restart', 'retry-after-snapshot', function* (d) {
       yield* writeMany(d, 'C2');
       yield* d.reboot(d.servers);
@@ -123,6 +155,7 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
   const faults = ['crash', 'reboot', 'power-cut', 'isolate', 'split'] as const;
   const runs = [
     { servers: 3, faults, levels: ['lasting faults', 'many duplicates', 'five clients'] },
+    { servers: 3, faults: ['isolate', 'pause'] as const, levels: [REBOOTS, 'lasting faults', 'five clients'] },
     { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
   ];
   for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 3 });

@@ -2,7 +2,7 @@
 import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
 import type { KvOperation } from '#harness';
 import { driven } from './driver.ts';
-import { attackLeaders, type NemesisOptions } from './nemesis.ts';
+import { attackLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
 import { cas, checkers, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
 
 const { links, disks, clocks, length, faultRate, load } = commonDimensions;
@@ -12,6 +12,7 @@ const allFaults = raftSpace.faults.filter((kind) => kind !== 'election');
 const faultsWithoutCrashes = allFaults.filter((kind) => !['crash', 'reboot', 'power-cut'].includes(kind));
 
 export const AIMED = 'faults aimed at each new leader';
+export const REBOOTS = 'servers that restart just after they send';
 
 function aim(options: Omit<NemesisOptions, 'forMs'>): Dimension {
   return {
@@ -70,7 +71,14 @@ export const replicationSpace: ConfigurationSpace = {
 export const recoverySpace: ConfigurationSpace = {
   ...replicationSpace,
   faults: allFaults,
-  dimensions: { ...replicationSpace.dimensions, disks, aim: aim({ submits: true, crashes: true }) },
+  dimensions: {
+    ...replicationSpace.dimensions,
+    disks,
+    aim: {
+      ...aim({ submits: true, crashes: true }),
+      [REBOOTS]: ({ forMs }) => ({ reactions: driven((d) => rebootSenders(d, forMs)) }),
+    },
+  },
 };
 
 export const requestSpace: ConfigurationSpace = {

@@ -28,11 +28,31 @@ export function twoCandidates(name: string, tag: string, interlude: Interlude): 
 
 /** Runs until the candidate has won, and keeps its first heartbeat from the voter. */
 export function* waitForWin(driver: Driver, winner: NodeId, voter: NodeId): Steps {
-  yield {
-    do: 'cut',
-    links: driver.servers.flatMap((from) =>
-      driver.except(from).flatMap((to) => (from === voter && to === winner ? [] : [[from, to] as const])),
-    ),
-  };
+  yield* driver.allowOnly([voter, winner]);
   yield* driver.waitFor(() => driver.status(winner).isLeader, 100);
 }
+
+/** The voter has saved the term before it votes, so only the vote itself can cause another write. */
+export const voterKnowsTerm = scripted(
+  'a server learns of a term, votes in it later and restarts, and then a second candidate asks',
+  { tags: ['restart-after-vote'] },
+  function* (d) {
+    const voter = yield* d.requireStableLeader();
+    const [winner, rival] = d.except(voter) as [NodeId, NodeId];
+    const term = d.status(voter).term + 1;
+    const areRunning = (): boolean => d.status(winner).term === term && d.status(rival).term === term;
+    yield* d.keepDuplicates([winner, rival], [voter]);
+    yield* d.connect();
+    if (!(yield* d.waitFor(areRunning, 1500))) return;
+    yield wait(13);
+    yield* d.connect([voter, winner]);
+    yield* d.waitFor(() => d.status(voter).term === term, 120);
+    yield wait(15);
+    yield* d.deliverDuplicates('oldest-first', winner);
+    yield* waitForWin(d, winner, voter);
+    yield* d.reboot([voter]);
+    yield* d.connect([voter, rival]);
+    yield* d.deliverDuplicates('oldest-first');
+    yield wait(100);
+  },
+);
