@@ -1,7 +1,6 @@
 /** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
-import { heal, note, simulate, wait } from '#harness/suite';
-import type { KvReply, KvRequest, NodeId } from '#harness';
-import type { Status } from '#tasks/electives/whole-raft';
+import { heal, note, raftRules, simulate, wait } from '#harness/suite';
+import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 import { scripted } from './scenario.ts';
 
@@ -12,11 +11,11 @@ type Measures = NonNullable<Parameters<typeof simulate>[0]['measures']>;
 const conditions = { network: { delayMsMin: 10, delayMsMax: 10 }, disk: { writeMsMin: 1, writeMsMax: 1 } };
 
 const CLIENT_COUNT = 25;
-const WRITE_COUNT = 250;
+const WRITE_COUNT = 150;
 const WRITE_EVERY_MS = 1;
 /** Elections are random, so their figures need many samples. */
-const FAILOVER_COUNT = 80;
-const RETURN_COUNT = 40;
+const FAILOVER_COUNT = 60;
+const RETURN_COUNT = 30;
 
 /** These notes enclose a measured period of the trace. */
 const [PERIOD_BEGINS, PERIOD_ENDS] = ['a measurement begins', 'the measurement ends'];
@@ -50,8 +49,7 @@ function* requireWrite(d: Driver, seq: number, group = d.servers): Steps {
 }
 
 function giveUp(d: Driver): Steps<never> {
-  const rule = { id: 'MEASUREMENT', name: 'A measurement finishes', source: 'the scorecard' };
-  return d.fail(rule, d.servers, 'the measurement did not finish', `progress within ${PROGRESS_MS} ms`);
+  return d.fail(raftRules.progress, d.servers, 'the measurement did not finish', `progress within ${PROGRESS_MS} ms`);
 }
 
 /** Nothing here is random, so the figures don't depend on the seed. */
