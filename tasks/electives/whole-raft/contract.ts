@@ -41,8 +41,10 @@ export interface Status {
 
 // Declared in grader/harness/node/kv.ts
 export type {
+  KvOperation, // a read, write or compare-and-set
+  KvOutcome, // how an operation ended for the workbook's client
   KvReply,
-  KvRequest, // a read, write or compare-and-set, with the client's name and sequence number
+  KvRequest, // an operation, with the client's name and sequence number
 } from '#harness';
 
 // Declared in grader/harness/node/node.ts

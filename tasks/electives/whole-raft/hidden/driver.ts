@@ -1,6 +1,5 @@
 import { canonicalText, raftRules, wait, type Scenario } from '#harness/suite';
-import type { KvOperation, KvOutcome, NodeId } from '#harness';
-import type { Status } from '#tasks/electives/whole-raft';
+import type { KvOperation, KvOutcome, NodeId, Status } from '#tasks/electives/whole-raft';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];

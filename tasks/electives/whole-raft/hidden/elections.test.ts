@@ -1,5 +1,5 @@
 import { heal, hold, note, raftRules, release, simulate, simulationOf, test, wait } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { runAll, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';

@@ -1,5 +1,5 @@
 import { heal, isEqual, shuffled, wait } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 
 export interface NemesisOptions {

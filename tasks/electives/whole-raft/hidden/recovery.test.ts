@@ -1,5 +1,5 @@
 import { idleRuns, note, simulate, simulateAll, simulationOf, test, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
 import { AIMED, REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';

@@ -1,5 +1,5 @@
 import { heal, note, raftRules, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
 import { AIMED, replicationSpace } from './spaces.ts';
 

@@ -1,5 +1,5 @@
 import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
 import { cas, clientsWith, finalPhase, read, runAll, scripted, withRetries, write } from './scenario.ts';
 import { AIMED, requestSpace } from './spaces.ts';

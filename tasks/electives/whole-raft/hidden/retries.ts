@@ -1,5 +1,5 @@
 import { note, type Scenario } from '#harness/suite';
-import type { KvOperation } from '#harness';
+import type { KvOperation } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { cas, read, scripted, withRetries, write } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 import { simulateAll, type Scenario } from '#harness/suite';
-import type { KvOperation, NodeId } from '#harness';
+import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { driven, PROGRESS_MS, type Driver, type Steps } from './driver.ts';
 
 /** Raft's invariants come first, because a violation of one of them is the root cause. */

@@ -1,5 +1,5 @@
 import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { lostReplies } from './retries.ts';
 import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';

@@ -1,6 +1,6 @@
 /** The generated configurations of each step. A step's space asks for nothing that a later step adds. */
 import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
-import type { KvOperation } from '#harness';
+import type { KvOperation } from '#tasks/electives/whole-raft';
 import { driven } from './driver.ts';
 import { attackLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
 import { cas, checkers, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';

@@ -1,5 +1,5 @@
 import { note, wait, type Scenario } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { scripted } from './scenario.ts';
 
