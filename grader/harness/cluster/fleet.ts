@@ -39,6 +39,8 @@ export interface FleetOptions {
   readonly machine: MachineOptions;
   /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates: boolean;
+  /** See `ProtocolView`. Defaults to false. */
+  readonly cancelsOverdueTimers?: boolean;
   /** Called for each trace event. Returning true stops the run. */
   readonly onEvent: (event: TraceEvent) => boolean;
 }
@@ -227,6 +229,8 @@ export class Fleet {
       case 'envelope':
         return this.#arrive(pending.envelope);
       case 'timer':
+        if (pending.node.isPaused && this.#options.cancelsOverdueTimers)
+          return void pending.node.backlog.push(() => this.handle(pending));
         return this.fire(pending.node.id, pending.name, pending.isInstant);
       case 'give-up':
         return this.#deliver(

@@ -128,3 +128,30 @@ test.each([10, 3000])('timed faults keep their times beside reactions that last 
   expect(crashTimes(result)).toEqual(timed);
   expect(result.trace.events).toContainEqual(expect.objectContaining({ kind: 'note', at: ms }));
 });
+
+test.each([
+  [true, 0],
+  [false, 1],
+])('with cancelsOverdueTimers %s, a timer that is cancelled after a pause fires %i times', async (cancels, count) => {
+  const cancelling = nodeOf((state, event, ctx) => {
+    if (event.kind === 'start') ctx.setTimer('tick', 100);
+    if (event.kind === 'client') ctx.cancelTimer('tick');
+    if (event.kind === 'timer') state['kept'] = 1;
+  });
+  let fired: unknown;
+  const reactions: Reactions = function* (run) {
+    yield { do: 'pause', node: 'S1' };
+    yield { do: 'ask', node: 'S1', message: 'cancel' };
+    yield { do: 'wait', ms: 200 };
+    yield { do: 'resume', node: 'S1' };
+    fired = run.state('S1')?.['kept'];
+  };
+  await runScenario({
+    scenario: { name: 'test', servers: 1, reactions },
+    seed: 1,
+    open: openWith(cancelling),
+    protocol: { ...protocol, cancelsOverdueTimers: cancels },
+    checkers: [],
+  });
+  expect(fired).toBe(count);
+});

@@ -122,6 +122,11 @@ export interface ProtocolView {
   readonly isSuccess?: (answer: unknown) => boolean;
   /** Set if a server may leave a request unanswered, so that `mustAnswer` applies only to client nodes. */
   readonly serversMayIgnoreRequests?: boolean;
+  /**
+   * Whether a timer that expires during a pause can still be cancelled or restarted by the events queued before it.
+   * Otherwise it fires regardless, as the stored seeds of the other protocols require.
+   */
+  readonly cancelsOverdueTimers?: boolean;
   /** Whether the network may duplicate client messages. */
   readonly doublesClients?: boolean;
   /** Explains in one sentence why the final request has not taken effect on this server. */

@@ -98,6 +98,7 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
+    cancelsOverdueTimers: options.protocol.cancelsOverdueTimers ?? false,
     exchangeStates: options.exchangeStates ?? false,
     ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),

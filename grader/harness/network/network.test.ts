@@ -118,6 +118,26 @@ describe('holding', () => {
     expect(network.release()).toEqual([envelope]);
   });
 
+  test('of duplicates keeps a message that a cut link drops', () => {
+    const network = networkOf({});
+    const envelope = createEnvelope('S1', 'S2');
+    network.hold('S1', 'S2', true);
+    network.cutOnly([['S1', 'S2']]);
+    expect([network.decideDelivery(envelope), network.release()]).toEqual([{ kind: 'cut' }, [envelope]]);
+  });
+
+  test('ends only for the sender that a release names', () => {
+    const network = networkOf({});
+    const [first, second] = [createEnvelope('S1', 'S2'), createEnvelope('S11', 'S2')];
+    for (const envelope of [first, second]) {
+      network.hold(envelope.from, envelope.to);
+      network.decideDelivery(envelope);
+    }
+    expect(network.release('S1')).toEqual([first]);
+    expect([first, second].map((envelope) => network.decideDelivery(envelope).kind)).toEqual(['delays', 'held']);
+    expect(network.release()).toEqual([second, second]);
+  });
+
   test('held messages are not subject to loss', () => {
     const network = networkOf({ loss: 1 });
     network.hold('S1', 'S2');

@@ -80,7 +80,7 @@ export function durableFields(): readonly string[] {
 
 // Events
 
-export function step(state: State, event: ServerEvent<PeerRequest, PeerReply>, ctx: Context): PeerReply | void {
+export function step(state: State, event: ServerEvent<PeerRequest, PeerReply>, ctx: Context): unknown {
   switch (event.kind) {
     case 'start':
       return onStart(state, ctx);

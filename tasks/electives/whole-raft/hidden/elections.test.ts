@@ -59,7 +59,16 @@ const deposedLeader = scripted(
   },
 );
 
-test('replaces a leader that is cut off', () => runAll(2, leaderCutOff, allCutOff, deposedLeader));
+/** Servers that keep their first timeouts fail only if those happen to be equal, so this takes many seeds. */
+const splitVote = scripted('two of three servers need each other’s vote', constantDelays, function* (d) {
+  yield* d.each('pause', ['S3']);
+  yield* d.requireLeader(['S1', 'S2']);
+});
+
+test('replaces a leader that is cut off', async () => {
+  await runAll(2, leaderCutOff, allCutOff, deposedLeader);
+  await runAll(40, splitVote);
+});
 
 const duplicatedVotes = scripted(
   'only two of five servers run, and every message arrives twice',
