@@ -98,6 +98,7 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
+    cancelsOverdueTimers: options.protocol.cancelsOverdueTimers ?? false,
     exchangeStates: options.exchangeStates ?? false,
     ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),
@@ -161,7 +162,7 @@ class Simulation {
       case 'hold':
         return cluster.hold(step.from, step.to, step.duplicates);
       case 'release':
-        return cluster.release(step.order);
+        return cluster.release(step.order, step.from);
       case 'wait':
         return cluster.run(cluster.time + step.ms);
       case 'free-timers':

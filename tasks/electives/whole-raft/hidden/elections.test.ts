@@ -1,5 +1,5 @@
 import { heal, hold, note, raftRules, release, simulate, simulationOf, test, wait } from '#harness/suite';
-import type { NodeId } from '#harness';
+import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { runAll, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';
@@ -59,7 +59,16 @@ const deposedLeader = scripted(
   },
 );
 
-test('replaces a leader that is cut off', () => runAll(2, leaderCutOff, allCutOff, deposedLeader));
+/** Servers that keep their first timeouts fail only if those happen to be equal, so this takes many seeds. */
+const splitVote = scripted('two of three servers need each other’s vote', constantDelays, function* (d) {
+  yield* d.each('pause', ['S3']);
+  yield* d.requireLeader(['S1', 'S2']);
+});
+
+test('replaces a leader that is cut off', async () => {
+  await runAll(2, leaderCutOff, allCutOff, deposedLeader);
+  await runAll(40, splitVote);
+});
 
 const duplicatedVotes = scripted(
   'only two of five servers run, and every message arrives twice',
