@@ -193,13 +193,16 @@ const EARLIER_POINTS = 6;
  * latest idle steps.
  */
 export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): string[] {
-  const relevant = events.filter(
-    (event) =>
-      event.kind !== 'leave' && event.kind !== 'written' && involves(event, nodes) && narrateWithTime(event).length > 0,
+  const involved = events.filter(
+    (event) => event.kind !== 'leave' && event.kind !== 'written' && involves(event, nodes),
   );
-  const isEventful = (event: TraceEvent): boolean => event.kind !== 'step' || narrateChanges(event).length > 0;
-  const idle = relevant.slice(relevant.findLastIndex(isEventful) + 1);
-  const last = [...relevant.filter(isEventful).slice(-LAST_CHANGES), ...idle.slice(-LAST_IDLE)];
+  const isNarrated = (event: TraceEvent): boolean => narrateWithTime(event).length > 0;
+  const isEventful = (event: TraceEvent): boolean =>
+    event.kind === 'step' ? narrateChanges(event).length > 0 : isNarrated(event);
+  const eventful = takeLast(involved, LAST_CHANGES, isEventful);
+  const afterwards = involved.slice(involved.indexOf(eventful.at(-1) as TraceEvent) + 1);
+  const last = [...eventful, ...takeLast(afterwards, LAST_IDLE, isNarrated)];
+  const hasMore = involved.some((event) => !last.includes(event) && isNarrated(event));
   const earlier = events
     .slice(0, events.indexOf(last[0] as TraceEvent))
     .filter(
@@ -209,9 +212,17 @@ export function summarizeStall(events: readonly TraceEvent[], nodes: readonly st
   return [
     ...(earlier.length > points.length ? [omissionLine('earlier events')] : []),
     ...points.flatMap(narrateWithTime),
-    ...(relevant.length > last.length ? [omissionLine(`the last events of ${nodes.join(' and ')}`)] : []),
+    ...(hasMore ? [omissionLine(`the last events of ${nodes.join(' and ')}`)] : []),
     ...last.flatMap(narrateWithTime),
   ];
+}
+
+/** Reads from the end, because describing every event of a long run is slow. */
+function takeLast(events: readonly TraceEvent[], count: number, matches: (event: TraceEvent) => boolean): TraceEvent[] {
+  const found: TraceEvent[] = [];
+  for (let i = events.length - 1; i >= 0 && found.length < count; i--)
+    if (matches(events[i] as TraceEvent)) found.unshift(events[i] as TraceEvent);
+  return found;
 }
 
 function involves(event: TraceEvent, nodes: readonly string[]): boolean {

@@ -12,6 +12,8 @@ export type Steps<Result = void> = Generator<Reaction, Result, undefined>;
 /** The lesson's deadlines, for a connected majority on a reliable network. */
 export const ELECTION_MS = 10_000;
 export const PROGRESS_MS = 30_000;
+/** A leader may repair a log by one entry per heartbeat, first backwards and then forwards. */
+const MS_PER_REQUEST = 200;
 
 const electionRule = { ...raftRules.progress, source: 'Raft §5.2' };
 
@@ -29,6 +31,7 @@ export class Driver {
   readonly run: ObservedRun;
   readonly servers: readonly NodeId[];
   #submittedCount = 0;
+  #begunCount = 0;
   #valueCount = 0;
 
   constructor(run: ObservedRun) {
@@ -104,6 +107,11 @@ export class Driver {
 
   // Requirements.
 
+  /** Short logs get a shorter deadline, so that a stalled run fails sooner. */
+  get #progressMs(): number {
+    return Math.min(PROGRESS_MS, ELECTION_MS + MS_PER_REQUEST * (this.#submittedCount + this.#begunCount));
+  }
+
   *fail(rule: typeof raftRules.progress, nodes: readonly NodeId[], summary: string, expected: string): Steps<never> {
     const got = this.servers.map((server) => this.#describe(server)).join('; ');
     yield { do: 'fail', rule, nodes, summary, expected, got };
@@ -149,16 +157,18 @@ export class Driver {
     const leader = yield* this.requireStableLeader(group);
     const index = this.status(leader).lastApplied;
     const findLagging = (): NodeId | undefined => group.find((server) => this.status(server).lastApplied < index);
-    yield* this.waitFor(() => findLagging() === undefined, PROGRESS_MS);
+    const withinMs = this.#progressMs;
+    yield* this.waitFor(() => findLagging() === undefined, withinMs);
     const lagging = findLagging();
     if (lagging === undefined) return;
-    const expected = `every connected server catches up within ${PROGRESS_MS} ms, even without a new request`;
+    const expected = `every connected server catches up within ${withinMs} ms, even without a new request`;
     yield* this.fail(raftRules.progress, [lagging], `${lagging} never applied entry ${index}`, expected);
   }
 
   /** Requires a result, and repeats the operation as a new one after any other outcome. */
   *requireResult(client: NodeId, operation: KvOperation): Steps {
-    const endMs = this.run.now() + PROGRESS_MS;
+    const withinMs = this.#progressMs;
+    const endMs = this.run.now() + withinMs;
     while (this.run.now() < endMs) {
       yield* this.waitFor(() => this.run.isFree(client), endMs - this.run.now());
       yield* this.begin(client, operation);
@@ -168,7 +178,7 @@ export class Driver {
       raftRules.progress,
       [this.leaderOf() ?? client],
       `${client}'s ${operation.type} of ${operation.key} never got a result`,
-      `a result within ${PROGRESS_MS} ms, because a majority is connected`,
+      `a result within ${withinMs} ms, because a majority is connected`,
     );
   }
 
@@ -181,6 +191,7 @@ export class Driver {
   // Requests.
 
   *begin(client: NodeId, operation: KvOperation): Steps {
+    this.#begunCount++;
     yield { do: 'ask', node: client, message: operation };
   }
 
