@@ -25,7 +25,9 @@ const STORM_EVENTS_MAX = 600;
 export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []): readonly CondensedEvent[] {
   const { trace, broken, error, ceiling } = run;
   const stall = explainStall(run);
-  const events = ceiling ? traceTail(trace.events, STORM_EVENTS_MAX) : trace.events.slice(0, broken?.step);
+  const { explainViolation, stallEventsMax = Infinity } = presentationOfTrace(trace.events);
+  const eventsMax = ceiling ? STORM_EVENTS_MAX : stall ? stallEventsMax : Infinity;
+  const events = traceTail(trace.events.slice(0, broken?.step), eventsMax);
   // Prints don't affect the selection.
   const scenes = tryBuildScenes(events.map(withoutOutput), error);
   const faulty = scenes.filter(({ number }) => number !== undefined && faultyEvents.includes(number));
@@ -49,7 +51,7 @@ export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []):
     ...[...involved].flatMap((node) => candidates.find(({ nodes }) => nodes[0] === node) ?? []),
     ...candidates,
   ]);
-  const explaining = broken?.isInvariant ? presentationOfTrace(events).explainViolation?.(events) : undefined;
+  const explaining = broken?.isInvariant ? explainViolation?.(events) : undefined;
   const selected = explaining
     ? [...new Set([...required, ...explaining.flatMap((event) => sceneOf(event, events, scenes) ?? [])])].slice(
         0,

@@ -36,6 +36,8 @@ export interface Presentation {
   readonly diagram: DiagramAdapter;
   /** Describes the node at which a run is stuck. Without it, reports show the waiting node's last message. */
   readonly explainStall?: StallExplainer;
+  /** If events are slow to describe: a stalled run's key events are chosen among this many at its end. */
+  readonly stallEventsMax?: number;
   /**
    * Selects the events that explain the violation with which `events` end, the most telling first. Without it, reports
    * show the latest changes at the nodes involved.

@@ -64,25 +64,9 @@ function format(value: unknown, detail: Detail): string {
   if (value instanceof Set) return `Set{${list([...value], (item) => format(item, inner))}}`;
   if (value instanceof Map)
     return `Map{${list([...value], ([key, item]) => `${format(key, inner)} => ${format(item, inner)}`)}}`;
-  return formatRecord(value, detail);
-}
-
-/** A trace's values are frozen and shared, and a stalled leader sends the same entries thousands of times. */
-const recordTexts = new WeakMap<object, Map<string, string>>();
-
-function formatRecord(record: object, detail: Detail): string {
-  const key = `${detail.depth} ${detail.items} ${detail.fields}`;
-  const texts = recordTexts.get(record) ?? new Map<string, string>();
-  const known = texts.get(key);
-  if (known !== undefined) return known;
-  const fields = Object.entries(record);
-  const inner = { ...detail, depth: detail.depth - 1 };
-  const text =
-    detail.depth === 0 && fields.length > 0
-      ? '{…}'
-      : (formatRequest(record) ?? `{${listFirst(fields, detail.fields, (field) => formatField(field, inner))}}`);
-  if (Object.isFrozen(record)) recordTexts.set(record, texts.set(key, text));
-  return text;
+  const fields = Object.entries(value);
+  if (detail.depth === 0 && fields.length > 0) return '{…}';
+  return formatRequest(value) ?? `{${listFirst(fields, detail.fields, (field) => formatField(field, inner))}}`;
 }
 
 function listFirst<Item>(items: readonly Item[], count: number, formatItem: (item: Item) => string): string {

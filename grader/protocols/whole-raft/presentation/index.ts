@@ -13,5 +13,6 @@ export const wholeRaftPresentation = {
   formatter: wholeRaftFormatter,
   diagram: wholeRaftDiagram,
   explainStall: defineStallExplainer(explainWholeRaftStall),
+  stallEventsMax: 3000,
   explainViolation,
 } satisfies Presentation;

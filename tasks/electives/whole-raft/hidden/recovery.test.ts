@@ -124,5 +124,5 @@ test('applies the same entries everywhere under crashes and partitions', async (
     { servers: 3, faults: ['isolate'] as const, levels: [REBOOTS, 'slow disks'] },
     { servers: 5, levels: [AIMED, 'unreliable links'] },
   ];
-  for (const configuration of runs) await simulate({ ...simulationOf(recoverySpace, configuration), seeds: 4 });
+  for (const configuration of runs) await simulate({ ...simulationOf(recoverySpace, configuration), seeds: 6 });
 });

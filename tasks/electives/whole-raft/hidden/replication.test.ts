@@ -230,5 +230,5 @@ test('applies the same entries everywhere under partitions and lost messages', a
     { servers: 3, levels: [AIMED] },
     { servers: 5, levels: [AIMED, 'unreliable links'] },
   ];
-  for (const configuration of runs) await simulate({ ...simulationOf(replicationSpace, configuration), seeds: 4 });
+  for (const configuration of runs) await simulate({ ...simulationOf(replicationSpace, configuration), seeds: 6 });
 });

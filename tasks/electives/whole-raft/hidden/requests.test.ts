@@ -139,5 +139,5 @@ test('stays linearizable with retries under crashes and partitions', async () =>
     { servers: 3, levels: [AIMED, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
   ];
-  for (const configuration of runs) await simulate({ ...simulationOf(requestSpace, configuration), seeds: 3 });
+  for (const configuration of runs) await simulate({ ...simulationOf(requestSpace, configuration), seeds: 5 });
 });

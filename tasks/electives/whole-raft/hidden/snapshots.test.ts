@@ -158,6 +158,6 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, faults: ['isolate', 'pause'] as const, levels: [REBOOTS, 'lasting faults', 'five clients'] },
     { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
   ];
-  for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 3 });
+  for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 4 });
   await measureScorecard();
 });
