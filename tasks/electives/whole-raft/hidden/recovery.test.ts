@@ -77,18 +77,20 @@ test('remembers its term and its vote', async () => {
 /** An entry is committed on two of three servers. After a power cut, only one of those two returns. */
 function survivor(role: 'leader' | 'follower'): Scenario {
   const name = `all servers crash when the leader applies an entry, and only the ${role} returns with it`;
-  const options = { ...withoutRetries, tags: [`${role}-returns`], disk: { writeMsMin: 25, writeMsMax: 30 } };
+  const options = { ...withoutRetries, tags: [`${role}-returns`] };
   return scripted(name, options, function* (d) {
     const leader = yield* d.requireStableLeader();
     const [follower, absent] = d.except(leader) as [NodeId, NodeId];
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
     yield* d.each('crash', [absent]);
+    const returning = role === 'leader' ? leader : follower;
+    yield { do: 'slow-disk', node: returning, byMs: 40 };
     yield* d.submit(leader);
     yield* d.waitForApply(leader, 1000);
     yield* d.each('crash', [follower, leader]);
-    yield { do: 'stabilize' };
-    yield* d.each('restart', [role === 'leader' ? leader : follower, absent]);
+    yield { do: 'slow-disk', node: returning, byMs: 0 };
+    yield* d.each('restart', [returning, absent]);
     yield* d.requireWrites('C2');
   });
 }

@@ -1,7 +1,17 @@
 import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
-import { cas, clientsWith, finalPhase, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import {
+  cas,
+  clientsWith,
+  finalPhase,
+  read,
+  runAll,
+  scripted,
+  withRetries,
+  write,
+  type ClientSettings,
+} from './scenario.ts';
 import { AIMED, requestSpace } from './spaces.ts';
 
 const retryWhilePending = scripted(
@@ -50,15 +60,15 @@ test('executes a retried request only once', () =>
   ));
 
 /** C1 behaves as usual. Each other client sends its first request to a server of its own, and waits long for the reply. */
-const withClientPerServer = {
-  ...finalPhase,
-  clients: 4,
-  start: Object.fromEntries([1, 2, 3].map((n) => [`C${n + 1}`, { leaderId: `S${n}`, timeoutMs: 2000 }])),
-};
+function withClientPerServer(settings: ClientSettings = {}): Partial<Scenario> {
+  const start = [1, 2, 3].map((n) => [`C${n + 1}`, { leaderId: `S${n}`, timeoutMs: 2000, ...settings }] as const);
+  return { ...finalPhase, clients: 4, start: Object.fromEntries(start) };
+}
+
 const clientOf = (server: NodeId): NodeId => `C${Number(server.slice(1)) + 1}`;
 
 function staleRead(fault: 'cut off' | 'paused'): Scenario {
-  const options = { ...withClientPerServer, tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
+  const options = { ...withClientPerServer(), tags: ['stale-read'], clockRates: { S1: 0.8, S2: 1.2, S3: 1.2 } };
   return scripted(`a client reads from a leader that was ${fault} and replaced`, options, function* (d) {
     yield* d.requireStableLeader();
     yield* d.promote('S1', d.servers, 2);
@@ -83,7 +93,7 @@ function staleRead(fault: 'cut off' | 'paused'): Scenario {
 
 const readAtNewLeader = scripted(
   'a client reads from a new leader that does not yet know the last commit',
-  { ...withClientPerServer, tags: ['read-at-new-leader'] },
+  { ...withClientPerServer(), tags: ['read-at-new-leader'] },
   function* (d) {
     const old = yield* d.requireStableLeader();
     const [next, behind] = d.except(old) as [NodeId, NodeId];
@@ -102,23 +112,23 @@ const readAtNewLeader = scripted(
   },
 );
 
-/** C1 sends a single attempt and waits long for the reply, so it believes whatever the former leader says. */
+/** The client sends a single attempt, so it believes whatever the former leader says. */
 function pendingAtFormerLeader(fate: 'overwritten' | 'committed'): Scenario {
-  const start = { C1: { attemptsMax: 1, timeoutMs: 5000 } };
+  const options = { ...withClientPerServer({ attemptsMax: 1, timeoutMs: 3000 }), tags: [`pending-${fate}`] };
   const name = `a leader is replaced while a client waits, and the client's entry is ${fate}`;
-  return scripted(name, { ...withRetries, start, tags: [`pending-${fate}`] }, function* (d) {
+  return scripted(name, options, function* (d) {
     const old = yield* d.requireStableLeader();
     yield* d.requireResult('C1', write(1));
     yield note(fate === 'committed' ? `${old} gets no replies` : `${old} is cut off`);
     yield { do: 'isolate', node: old, way: fate === 'committed' ? 'in' : 'both' };
-    yield* d.begin('C1', write(2));
+    yield* d.begin(clientOf(old), write(2));
     yield wait(100);
     yield* d.connect(d.except(old));
     yield* d.requireLeader(d.except(old));
-    for (const value of [1, 2]) yield* d.requireResult('C2', write(value, 'y'));
+    for (const value of [1, 2]) yield* d.requireResult('C1', write(value, 'y'));
     yield heal;
-    yield* d.waitFor(() => d.run.isFree('C1'), 5000);
-    yield* d.requireResult('C2', read());
+    yield* d.waitFor(() => d.run.isFree(clientOf(old)), 3000);
+    yield* d.requireResult('C1', read());
   });
 }
 
