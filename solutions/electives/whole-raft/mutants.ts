@@ -1,6 +1,129 @@
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
+    mistake: 'WR-DEPOSED-TIMER',
+    edits: [
+      { find: "ctx.cancelTimer('heartbeat');\n  resetElectionTimer(ctx);", replace: "ctx.cancelTimer('heartbeat');" },
+    ],
+  },
+  {
+    mistake: 'WR-DEPOSED-TIMER',
+    design: 'pre-vote',
+    second: true,
+    edits: [
+      { find: 'releaseClients(state, ctx);\n    restartElectionTimer(ctx);', replace: 'releaseClients(state, ctx);' },
+    ],
+  },
+  {
+    mistake: 'WR-DUPLICATE-VOTE',
+    edits: [{ find: 'state.votes.add(voter);', replace: 'state.votes.add(`${voter} ${state.votes.size}`);' }],
+  },
+  {
+    mistake: 'WR-DUPLICATE-VOTE',
+    design: 'handlers',
+    second: true,
+    edits: [{ find: 'state.votes.add(voter);', replace: 'state.votes.add(String(state.votes.size));' }],
+  },
+  {
+    mistake: 'WR-LATE-VOTE',
+    edits: [
+      {
+        find: 'if (rpc.term !== state.currentTerm) return;',
+        replace: "if (rpc.type !== 'RequestVote' && rpc.term !== state.currentTerm) return;",
+      },
+    ],
+  },
+  {
+    mistake: 'WR-LATE-VOTE',
+    design: 'rpc-loops',
+    second: true,
+    edits: [
+      {
+        find: "reply?.ok && isStill(state, 'candidate', args.term)",
+        replace: "reply?.ok && state.role === 'candidate'",
+      },
+    ],
+  },
+  { mistake: 'WR-OLD-TERM', edits: [{ find: 'if (termAt(state, index) !== state.currentTerm) return;', replace: '' }] },
+  {
+    mistake: 'WR-OLD-TERM',
+    design: 'handlers',
+    second: true,
+    edits: [
+      {
+        find: 'if (termAt(state, index) === state.term) commitUpTo(state, index, ctx);',
+        replace: 'commitUpTo(state, index, ctx);',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-LATE-TRUNCATION',
+    edits: [
+      {
+        find: 'if (firstNew >= 0) {',
+        replace:
+          'if (prevLogIndex >= lastIncludedIndex && firstNew < 0) state.log.length = positionOf(state, prevLogIndex + 1 + entries.length);\n  if (firstNew >= 0) {',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-LATE-TRUNCATION',
+    design: 'ticks',
+    second: true,
+    edits: [
+      {
+        find: 'mergeEntries(state, prevIndex, entries);\n  const',
+        replace:
+          'state.log.splice(Math.max(0, prevIndex - state.snapshot.index));\n  mergeEntries(state, prevIndex, entries);\n  const',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-VOTE-NOT-SAVED',
+    edits: [{ find: 'state.votedFor = candidate;\n  void ctx.persist();', replace: 'state.votedFor = candidate;' }],
+  },
+  {
+    mistake: 'WR-VOTE-NOT-SAVED',
+    design: 'ticks',
+    second: true,
+    edits: [{ find: 'state.votedFor = from;\n  state.dirty = true;', replace: 'state.votedFor = from;' }],
+  },
+  {
+    mistake: 'WR-ENTRY-NOT-SAVED',
+    edits: [
+      {
+        find: 'state.log.push(...entries.slice(firstNew));',
+        replace:
+          'state.log.push(...entries.slice(firstNew));\n    ctx.reply({ term: state.currentTerm, success: true });',
+      },
+    ],
+  },
+  {
+    mistake: 'WR-ENTRY-NOT-SAVED',
+    design: 'handlers',
+    second: true,
+    edits: [
+      {
+        find: 'state.log = [...kept, ...entries.slice(firstNew)];\n  void ctx.persist();',
+        replace:
+          'const oldLength = state.log.length;\n  state.log = [...kept, ...entries.slice(firstNew)];\n  if (state.log.length > oldLength) void ctx.persist();',
+      },
+    ],
+  },
+  { mistake: 'WR-SNAPSHOT-SESSIONS', edits: [{ find: 'sessions: new Map(sessions)', replace: 'sessions: new Map()' }] },
+  {
+    mistake: 'WR-SNAPSHOT-SESSIONS',
+    design: 'ticks',
+    second: true,
+    edits: [
+      {
+        find: 'restoreSnapshot(state);\n  drawElectionTimeout(state, ctx);',
+        replace:
+          'for (const [key, value] of state.snapshot.machine.data) state.machine.data.set(key, value);\n  state.commitIndex = state.snapshot.index;\n  state.lastApplied = state.snapshot.index;\n  drawElectionTimeout(state, ctx);',
+      },
+    ],
+  },
+  {
     about: 'draws no random election timeout',
     edits: [{ find: 'ELECTION_TIMEOUT_MS_MIN + ctx.random() * rangeMs', replace: 'ELECTION_TIMEOUT_MS_MIN + rangeMs' }],
   },
@@ -18,45 +141,16 @@ export const mutants = [
     edits: [{ find: 'state.leaderId = from;\n  resetElectionTimer(ctx);', replace: 'state.leaderId = from;' }],
   },
   {
-    about: 'has no election timer after stepping down',
-    edits: [
-      { find: "ctx.cancelTimer('heartbeat');\n  resetElectionTimer(ctx);", replace: "ctx.cancelTimer('heartbeat');" },
-    ],
-  },
-  {
     about: 'keeps sending heartbeats after stepping down',
     edits: [{ find: "ctx.cancelTimer('heartbeat');", replace: '' }],
-  },
-  { about: 'keeps its election timer as the leader', edits: [{ find: "ctx.cancelTimer('election');", replace: '' }] },
-  {
-    about: 'sends only one round of heartbeats',
-    edits: [
-      {
-        find: "function sendHeartbeats(state: State, ctx: Context): void {\n  ctx.setTimer('heartbeat', HEARTBEAT_MS);",
-        replace: 'function sendHeartbeats(state: State, ctx: Context): void {',
-      },
-    ],
   },
   {
     about: 'takes half of the servers for a majority',
     edits: [{ find: '2 * count > ctx.peers.length + 1', replace: '2 * count >= ctx.peers.length + 1' }],
   },
   {
-    about: 'counts a duplicated vote twice',
-    edits: [{ find: 'state.votes.add(voter);', replace: 'state.votes.add(`${voter} ${state.votes.size}`);' }],
-  },
-  {
     about: 'keeps the votes of earlier elections',
     edits: [{ find: 'state.votes = new Set([ctx.id]);', replace: 'state.votes.add(ctx.id);' }],
-  },
-  {
-    about: 'counts a vote from an earlier term',
-    edits: [
-      {
-        find: 'if (rpc.term !== state.currentTerm) return;',
-        replace: "if (rpc.type !== 'RequestVote' && rpc.term !== state.currentTerm) return;",
-      },
-    ],
   },
   {
     about: 'counts an acknowledgement from an earlier term',
@@ -72,11 +166,6 @@ export const mutants = [
     edits: [{ find: 'state.votedFor === null || state.votedFor === candidate', replace: 'state.votedFor !== ctx.id' }],
   },
   {
-    about: 'forgets its vote on a heartbeat',
-    edits: [{ find: 'state.leaderId = from;', replace: 'state.leaderId = from;\n  state.votedFor = null;' }],
-  },
-  { about: 'ignores a higher term in a reply', edits: [{ find: 'observeTerm(state, reply.term, ctx);', replace: '' }] },
-  {
     about: "accepts entries from an earlier term's leader",
     edits: [
       {
@@ -86,30 +175,12 @@ export const mutants = [
     ],
   },
   {
-    about: 'votes without comparing logs',
-    edits: [{ find: '!mayVote || !isUpToDate(state, request)', replace: '!mayVote' }],
-  },
-  {
     about: "compares only the logs' lengths",
     edits: [{ find: 'if (lastLogTerm !== lastTerm(state)) return lastLogTerm > lastTerm(state);', replace: '' }],
   },
   {
     about: "compares only the logs' last terms",
     edits: [{ find: 'return lastLogIndex >= lastIndex(state);', replace: 'return true;' }],
-  },
-  {
-    about: "commits an earlier term's entry by counting copies",
-    edits: [{ find: 'if (termAt(state, index) !== state.currentTerm) return;', replace: '' }],
-  },
-  {
-    about: 'truncates its log for a late message',
-    edits: [
-      {
-        find: 'if (firstNew >= 0) {',
-        replace:
-          'if (prevLogIndex >= lastIncludedIndex && firstNew < 0) state.log.length = positionOf(state, prevLogIndex + 1 + entries.length);\n  if (firstNew >= 0) {',
-      },
-    ],
   },
   {
     about: 'takes matchIndex from its own log',
@@ -133,14 +204,6 @@ export const mutants = [
     edits: [{ find: 'termAt(state, prevLogIndex) !== prevLogTerm)', replace: 'prevLogIndex > lastIndex(state))' }],
   },
   {
-    about: 'does not save its vote',
-    edits: [{ find: 'state.votedFor = candidate;\n  void ctx.persist();', replace: 'state.votedFor = candidate;' }],
-  },
-  {
-    about: 'has no durable vote',
-    edits: [{ find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['currentTerm', 'log', 'snapshot']" }],
-  },
-  {
     about: 'sends its vote before saving it',
     edits: [
       {
@@ -155,53 +218,11 @@ export const mutants = [
     edits: [{ find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
   },
   {
-    about: "does not save a follower's new entries",
-    edits: [
-      {
-        find: 'state.log.push(...entries.slice(firstNew));\n    void ctx.persist();',
-        replace: 'state.log.push(...entries.slice(firstNew));',
-      },
-    ],
-  },
-  {
-    about: 'acknowledges entries before saving them',
-    edits: [
-      {
-        find: 'state.log.push(...entries.slice(firstNew));',
-        replace:
-          'state.log.push(...entries.slice(firstNew));\n    ctx.reply({ term: state.currentTerm, success: true });',
-      },
-    ],
-  },
-  {
     about: "does not save the leader's new entries",
     edits: [
       {
         find: 'state.log.push({ term: state.currentTerm, request });\n  void ctx.persist();',
         replace: 'state.log.push({ term: state.currentTerm, request });',
-      },
-    ],
-  },
-  {
-    about: "saves a follower's log only if it grew",
-    edits: [
-      {
-        find: 'state.log.length = positionOf(state, prevLogIndex + 1 + firstNew);',
-        replace:
-          'const { length } = state.log;\n    state.log.length = positionOf(state, prevLogIndex + 1 + firstNew);',
-      },
-      {
-        find: 'state.log.push(...entries.slice(firstNew));\n    void ctx.persist();',
-        replace: 'state.log.push(...entries.slice(firstNew));\n    if (state.log.length > length) void ctx.persist();',
-      },
-    ],
-  },
-  {
-    about: 'saves its role',
-    edits: [
-      {
-        find: "['currentTerm', 'votedFor', 'log', 'snapshot']",
-        replace: "['currentTerm', 'votedFor', 'log', 'snapshot', 'role']",
       },
     ],
   },
@@ -261,16 +282,8 @@ export const mutants = [
     ],
   },
   {
-    about: 'treats a stored 0 as missing',
-    edits: [{ find: 'if (value === undefined) return', replace: 'if (!value) return' }],
-  },
-  {
     about: 'takes no snapshots',
     edits: [{ find: 'const SNAPSHOT_EVERY = 10;', replace: 'const SNAPSHOT_EVERY = Infinity;' }],
-  },
-  {
-    about: 'leaves the sessions out of a snapshot',
-    edits: [{ find: 'sessions: new Map(sessions)', replace: 'sessions: new Map()' }],
   },
   {
     about: 'shares the state machine with its snapshot',
@@ -290,34 +303,47 @@ export const mutants = [
     ],
   },
   {
-    about: 'discards its whole log for any snapshot that it installs',
-    edits: [
-      {
-        find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
-        replace: 'state.log = [];\n    replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
-      },
-    ],
-  },
-  {
-    about: 'keeps conflicting entries after a snapshot',
-    edits: [
-      {
-        find: 'hasLastEntry ? state.log.slice(positionOf(state, lastIncludedIndex + 1)) : []',
-        replace: 'state.log.slice(positionOf(state, lastIncludedIndex + 1))',
-      },
-    ],
-  },
-  {
     about: 'takes 0 for the last term of a compacted log',
     edits: [{ find: '?? state.snapshot.lastIncludedTerm;', replace: '?? 0;' }],
   },
   {
-    about: 'does not restore its state machine after a restart',
+    about: 'forgets its vote on a heartbeat',
+    design: 'handlers',
+    edits: [{ find: 'state.leaderId = leaderId;', replace: 'state.leaderId = leaderId;\n  state.votedFor = null;' }],
+  },
+  {
+    about: 'discards the entries after a snapshot that it installs',
+    design: 'rpc-loops',
     edits: [
       {
-        find: 'restoreSnapshot(state);\n      return',
-        replace: 'state.commitIndex = state.lastApplied = state.snapshot.lastIncludedIndex;\n      return',
+        find: 'hasEntry(state, snapshot.index, snapshot.term) ? entriesAfter(state, snapshot.index) : []',
+        replace: '[]',
       },
     ],
+  },
+  {
+    about: 'takes its commit index as the read index before its no-op has committed',
+    design: 'ticks',
+    edits: [{ find: 'Math.max(state.commitIndex, role.noOpIndex)', replace: 'state.commitIndex' }],
+  },
+  {
+    about: 'draws its election timeout once at start, and reuses it for every election',
+    design: 'ticks',
+    edits: [
+      {
+        find: 'drawElectionTimeout(state, ctx);\n  campaign(state);',
+        replace: 'state.electionElapsed = 0;\n  campaign(state);',
+      },
+    ],
+  },
+  {
+    about: 'does not save its new term and its vote for itself when it becomes a candidate',
+    design: 'ticks',
+    edits: [{ find: 'adoptTerm(state, state.term + 1);', replace: 'state.term += 1;' }],
+  },
+  {
+    about: 'rejects its unflushed batch when it stops leading, but does not empty the batch',
+    design: 'pre-vote',
+    edits: [{ find: 'state.batch = [];\n  state.waiting.clear();', replace: 'state.waiting.clear();' }],
   },
 ];

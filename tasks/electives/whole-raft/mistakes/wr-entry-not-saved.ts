@@ -1,0 +1,28 @@
+import type { Mistake } from '#mistake';
+
+export const mistake: Mistake = {
+  id: 'WR-ENTRY-NOT-SAVED',
+  title: 'an entry counts as stored before it is on disk',
+  symptom: 'After a crash, too few servers have a committed entry, and the next leader overwrites it.',
+  why: 'A later write often saves the entry anyway, so only a crash at the right moment loses it.',
+  fix: 'Persist every change to the log before you acknowledge it or count it.',
+  hints: [
+    'A server crashes just after the leader has counted its copy of an entry. Is that entry on its disk?',
+    'The log is updated on stable storage before a server responds (Raft Fig. 2, persistent state).',
+    'Call ctx.persist() after every change to the log, also one that doesn’t lengthen it. Do that before a follower replies, and before the leader counts itself.',
+  ],
+  source: 'Raft §5.3, Fig. 2',
+  signals: [
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'a committed entry was lost in a crash, although replication works without crashes',
+      seen: ({ broke, failedScenario, passed }) =>
+        ['follower-returns', 'leader-returns', 'crash-after-truncation'].some(failedScenario) &&
+        broke('SMS') &&
+        passed('repairs the logs of servers that were cut off') &&
+        passed('elects only a server that has every committed entry') &&
+        passed('is not misled by late and duplicated messages'),
+    },
+  ],
+};
