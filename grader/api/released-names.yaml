@@ -1060,7 +1060,7 @@ tasks:
   whole-raft:
     file: whole-raft.ts
     starter: sha256:273fb1141f172e9f
-    designs: [reference]
+    designs: [reference, handlers, pre-vote, rpc-loops, ticks]
     tests:
       - elects a leader and keeps it while nothing fails
       - replaces a leader that is cut off
