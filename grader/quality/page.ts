@@ -57,7 +57,16 @@ function newCodeSection(): readonly string[] {
     ),
     'In a file with several bugs, a function or line is right if it belongs to any bug that is left. All twelve missing actions led to the fix. The hints of the three-bug files were judged too: they had three of the false sentences, and in three rounds they described another bug or variant than the example. The wrong titles and false sentences have since been corrected, without a new measurement.',
     'Bugs that are meant to be unexpected are found less often. A model that had read the references wrote 24, and grading at cf5961d3 missed five. Four of those now have tests; the fifth breaks no rule of its lesson.',
-    'For the elective `whole-raft`, four models each wrote a server from the lesson alone, and all four first drafts passed. They put 20 **model-labelled** bugs into them, of which the suites found 16 at 6b59a769. The suites were then extended, and find three of the other four. The last needs a snapshot to be overtaken by later entries in a design with pipelining. At 8e7d78c3 they found all 20 bugs of a fifth model that had not seen them, but 11 of those resemble bugs of the first set.',
+    'For the elective `whole-raft`, four models each wrote a server from the lesson alone, and all four first drafts passed. Models that had not seen the suites then put three sets of **model-labelled** bugs into those servers. Each set was graded once, and the suites were extended after the first and the third.',
+    table(
+      ['Bugs', 'Graded at', 'Found'],
+      [
+        ['20, by the servers’ authors', '6b59a769', 16],
+        ['20, by another model; 11 resemble bugs of the first set', '8e7d78c3', 20],
+        ['20 that had to differ from all earlier bugs and mutants', '5de39549', 14],
+      ],
+    ),
+    'Nine of the ten missed bugs now have tests. The other needs a snapshot that later entries overtake, in a design with pipelining.',
   ];
 }
 

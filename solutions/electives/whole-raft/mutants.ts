@@ -346,4 +346,68 @@ export const mutants = [
     design: 'pre-vote',
     edits: [{ find: 'state.batch = [];\n  state.waiting.clear();', replace: 'state.waiting.clear();' }],
   },
+  {
+    about: 'restarts its election timer only for an append that passes the consistency check',
+    design: 'handlers',
+    edits: [
+      {
+        find: "followLeader(state, from, ctx);\n  // The snapshot's entries",
+        replace: "state.role = 'follower';\n  state.leaderId = from;\n  // The snapshot's entries",
+      },
+      {
+        find: 'storeEntries(state, prevIndex + 1, entries, ctx);',
+        replace: 'restartElectionTimer(ctx);\n  storeEntries(state, prevIndex + 1, entries, ctx);',
+      },
+    ],
+  },
+  {
+    about: 'answers a forwarded request with error 11 when it is not the leader, and the forwarder passes that on',
+    design: 'handlers',
+    edits: [
+      {
+        find: "sendOutcome(state, from, request, { type: 'error', code: 13 }, ctx)",
+        replace: "sendOutcome(state, from, request, { type: 'error', code: 11 }, ctx)",
+      },
+    ],
+  },
+  {
+    about: 'puts its term on a message when it flushes the outbox, not when it creates the message',
+    design: 'ticks',
+    edits: [
+      {
+        find: 'ctx.send(item.to, item.message);',
+        replace: 'ctx.send(item.to, { ...item.message, term: state.term });',
+      },
+    ],
+  },
+  {
+    about: "stops its election timer when it grants a vote, and waits for the winner's heartbeat to start it again",
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'state.votedFor = candidate;\n    void ctx.persist();\n    restartElectionTimer(ctx);',
+        replace: "state.votedFor = candidate;\n    void ctx.persist();\n    ctx.cancelTimer('election');",
+      },
+    ],
+  },
+  {
+    about: 'saves the trimmed log and the new snapshot in two separate writes',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'state.log = entriesAfter(state, index);\n  state.snapshot = snapshot;',
+        replace: 'state.log = entriesAfter(state, index);\n  void ctx.persist();\n  state.snapshot = snapshot;',
+      },
+    ],
+  },
+  {
+    about: 'records a request in the session only if it succeeded',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'machine.sessions.set(request.clientId, { seq: request.seq, reply });',
+        replace: "if (reply.type !== 'error') machine.sessions.set(request.clientId, { seq: request.seq, reply });",
+      },
+    ],
+  },
 ];

@@ -25,7 +25,7 @@ export const driven =
 
 /**
  * Steers a cluster of unknown design. It observes only the servers' statuses, the sizes of their disks, that they send
- * something, and the clients' outcomes. A `require…` method fails the run at its deadline, and the others just return.
+ * or write something, and the clients' outcomes. A `require…` method fails the run at its deadline, and the others just return.
  */
 export class Driver {
   readonly run: ObservedRun;
@@ -98,6 +98,17 @@ export class Driver {
       const { node, departure } = event;
       return this.servers.includes(node) && this.servers.includes(departure.to) && accepts(node) ? node : undefined;
     }, withinMs);
+  }
+
+  /** Runs until the server has finished one write and at once begun another. Returns whether it did. */
+  *waitForSecondWrite(server: NodeId, withinMs: number): Steps<boolean> {
+    let hasJustWritten = false;
+    const isSecondWrite = (event: TraceEvent): true | undefined => {
+      if (!('node' in event) || event.node !== server) return undefined;
+      if (event.kind !== 'leave') hasJustWritten = event.kind === 'written';
+      return (hasJustWritten && event.kind === 'leave' && event.departure.kind === 'persist') || undefined;
+    };
+    return (yield* this.waitForEvent(isSecondWrite, withinMs)) === true;
   }
 
   /** Runs until the server's lastApplied rises above `index`. Returns whether it did. */

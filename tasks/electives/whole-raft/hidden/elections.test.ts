@@ -31,6 +31,12 @@ const leaderCutOff = scripted('the leader is cut off and returns, three times', 
   yield* d.requireStableLeader(d.servers, 700);
 });
 
+const winnerCutOff = scripted('the winner is cut off before its first message arrives', constantDelays, function* (d) {
+  const others = d.except(yield* d.requireLeader());
+  yield* d.connect(others);
+  yield* d.requireStableLeader(others);
+});
+
 const allCutOff = scripted('all links fail for two seconds', { tags: ['failed-election'] }, function* (d) {
   yield* d.connect();
   yield wait(2000);
@@ -66,7 +72,7 @@ const splitVote = scripted('two of three servers need each other’s vote', cons
 });
 
 test('replaces a leader that is cut off', async () => {
-  await runAll(2, leaderCutOff, allCutOff, deposedLeader);
+  await runAll(2, leaderCutOff, winnerCutOff, allCutOff, deposedLeader);
   await runAll(40, splitVote);
 });
 
@@ -108,10 +114,20 @@ const lateVotes = scripted('votes arrive during the next election', { tags: ['la
   yield wait(100);
 });
 
+const requestsOfTwoTerms = scripted('a paused voter gets the requests of two terms at once', {}, function* (d) {
+  yield* d.each('pause', ['S3']);
+  yield* d.connect(['S1', 'S3'], ['S2', 'S3']);
+  yield* d.waitFor(() => d.status('S1').term > 1 && d.status('S1').term === d.status('S2').term, 1500);
+  yield wait(12);
+  yield* d.each('resume', ['S3']);
+  yield wait(100);
+});
+
 test('needs one vote each from a majority, in the current term', async () => {
   await runAll(2, half, duplicatedVotes, oneVoterAtATime, lateVotes);
   await runAll(
     8,
+    requestsOfTwoTerms,
     twoCandidates('a second candidate asks for a vote in the same term', 'second-request', waitForWin),
     twoCandidates(
       'a second candidate asks after the winner’s first heartbeat',

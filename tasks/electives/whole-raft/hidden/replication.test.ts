@@ -17,19 +17,20 @@ function operations(servers: number): Scenario {
 
 test('executes requests and applies them on every server', () => runAll(1, ...[3, 5, 1].map(operations)));
 
-const missedEntries = scripted(
-  'a follower misses entries, and the next leader must find out',
-  withoutRetries,
-  function* (d) {
+/** Finding the end of a short log can take longer than an election timeout. */
+function missedEntries(count: number): Scenario {
+  const options = { ...withoutRetries, network: { delayMsMin: 10, delayMsMax: 10 } };
+  return scripted(`a follower misses ${count} entries, and the next leader must find out`, options, function* (d) {
     const leader = yield* d.requireStableLeader();
     const [, behind] = d.except(leader) as [NodeId, NodeId];
     yield* d.connect(d.except(behind));
-    yield* d.requireWrites('C1', 4);
+    yield* d.submit(leader, count - 1);
+    yield* d.requireWrites('C1');
     yield* d.requireCaughtUp(d.except(behind));
     yield* d.connect(d.except(leader));
     yield* d.requireCaughtUp(d.except(leader));
-  },
-);
+  });
+}
 
 function divergedLogs(servers: number, uncommitted: number): Scenario {
   const name = `the leader of ${servers} servers appends ${uncommitted} entries without a majority, and returns two terms later`;
@@ -90,7 +91,15 @@ const partlyReplicated = scripted(
 );
 
 test('repairs the logs of servers that were cut off', () =>
-  runAll(2, missedEntries, divergedLogs(3, 3), divergedLogs(5, 12), partlyReplicated, halfOfTheServers));
+  runAll(
+    2,
+    missedEntries(4),
+    missedEntries(50),
+    divergedLogs(3, 3),
+    divergedLogs(5, 12),
+    partlyReplicated,
+    halfOfTheServers,
+  ));
 
 const shortLog = scripted(
   'a server that lacks committed entries runs for leader',

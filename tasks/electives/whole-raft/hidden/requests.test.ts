@@ -44,6 +44,21 @@ const lateRequest = scripted(
   },
 );
 
+const lateFailedCas = scripted(
+  'a failed cas arrives again when it would succeed',
+  { ...withRetries, tags: ['late-request'] },
+  function* (d) {
+    yield* d.requireStableLeader();
+    yield* d.requireResult('C1', write(0));
+    yield* d.keepDuplicates(['C1']);
+    yield* d.requireResult('C1', cas(1, 2));
+    yield* d.requireResult('C2', write(1));
+    yield* d.deliverDuplicates('oldest-first');
+    yield wait(200);
+    yield* d.requireResult('C2', read());
+  },
+);
+
 test('executes a retried request only once', () =>
   runAll(
     2,
@@ -52,6 +67,7 @@ test('executes a retried request only once', () =>
     }),
     retryWhilePending,
     lateRequest,
+    lateFailedCas,
     lostReplies('at the next leader', 'retry-at-next-leader', function* (d) {
       const old = yield* d.requireLeader();
       yield* d.promote(d.except(old)[0] ?? old, d.servers);
@@ -132,12 +148,31 @@ function pendingAtFormerLeader(fate: 'overwritten' | 'committed'): Scenario {
   });
 }
 
+const duplicatedForward = scripted(
+  'a follower gets a request, and its messages reach the leader again after the leader has been replaced',
+  withClientPerServer({ attemptsMax: 1, timeoutMs: 3000 }),
+  function* (d) {
+    const old = yield* d.requireStableLeader();
+    const [follower, next] = d.except(old) as [NodeId, NodeId];
+    yield* d.keepDuplicates([follower], [old]);
+    yield* d.allowOnly([follower, old], [old, next]);
+    yield* d.begin(clientOf(follower), write(1));
+    yield wait(80);
+    yield* d.connect([old, next]);
+    yield* d.promote(next, [old, next], 1);
+    yield* d.connect([old, follower]);
+    yield* d.deliverDuplicates('oldest-first');
+    yield* d.waitFor(() => d.run.isFree(clientOf(follower)), 100);
+  },
+);
+
 test('gives no wrong reply when the leader changes', () =>
   runAll(
     2,
     staleRead('cut off'),
     staleRead('paused'),
     readAtNewLeader,
+    duplicatedForward,
     pendingAtFormerLeader('overwritten'),
     pendingAtFormerLeader('committed'),
   ));

@@ -137,12 +137,31 @@ function lateSnapshot(entries: number): Scenario {
   });
 }
 
+const betweenWrites = scripted('a follower crashes between two consecutive writes', withRetries, function* (d) {
+  const leader = yield* d.requireStableLeader();
+  const [follower, absent] = d.except(leader) as [NodeId, NodeId];
+  yield* d.each('crash', [absent]);
+  let crashCount = 0;
+  for (let count = 0; count < WRITES_PER_SNAPSHOT && crashCount < 4; count++) {
+    yield* d.submit(d.leaderOf() ?? leader, 1, largeValue);
+    // After a restart, the follower repeats its remaining writes at the next heartbeat.
+    for (let withinMs = 30; crashCount < 4 && (yield* d.waitForSecondWrite(follower, withinMs)); withinMs = 150) {
+      yield* d.reboot([follower]);
+      crashCount++;
+    }
+  }
+  yield* d.connect([follower, absent]);
+  yield* d.each('restart', [absent]);
+  yield* d.requireWrites('C1');
+});
+
 test('recovers and catches up from snapshots', () =>
   runAll(
     1,
     restartFromSnapshot,
     installedSnapshot,
     emptyLog,
+    betweenWrites,
     lateSnapshot(10),
     lateSnapshot(25),
     lostReplies('after a snapshot and a restart', 'retry-after-snapshot', function* (d) {
