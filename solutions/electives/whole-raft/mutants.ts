@@ -110,7 +110,15 @@ export const mutants = [
       },
     ],
   },
-  { mistake: 'WR-SNAPSHOT-SESSIONS', edits: [{ find: 'sessions: new Map(sessions)', replace: 'sessions: new Map()' }] },
+  {
+    mistake: 'WR-SNAPSHOT-SESSIONS',
+    edits: [
+      {
+        find: 'restoreSnapshot(state);\n      return',
+        replace: 'restoreSnapshot(state);\nstate.machine.sessions.clear();\nreturn',
+      },
+    ],
+  },
   {
     mistake: 'WR-SNAPSHOT-SESSIONS',
     design: 'ticks',
@@ -193,6 +201,7 @@ export const mutants = [
   {
     about: "commits beyond the message's entries",
     edits: [
+      { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 3' },
       {
         find: 'Math.min(leaderCommit, prevLogIndex + entries.length)',
         replace: 'Math.min(leaderCommit, lastIndex(state))',

@@ -336,8 +336,9 @@ function onReplicationReply(
 ): void {
   const matched = state.matchIndex[peer] ?? 0;
   if (!reply.success) {
-    // Replies can be late or duplicated. Act only on a rejection of the current nextIndex.
+    // Replies can be late or duplicated. Act only on a rejection of the current nextIndex, beyond what matches.
     if (rpc.type !== 'AppendEntries' || rpc.prevLogIndex + 1 !== state.nextIndex[peer]) return;
+    if (rpc.prevLogIndex <= matched) return;
     state.nextIndex[peer] = Math.max(matched + 1, reply.conflictIndex ?? 1);
     return replicateTo(state, peer, ctx);
   }

@@ -4,6 +4,7 @@ import { isWrappedMessage } from '../trace-types.ts';
 import { wholeRaftDiagram } from './diagram.ts';
 import { wholeRaftFormatter } from './formatter.ts';
 import { explainViolation } from './key-events.ts';
+import { observeWholeRaft } from './observations.ts';
 import { explainWholeRaftStall } from './stall.ts';
 
 /** Shows the states and messages of any design. No message type and no top-level field has a meaning here. */
@@ -15,4 +16,5 @@ export const wholeRaftPresentation = {
   explainStall: defineStallExplainer(explainWholeRaftStall),
   stallEventsMax: 3000,
   explainViolation,
+  observe: observeWholeRaft,
 } satisfies Presentation;

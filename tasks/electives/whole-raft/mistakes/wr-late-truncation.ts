@@ -14,14 +14,10 @@ export const mistake: Mistake = {
   source: 'Raft §5.3, Fig. 2',
   signals: [
     {
-      kind: 'test',
+      kind: 'trace',
       weight: 3,
-      says: 'a committed entry was lost after old messages had arrived again, although elections and log repair work',
-      seen: ({ broke, failedScenario, passed }) =>
-        failedScenario('late-requests') &&
-        broke('SMS') &&
-        passed('repairs the logs of servers that were cut off') &&
-        passed('elects only a server that has every committed entry'),
+      says: 'a message made a server delete an entry that the message’s sender committed',
+      seen: ({ broke, deletionsOfSendersEntry }) => broke('SMS') && deletionsOfSendersEntry.length > 0,
     },
   ],
 };

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'WR-SNAPSHOT-SESSIONS',
-  title: 'the sessions do not survive a snapshot',
+  title: 'the sessions do not survive a restart',
   symptom: 'After a restart from a snapshot, a retried request takes effect a second time.',
   why: 'The sessions look like bookkeeping, but they are part of the state machine.',
   fix: 'Save the sessions in the snapshot, and restore them with it.',
@@ -16,9 +16,12 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 3,
-      says: 'a retry after a snapshot and a restart gave a wrong result, although other retries work',
+      says: 'a retry after a restart gave a wrong result, although earlier retries and other restarts work',
       seen: ({ broke, failedScenario, passed }) =>
-        failedScenario('retry-after-snapshot') && broke('LIN') && passed('executes a retried request only once'),
+        broke('LIN') &&
+        passed('recovers its data after a restart') &&
+        (failedScenario('retry-after-restart') ||
+          (failedScenario('retry-after-snapshot') && passed('executes a retried request only once'))),
     },
   ],
 };
