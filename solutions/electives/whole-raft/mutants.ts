@@ -360,8 +360,8 @@ export const mutants = [
     design: 'handlers',
     edits: [
       {
-        find: "followLeader(state, from, ctx);\n  // The snapshot's entries",
-        replace: "state.role = 'follower';\n  state.leaderId = from;\n  // The snapshot's entries",
+        find: 'prevIndex, ctx);\nfollowLeader(state, from, ctx);',
+        replace: "prevIndex, ctx);\nstate.role = 'follower';\n  state.leaderId = from;",
       },
       {
         find: 'storeEntries(state, prevIndex + 1, entries, ctx);',

@@ -16,9 +16,8 @@ test('two leaders are explained by the votes, the wins and the crash, and by no 
   const unsavedVote = reference.replace(/(state\.votedFor = candidate;)\s+void ctx\.persist\(\);/, '$1');
   const { result, failure } = await grade(unsavedVote, 'remembers its term and its vote');
   const story = failure.keyEvents?.flatMap(({ text, more }) => [text, ...more]).join('\n');
-  expect(story).toMatch(
-    /votedFor null → .*leads term.*crashes\nnot on its disk: votedFor.*votedFor null → .*leads term/s,
-  );
+  expect(story).toMatch(/votedFor null → .*crashes\nnot on its disk: votedFor.*votedFor null → /s);
+  expect(story?.match(/leads term 1/g)).toHaveLength(2);
   const claims = [result.cause, failure.cause, failure.frame, failure.faultyEvent, failure.location];
   expect(claims.filter((claim) => claim !== undefined)).toEqual([]);
 
