@@ -79,3 +79,16 @@ test('reports leadership once per term', async () => {
   );
   expect(reports).toEqual([{ $leads: 1 }, { $leads: 2 }]);
 });
+
+test('an operation that a player hands to a server gets a session, and a request keeps its own', async () => {
+  const received: unknown[] = [];
+  const step = (_: State, event: NodeEvent) => void (event.kind === 'client' && received.push(event.message));
+  const ask = (message: object): ScriptStep => ({ do: 'ask', node: 'S1', message });
+  const read = { type: 'read', key: 'x' };
+  await run({ step }, ask(read), ask(read), ask({ ...read, clientId: 'D1', seq: 7 }));
+  expect(received).toEqual([
+    { ...read, clientId: 'P1', seq: 1 },
+    { ...read, clientId: 'P2', seq: 1 },
+    { ...read, clientId: 'D1', seq: 7 },
+  ]);
+});

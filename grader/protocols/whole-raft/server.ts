@@ -32,7 +32,7 @@ export function assembleServer(part: WholeRaftPart): NodeProgram<NodeFields> {
     get durable() {
       return durable;
     },
-    step: (state, event, context) => part.step(state, unwrapEvent(event, context.peers), withWrapping(context)),
+    step: (state, event, context) => part.step(state, unwrapEvent(event, context), withWrapping(context)),
     afterStep: (state, { $status: before }, context) => {
       const { term, isLeader } = (state.$status = statusOf(part, state));
       if (isLeader && !(before?.isLeader && before.term === term))
@@ -73,7 +73,13 @@ function statusOf(part: WholeRaftPart, state: object): Status {
 
 const unwrap = (message: Message): Message => (isWrappedMessage(message) ? message.$message : message);
 
-function unwrapEvent(event: NodeEvent, peers: readonly NodeId[]): NodeEvent {
+function unwrapEvent(event: NodeEvent, { peers, request }: Context): NodeEvent {
+  // In a run without client nodes, a player hands operations directly to a server. Each gets a session of its own.
+  if (event.kind === 'client')
+    return {
+      kind: 'client',
+      message: Object.freeze({ clientId: `P${request}`, seq: 1, ...(event.message as object) }),
+    };
   if (event.kind === 'reply') return { ...event, request: unwrap(event.request) };
   if (event.kind !== 'message') return event;
   const { from, message } = event;
