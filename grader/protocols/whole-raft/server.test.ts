@@ -82,7 +82,9 @@ test('reports leadership once per term', async () => {
 
 test('an operation that a player hands to a server gets a session, and a request keeps its own', async () => {
   const received: unknown[] = [];
-  const step = (_: State, event: NodeEvent) => void (event.kind === 'client' && received.push(event.message));
+  const step = (_: State, event: NodeEvent) => {
+    if (event.kind === 'client') received.push(event.message);
+  };
   const ask = (message: object): ScriptStep => ({ do: 'ask', node: 'S1', message });
   const read = { type: 'read', key: 'x' };
   await run({ step }, ask(read), ask(read), ask({ ...read, clientId: 'D1', seq: 7 }));
