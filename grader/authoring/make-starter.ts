@@ -52,16 +52,19 @@ export function makeStarter(reference: string, task: { readonly id: string; read
   dropUnusedImports(file);
   const label = isElective(task.id) ? 'Elective' : `Task ${taskNumber(task.id)}`;
   const header = `// ${label}: ${task.title}. The statement is in README.md beside this file; \`npx grade ${shortId(task.id)}\` grades it.\n\n`;
-  return `${header}${breakLongImport(file.getFullText().trim()).replace(/;\n\n(?=import )/g, ';\n')}\n`;
+  return `${header}${breakLongImport(file.getFullText().trim())}\n`;
 }
 
-/** Puts each name of an over-long import on its own line, and a blank line after each import. */
+/** Puts each name of an over-long import on its own line, and a blank line after the last import. */
 function breakLongImport(text: string): string {
-  return text.replace(/^import \{\s*([^}]*?),?\s*\} from (.*)\n+/gm, (_all, listed: string, from: string) => {
-    const names = listed.split(/,\s*/);
-    const line = `import { ${names.join(', ')} } from ${from}`;
-    return `${line.length <= LINE_WIDTH ? line : `import {\n${names.map((name) => `  ${name},\n`).join('')}} from ${from}`}\n\n`;
-  });
+  return text.replace(
+    /^import \{\s*([^}]*?),?\s*\} from (.*)\n+(?=(import )?)/gm,
+    (_all, listed: string, from: string, nextImport?: string) => {
+      const names = listed.split(/,\s*/);
+      const line = `import { ${names.join(', ')} } from ${from}`;
+      return `${line.length <= LINE_WIDTH ? line : `import {\n${names.map((name) => `  ${name},\n`).join('')}} from ${from}`}${nextImport ? '\n' : '\n\n'}`;
+    },
+  );
 }
 
 function unwrapSignatures(file: SourceFile): void {

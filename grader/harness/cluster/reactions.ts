@@ -7,7 +7,6 @@ import type { ScriptStep } from './script-step.ts';
 /** A read-only view of a run in progress. */
 export interface ObservedRun {
   readonly servers: readonly NodeId[];
-  readonly clients: readonly NodeId[];
   /** The trace so far. It grows as the run continues. */
   readonly events: readonly TraceEvent[];
   /** A stream of its own, derived from the run's seed. */

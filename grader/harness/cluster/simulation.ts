@@ -225,7 +225,6 @@ class Simulation {
     const { fleet } = this.#cluster;
     return {
       servers: this.#servers,
-      clients: clientsOf(this.#options.scenario),
       events: this.#judge.trace.events,
       random: randomFor(this.#options.seed, 'reactions'),
       now: () => this.#cluster.time,

@@ -81,8 +81,8 @@ function sceneOf(
   scenes: readonly CondensedEvent[],
 ): CondensedEvent | undefined {
   const number = events.slice(0, events.indexOf(event) + 1).filter(isNumberedEvent).length;
-  const end = scenes.findIndex((scene) => scene.at > event.at || (scene.number ?? 0) > number);
   if (isNumberedEvent(event)) return scenes.find((scene) => scene.number === number);
+  const end = scenes.findIndex((scene) => scene.at > event.at || (scene.number ?? 0) > number);
   return scenes
     .slice(0, end < 0 ? undefined : end)
     .findLast(({ nodes, eventKey }) => 'node' in event && nodes[0] === event.node && eventKey !== undefined);

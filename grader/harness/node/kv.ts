@@ -69,9 +69,13 @@ export function isDefinite(code: unknown): boolean {
 /** Errors that the state machine returns as the result of executing a command. */
 const resultCodes: readonly number[] = [errorCodes['key-does-not-exist'].code, errorCodes['precondition-failed'].code];
 
+export function isResultCode(code: number): boolean {
+  return resultCodes.includes(code);
+}
+
 /** Whether the error guarantees that the command was not executed and never will be. */
 export function isDenial(code: number): boolean {
-  return isDefinite(code) && !resultCodes.includes(code);
+  return isDefinite(code) && !isResultCode(code);
 }
 
 /** Returns an id shared by all retries of an operation and by its log command. */

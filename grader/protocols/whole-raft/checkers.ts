@@ -1,6 +1,6 @@
 /** Raft's invariants, as far as a server's status and its applied entries show them. */
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
-import { isDefinite, isDenial, type KvError } from '../../harness/node/kv.ts';
+import { isResultCode, type KvError } from '../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { Broken, type Rule } from '../../harness/trace/checker.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
@@ -98,7 +98,7 @@ function comparablePart(result: unknown): unknown {
   if (result['type'] === 'read_ok') return { type: 'read_ok', value: result['value'] };
   if (result['type'] !== 'error') return { type: result['type'] };
   const { code } = result as unknown as KvError;
-  return isDefinite(code) && !isDenial(code) ? { type: 'error', code } : undefined;
+  return isResultCode(code) ? { type: 'error', code } : undefined;
 }
 
 const sameResults = defineChecker<WholeRaftTypes, FirstReports>({

@@ -1,8 +1,8 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import {
   errorCodes,
-  isDefinite,
   isDenial,
+  isResultCode,
   type KvError,
   type KvOperation,
   type KvOutcome,
@@ -38,7 +38,7 @@ export async function perform(client: KvClient, operation: KvOperation, ctx: Con
   for (let attempt = 0; attempt < client.attemptsMax; attempt++) {
     const server = client.leaderId ?? (ctx.peers[Math.floor(ctx.random() * ctx.peers.length)] as NodeId);
     const reply = await sendAttempt(server, request, timeoutMs, ctx);
-    if (!isUnexecuted(reply)) {
+    if (!lacksResult(reply)) {
       client.leaderId = server;
       return { type: 'ok', result: reply as KvReply };
     }
@@ -66,8 +66,6 @@ async function sendAttempt(
 }
 
 /** Any other reply counts as the operation's result, so the linearizability check reports a malformed one. */
-function isUnexecuted(reply: unknown): reply is KvError {
-  if (!isRecord(reply) || reply['type'] !== 'error') return false;
-  const { code } = reply as unknown as KvError;
-  return isDenial(code) || !isDefinite(code);
+function lacksResult(reply: unknown): reply is KvError {
+  return isRecord(reply) && reply['type'] === 'error' && !isResultCode(reply['code'] as number);
 }

@@ -11,6 +11,7 @@ import {
 } from '../../harness/node/node.ts';
 import type { Status, WholeRaftPart } from './parts.ts';
 import {
+  isNewLeader,
   isWrappedMessage,
   type LeaderReport,
   type NodeFields,
@@ -34,9 +35,8 @@ export function assembleServer(part: WholeRaftPart): NodeProgram<NodeFields> {
     },
     step: (state, event, context) => part.step(state, unwrapEvent(event, context), withWrapping(context)),
     afterStep: (state, { $status: before }, context) => {
-      const { term, isLeader } = (state.$status = statusOf(part, state));
-      if (isLeader && !(before?.isLeader && before.term === term))
-        context.decide({ $leads: term } satisfies LeaderReport);
+      state.$status = statusOf(part, state);
+      if (isNewLeader(before, state.$status)) context.decide({ $leads: state.$status.term } satisfies LeaderReport);
     },
   };
 }

@@ -40,6 +40,11 @@ export interface WholeRaftTypes extends ProtocolTypes {
   readonly decision: LeaderReport;
 }
 
+/** Whether a server leads a term that it did not lead before. */
+export function isNewLeader(before: Status | null | undefined, after: Status | null | undefined): boolean {
+  return after?.isLeader === true && !(before?.isLeader && before.term === after.term);
+}
+
 export const isWrappedMessage = (message: Message): message is WrappedMessage => '$message' in message;
 
 export const isWrappedEntry = (entry: unknown): entry is WrappedEntry => isRecord(entry) && '$entry' in entry;

@@ -13,7 +13,8 @@ type States = ReadonlyMap<NodeId, State>;
 const termOf = (state: State | undefined): number => state?.$status?.term ?? 0;
 const lastAppliedOf = (state: State | undefined): number => state?.$status?.lastApplied ?? 0;
 
-function leaderOf(states: States): NodeId | undefined {
+/** Returns the server that leads the highest term. */
+export function leaderOf(states: States): NodeId | undefined {
   const leaders = [...states].filter(([, { $status }]) => $status?.isLeader);
   return leaders.sort(([, a], [, b]) => termOf(b) - termOf(a))[0]?.[0];
 }

@@ -48,7 +48,7 @@ function diff(member: Member, before: unknown, after: unknown): readonly Change[
   if (before instanceof Set && after instanceof Set) return change('items', describeSetChange(before, after));
   if (before instanceof Map && after instanceof Map && !isBulkChange(before, after))
     return diffMembers(member, before, after, nameInBrackets);
-  if (isObject(before) && isObject(after)) {
+  if (isRecord(before) && isRecord(after)) {
     const [old, current] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
     if (!isBulkChange(old, current)) return diffMembers(member, old, current, nameAfterDot);
   }
@@ -67,10 +67,6 @@ function diffMembers(parent: Member, before: Members, after: Members, nameOf: (k
 const memberOf = (members: Members, key: unknown): unknown => (members.has(key) ? members.get(key) : absent);
 const nameInBrackets = (key: unknown): string => `[${formatValue(key)}]`;
 const nameAfterDot = (key: unknown): string => `.${formatKey(String(key))}`;
-
-function isObject(value: unknown): value is object {
-  return isRecord(value) && !(value instanceof Map) && !(value instanceof Set);
-}
 
 /** Whether several keys appear or disappear while hardly any stay. The two whole values are then easier to read. */
 function isBulkChange(before: Members, after: Members): boolean {

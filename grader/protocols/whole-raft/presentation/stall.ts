@@ -1,8 +1,15 @@
 import { isClient } from '../../../harness/node/node.ts';
-import { sinceRestart, type FinalNode, type StalledRun, type StuckNode } from '../../../harness/protocol/stall.ts';
+import {
+  sinceRestart,
+  type FinalNode,
+  type StalledRun,
+  type StuckNode,
+  type TimedDelivery,
+} from '../../../harness/protocol/stall.ts';
 import { describeRequest } from '../../../harness/transcript/describe.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
 import type { WholeRaftTypes } from '../trace-types.ts';
+import { leaderOf } from '../view.ts';
 import { formatValue } from './format-value.ts';
 
 type Node = FinalNode<WholeRaftTypes>;
@@ -18,7 +25,7 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
     situation: [
       describeStatus(node),
       ...(request ? describeRequestHandling(node, request.content) : [describeLastTimer(node)]),
-      describeLastReceived(node),
+      describeLastReceived(node, delivery),
       describeLastSent(node),
     ],
     evidence: [delivery ?? [], request ?? []].flat(),
@@ -26,8 +33,8 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
 }
 
 function leaderAmong(servers: readonly Node[]): Node | undefined {
-  const termOf = ({ state }: Node): number => state.$status?.term ?? 0;
-  return servers.filter(({ state }) => state.$status?.isLeader).sort((a, b) => termOf(b) - termOf(a))[0];
+  const leader = leaderOf(new Map(servers.map(({ id, state }) => [id, state])));
+  return servers.find(({ id }) => id === leader);
 }
 
 function describeStatus({ id, state: { $status } }: Node): string {
@@ -56,8 +63,7 @@ function describeLastTimer({ lastTimerAt, hasRestarted }: Node): string {
     : `Its last timer fired at ${lastTimerAt} ms.`;
 }
 
-function describeLastReceived({ received, hasRestarted }: Node): string {
-  const last = received.findLast(({ from }) => !isClient(from));
+function describeLastReceived({ hasRestarted }: Node, last: TimedDelivery | undefined): string {
   if (!last) return `It has heard from no server${sinceRestart(hasRestarted)}.`;
   return `It last heard from ${last.from} at ${last.at} ms.`;
 }

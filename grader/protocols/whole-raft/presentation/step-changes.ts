@@ -5,7 +5,7 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
-import { nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
+import { isNewLeader, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { diffField, type Change } from './diff.ts';
 
 export type Step = StepEvent<WholeRaftTypes>;
@@ -47,7 +47,7 @@ export function changesOf(step: Step): StepChanges {
 }
 
 export function isElection({ before, after }: Step): boolean {
-  return after.$status?.isLeader === true && !(before.$status?.isLeader && before.$status.term === after.$status.term);
+  return isNewLeader(before.$status, after.$status);
 }
 
 /** Whether a message made the server remove the end of an array, as a follower does with conflicting entries. */

@@ -25,7 +25,8 @@ export const driven =
 
 /**
  * Steers a cluster of unknown design. It observes only the servers' statuses, the sizes of their disks, that they send
- * or write something, and the clients' outcomes. A `require…` method fails the run at its deadline, and the others just return.
+ * or write something, and the clients' outcomes. A `require…` method fails the run at its deadline, and
+ * a `waitFor…` method just returns.
  */
 export class Driver {
   readonly run: ObservedRun;
@@ -111,8 +112,9 @@ export class Driver {
     return (yield* this.waitForEvent(isSecondWrite, withinMs)) === true;
   }
 
-  /** Runs until the server's lastApplied rises above `index`. Returns whether it did. */
-  *waitForApply(server: NodeId, withinMs: number, index = this.status(server).lastApplied): Steps<boolean> {
+  /** Runs until the server's lastApplied rises. Returns whether it did. */
+  *waitForApply(server: NodeId, withinMs: number): Steps<boolean> {
+    const index = this.status(server).lastApplied;
     return (yield* this.waitFor(() => this.status(server).lastApplied > index, withinMs)) === true;
   }
 
@@ -230,32 +232,28 @@ export class Driver {
 
   // Faults.
 
-  /** Partitions the servers into these groups. A server in no group is cut off. */
-  *connect(...groups: readonly (readonly NodeId[])[]): Steps {
-    yield { do: 'connect', groups };
-  }
-
   /** Cuts every link between servers, except these one-way links. */
   *allowOnly(...allowed: readonly (readonly [from: NodeId, to: NodeId])[]): Steps {
     const all = this.servers.flatMap((from) => this.except(from).map((to) => [from, to] as const));
     yield { do: 'cut', links: all.filter(([from, to]) => !allowed.some(([a, b]) => a === from && b === to)) };
   }
 
-  *each(action: 'crash' | 'restart' | 'pause' | 'resume', nodes: readonly NodeId[]): Steps {
+  *inject(action: 'crash' | 'restart' | 'pause' | 'resume', nodes: readonly NodeId[]): Steps {
     for (const node of nodes) yield { do: action, node };
   }
 
   *reboot(servers: readonly NodeId[]): Steps {
-    yield* this.each('crash', servers);
-    yield* this.each('restart', servers);
+    yield* this.inject('crash', servers);
+    yield* this.inject('restart', servers);
   }
 
-  /** Keeps a duplicate of every later message on these links, for `deliverDuplicates`. */
+  /** Keeps a duplicate of every later message on these links, for `deliverHeld`. */
   *keepDuplicates(senders: readonly NodeId[] = this.servers, receivers: readonly NodeId[] = this.servers): Steps {
     for (const from of senders) for (const to of receivers) yield { do: 'hold', from, to, duplicates: true };
   }
 
-  *deliverDuplicates(order: 'oldest-first' | 'newest-first', from?: NodeId): Steps {
+  /** Delivers the held messages and duplicates, and runs until their receivers have handled them. */
+  *deliverHeld(order: 'oldest-first' | 'newest-first', from?: NodeId): Steps {
     yield { do: 'release', order, ...(from && { from }) };
     yield wait(0);
   }
@@ -264,9 +262,9 @@ export class Driver {
   *promote(server: NodeId, group: readonly NodeId[], attemptsMax = 5): Steps<boolean> {
     const others = group.filter((other) => other !== server);
     for (let attempt = 0; attempt < attemptsMax && this.leaderOf(group) !== server; attempt++) {
-      yield* this.each('pause', others);
+      yield* this.inject('pause', others);
       yield wait(700);
-      yield* this.each('resume', others);
+      yield* this.inject('resume', others);
       yield wait(20);
       yield* this.requireStableLeader(group, 40);
     }

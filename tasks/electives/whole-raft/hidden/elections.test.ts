@@ -1,7 +1,7 @@
-import { heal, hold, note, raftRules, release, simulate, simulationOf, test, wait } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, release, test, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
-import { runAll, scripted } from './scenario.ts';
+import { runAll, runConfigurations, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
 
@@ -24,7 +24,7 @@ test('elects a leader and keeps it while nothing fails', () =>
 const leaderCutOff = scripted('the leader is cut off and returns, three times', {}, function* (d) {
   for (let round = 0; round < 3; round++) {
     const others = d.except(yield* d.requireStableLeader(d.servers, 700));
-    yield* d.connect(others);
+    yield connect(others);
     yield* d.requireStableLeader(others);
     yield heal;
   }
@@ -33,12 +33,12 @@ const leaderCutOff = scripted('the leader is cut off and returns, three times', 
 
 const winnerCutOff = scripted('the winner is cut off before its first message arrives', constantDelays, function* (d) {
   const others = d.except(yield* d.requireLeader());
-  yield* d.connect(others);
+  yield connect(others);
   yield* d.requireStableLeader(others);
 });
 
 const allCutOff = scripted('all links fail for two seconds', { tags: ['failed-election'] }, function* (d) {
-  yield* d.connect();
+  yield connect();
   yield wait(2000);
   yield heal;
   yield* d.requireStableLeader();
@@ -49,11 +49,11 @@ const deposedLeader = scripted(
   { tags: ['deposed-leader'] },
   function* (d) {
     const old = yield* d.requireStableLeader();
-    yield* d.connect(d.except(old));
+    yield connect(d.except(old));
     const successor = yield* d.requireStableLeader(d.except(old));
-    yield* d.connect(d.except(successor));
+    yield connect(d.except(successor));
     if (!(yield* d.waitFor(() => !d.status(old).isLeader, 1000))) return;
-    yield* d.connect();
+    yield connect();
     yield wait(100);
     if (yield* d.waitForSender((server) => server === old, ELECTION_MS)) return;
     yield* d.fail(
@@ -67,7 +67,7 @@ const deposedLeader = scripted(
 
 /** Servers that keep their first timeouts fail only if those happen to be equal, so this takes many seeds. */
 const splitVote = scripted('two of three servers need each other’s vote', constantDelays, function* (d) {
-  yield* d.each('pause', ['S3']);
+  yield* d.inject('pause', ['S3']);
   yield* d.requireLeader(['S1', 'S2']);
 });
 
@@ -80,23 +80,23 @@ const duplicatedVotes = scripted(
   'only two of five servers run, and every message arrives twice',
   { servers: 5, tags: ['duplicated-votes'], network: { duplication: 1, lateMsMax: 10 } },
   function* (d) {
-    yield* d.each('pause', ['S3', 'S4', 'S5']);
+    yield* d.inject('pause', ['S3', 'S4', 'S5']);
     yield wait(1200);
   },
 );
 
-const half = scripted('only two of four servers run', { servers: 4, tags: ['half'] }, function* (d) {
-  yield* d.each('pause', ['S3', 'S4']);
+const halfOfTheVotes = scripted('only two of four servers run', { servers: 4, tags: ['half'] }, function* (d) {
+  yield* d.inject('pause', ['S3', 'S4']);
   yield wait(1200);
 });
 
 const oneVoterAtATime = scripted('S1 reaches one other server at a time', { servers: 5 }, function* (d) {
-  yield* d.each('pause', d.except('S1'));
+  yield* d.inject('pause', d.except('S1'));
   for (const voter of d.except('S1')) {
-    yield* d.connect(['S1', voter]);
-    yield* d.each('resume', [voter]);
+    yield connect(['S1', voter]);
+    yield* d.inject('resume', [voter]);
     yield wait(700);
-    yield* d.each('pause', [voter]);
+    yield* d.inject('pause', [voter]);
   }
 });
 
@@ -108,23 +108,23 @@ const lateVotes = scripted('votes arrive during the next election', { tags: ['la
   yield note(`the replies to ${candidate} are delayed`);
   yield* hold(voters, [candidate]);
   yield wait(50);
-  yield* d.each('pause', voters);
+  yield* d.inject('pause', voters);
   yield* d.waitFor(() => d.status(candidate).term > term, 700);
   yield release;
   yield wait(100);
 });
 
 const requestsOfTwoTerms = scripted('a paused voter gets the requests of two terms at once', {}, function* (d) {
-  yield* d.each('pause', ['S3']);
-  yield* d.connect(['S1', 'S3'], ['S2', 'S3']);
+  yield* d.inject('pause', ['S3']);
+  yield connect(['S1', 'S3'], ['S2', 'S3']);
   yield* d.waitFor(() => d.status('S1').term > 1 && d.status('S1').term === d.status('S2').term, 1500);
   yield wait(12);
-  yield* d.each('resume', ['S3']);
+  yield* d.inject('resume', ['S3']);
   yield wait(100);
 });
 
 test('needs one vote each from a majority, in the current term', async () => {
-  await runAll(2, half, duplicatedVotes, oneVoterAtATime, lateVotes);
+  await runAll(2, halfOfTheVotes, duplicatedVotes, oneVoterAtATime, lateVotes);
   await runAll(
     8,
     requestsOfTwoTerms,
@@ -142,6 +142,8 @@ test('needs one vote each from a majority, in the current term', async () => {
 
 test('has one leader per term under partitions and lost messages', async () => {
   const faults = ['split', 'one-way', 'bridge', 'pause'] as const;
-  await simulate({ ...simulationOf(electionSpace, { servers: 3, faults, levels: ['slow links'] }), seeds: 4 });
-  await simulate({ ...simulationOf(electionSpace, { servers: 5, faults, levels: ['very late messages'] }), seeds: 4 });
+  await runConfigurations(electionSpace, 4, [
+    { servers: 3, faults, levels: ['slow links'] },
+    { servers: 5, faults, levels: ['very late messages'] },
+  ]);
 });

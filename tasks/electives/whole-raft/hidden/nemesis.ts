@@ -1,4 +1,4 @@
-import { heal, isEqual, shuffled, wait } from '#harness/suite';
+import { connect, heal, isEqual, shuffled, wait } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 
@@ -9,7 +9,7 @@ export interface NemesisOptions {
 }
 
 /** Interrupts one leader after another, at the moments when its work is half done. */
-export function* attackLeaders(driver: Driver, { forMs, submits, crashes }: NemesisOptions): Steps {
+export function* interruptLeaders(driver: Driver, { forMs, submits, crashes }: NemesisOptions): Steps {
   const { run } = driver;
   const endMs = run.now() + forMs;
   let term = 0;
@@ -74,29 +74,29 @@ function* cutOff(driver: Driver, leader: NodeId): Steps {
   const { random } = driver.run;
   if (random.chance(0.3)) {
     yield* recover(driver);
-    yield* driver.each('pause', [leader]);
-    yield* driver.deliverDuplicates(random.pick(['newest-first', 'oldest-first']));
+    yield* driver.inject('pause', [leader]);
+    yield* driver.deliverHeld(random.pick(['newest-first', 'oldest-first']));
     yield* driver.keepDuplicates();
     return;
   }
   const others = shuffled(driver.except(leader), random);
   const minority = [leader, ...others.splice(0, random.between(0, Math.max(0, (others.length >> 1) - 1)))];
-  yield* driver.connect(minority, others);
-  yield* driver.each('resume', driver.servers);
-  yield* driver.each('restart', driver.servers);
+  yield connect(minority, others);
+  yield* driver.inject('resume', driver.servers);
+  yield* driver.inject('restart', driver.servers);
 }
 
 function* crashSome(driver: Driver, leader: NodeId, lastActive: NodeId): Steps {
   const { random } = driver.run;
   if (random.chance(0.3)) return yield* driver.reboot(driver.servers);
-  yield* driver.each('crash', [lastActive, leader]);
-  yield* driver.each('resume', driver.servers);
-  yield* driver.each('restart', random.chance(0.5) ? driver.except(leader) : driver.servers);
+  yield* driver.inject('crash', [lastActive, leader]);
+  yield* driver.inject('resume', driver.servers);
+  yield* driver.inject('restart', random.chance(0.5) ? driver.except(leader) : driver.servers);
   yield heal;
 }
 
 function* recover(driver: Driver): Steps {
   yield heal;
-  yield* driver.each('resume', driver.servers);
-  yield* driver.each('restart', driver.servers);
+  yield* driver.inject('resume', driver.servers);
+  yield* driver.inject('restart', driver.servers);
 }

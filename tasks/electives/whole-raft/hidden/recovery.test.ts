@@ -1,7 +1,7 @@
-import { idleRuns, note, simulate, simulateAll, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import { connect, idleRuns, note, simulateAll, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
-import { AIMED, REBOOTS, recoverySpace } from './spaces.ts';
+import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
+import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
 
 function powerCuts(servers: number): Scenario {
@@ -20,9 +20,9 @@ function powerCuts(servers: number): Scenario {
 
 const oneAtATime = scripted('each server crashes, misses a write and restarts', withoutRetries, function* (d) {
   for (const server of d.servers) {
-    yield* d.each('crash', [server]);
+    yield* d.inject('crash', [server]);
     yield* d.requireWrites('C1');
-    yield* d.each('restart', [server]);
+    yield* d.inject('restart', [server]);
     yield* d.requireCaughtUp();
   }
 });
@@ -39,15 +39,15 @@ const formerLeader = scripted(
     const old = yield* d.requireStableLeader();
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
-    yield* d.connect(d.except(old));
-    yield* d.each('pause', [old]);
+    yield connect(d.except(old));
+    yield* d.inject('pause', [old]);
     const second = yield* d.requireStableLeader(d.except(old));
     const [follower] = d.except(old, second) as [NodeId];
     yield* d.submit(second);
     yield* d.waitForApply(second, 500);
-    yield* d.connect([old, follower]);
+    yield connect([old, follower]);
     yield* d.reboot([follower]);
-    yield* d.each('resume', [old]);
+    yield* d.inject('resume', [old]);
     yield* d.submit(old, 2);
     yield wait(200);
   },
@@ -83,14 +83,14 @@ function survivor(role: 'leader' | 'follower'): Scenario {
     const [follower, absent] = d.except(leader) as [NodeId, NodeId];
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
-    yield* d.each('crash', [absent]);
+    yield* d.inject('crash', [absent]);
     const returning = role === 'leader' ? leader : follower;
     yield { do: 'slow-disk', node: returning, byMs: 40 };
     yield* d.submit(leader);
     yield* d.waitForApply(leader, 1000);
-    yield* d.each('crash', [follower, leader]);
+    yield* d.inject('crash', [follower, leader]);
     yield { do: 'slow-disk', node: returning, byMs: 0 };
-    yield* d.each('restart', [returning, absent]);
+    yield* d.inject('restart', [returning, absent]);
     yield* d.requireWrites('C2');
   });
 }
@@ -101,15 +101,15 @@ const overwrittenEntries = scripted(
   function* (d) {
     const old = yield* d.requireStableLeader();
     yield* d.requireWrites('C1');
-    yield* d.connect(d.except(old));
+    yield connect(d.except(old));
     yield* d.submit(old, 3);
     const second = yield* d.requireLeader(d.except(old));
     const [absent] = d.except(old, second) as [NodeId];
     yield note(`${second} can commit only with ${old}`);
-    yield* d.connect([old, second]);
+    yield connect([old, second]);
     yield* d.submit(second);
     yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000);
-    yield* d.connect([old, absent]);
+    yield connect([old, absent]);
     yield* d.reboot([old]);
     yield* d.requireWrites('C2');
   },
@@ -120,11 +120,10 @@ test('keeps every entry that it has acknowledged', () =>
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
-  const runs = [
+  await runConfigurations(recoverySpace, 6, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
-    { servers: 3, levels: [AIMED, 'slow disks'] },
-    { servers: 3, faults: ['isolate'] as const, levels: [REBOOTS, 'slow disks'] },
-    { servers: 5, levels: [AIMED, 'unreliable links'] },
-  ];
-  for (const configuration of runs) await simulate({ ...simulationOf(recoverySpace, configuration), seeds: 6 });
+    { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
+    { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
+    { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
+  ]);
 });

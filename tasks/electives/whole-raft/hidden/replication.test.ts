@@ -1,7 +1,7 @@
-import { heal, note, raftRules, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, note, raftRules, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { cas, read, runAll, scripted, withoutRetries, write } from './scenario.ts';
-import { AIMED, replicationSpace } from './spaces.ts';
+import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
+import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
@@ -23,11 +23,11 @@ function missedEntries(count: number): Scenario {
   return scripted(`a follower misses ${count} entries, and the next leader must find out`, options, function* (d) {
     const leader = yield* d.requireStableLeader();
     const [, behind] = d.except(leader) as [NodeId, NodeId];
-    yield* d.connect(d.except(behind));
+    yield connect(d.except(behind));
     yield* d.submit(leader, count - 1);
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp(d.except(behind));
-    yield* d.connect(d.except(leader));
+    yield connect(d.except(leader));
     yield* d.requireCaughtUp(d.except(leader));
   });
 }
@@ -39,7 +39,7 @@ function divergedLogs(servers: number, uncommitted: number): Scenario {
     yield* d.requireWrites('C1');
     const minority = [old, ...d.except(old).slice(0, (servers >> 1) - 1)];
     const majority = d.except(...minority);
-    yield* d.connect(minority, majority);
+    yield connect(minority, majority);
     yield* d.submit(old, uncommitted);
     const second = yield* d.requireStableLeader(majority);
     yield* d.submit(second, 6);
@@ -59,7 +59,7 @@ const halfOfTheServers = scripted(
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
     const { lastApplied } = d.status(old);
-    yield* d.connect([old, partner]);
+    yield connect([old, partner]);
     yield* d.submit(old);
     if (!(yield* d.waitForApply(old, 300))) return;
     yield* d.fail(
@@ -80,7 +80,7 @@ const partlyReplicated = scripted(
     yield { do: 'isolate', node: old, way: 'in' };
     yield* d.submit(old, 20);
     yield wait(60);
-    yield* d.connect(d.except(old));
+    yield connect(d.except(old));
     yield* d.submit(old, 3);
     const second = yield* d.requireStableLeader(d.except(old));
     yield* d.submit(second);
@@ -108,9 +108,9 @@ const shortLog = scripted(
     const leader = yield* d.requireStableLeader();
     const [, behind] = d.except(leader) as [NodeId, NodeId];
     yield* d.requireWrites('C1');
-    yield* d.connect(d.except(behind));
+    yield connect(d.except(behind));
     yield* d.requireWrites('C1', 2);
-    yield* d.connect(d.except(leader));
+    yield connect(d.except(leader));
     yield* d.promote(behind, d.except(leader), 1);
     yield* d.requireWrites('C2');
   },
@@ -122,14 +122,14 @@ const longOldLog = scripted(
   function* (d) {
     const old = yield* d.requireStableLeader();
     yield* d.requireWrites('C1');
-    yield* d.connect(d.except(old));
+    yield connect(d.except(old));
     yield* d.submit(old, 8);
     const second = yield* d.requireStableLeader(d.except(old));
     yield* d.submit(second);
     yield* d.waitForApply(second, 500);
     yield wait(100);
     const group = d.except(second);
-    yield* d.connect(group);
+    yield connect(group);
     yield* d.waitFor(() => !d.status(old).isLeader, 500);
     yield* d.promote(old, group, 1);
     yield* d.requireWrites('C2');
@@ -145,18 +145,18 @@ function figure8(oldEntries: number): Scenario {
     const first = yield* d.requireStableLeader();
     yield* d.submit(first);
     yield* d.requireCaughtUp();
-    yield* d.connect(d.except(first));
+    yield connect(d.except(first));
     yield* d.submit(first, oldEntries);
     const second = yield* d.requireLeader(d.except(first));
     const [third] = d.except(first, second) as [NodeId];
     yield note(`${second} gets an entry of its own term, which reaches nobody`);
-    yield* d.connect([first, third]);
+    yield connect([first, third]);
     yield* d.submit(second);
     const { term } = d.status(second);
     if (!(yield* d.waitFor(() => d.status(first).isLeader && d.status(first).term > term, 3000))) return;
     yield note(`${first} is cut off as soon as it applies an entry`);
     yield* d.waitForApply(first, 400 + 60 * oldEntries);
-    yield* d.connect([second, third]);
+    yield connect([second, third]);
     yield* d.requireWrites('C1');
   });
 }
@@ -170,16 +170,16 @@ const lateRequests = scripted(
   function* (d) {
     const leader = yield* d.requireStableLeader();
     const [follower] = d.except(leader) as [NodeId];
-    yield* d.connect([leader, follower]);
+    yield connect([leader, follower]);
     yield* d.keepDuplicates([leader], [follower]);
     for (let i = 0; i < 2; i++) {
       yield wait(60);
       yield* d.submit(leader);
       yield* d.waitForApply(leader, 500);
     }
-    yield* d.each('pause', [leader]);
-    yield* d.deliverDuplicates('newest-first');
-    yield* d.connect(d.except(leader));
+    yield* d.inject('pause', [leader]);
+    yield* d.deliverHeld('newest-first');
+    yield connect(d.except(leader));
     yield* d.requireWrites('C1');
   },
 );
@@ -194,9 +194,9 @@ const lateReplies = scripted(
     yield* d.requireWrites('C1', 3);
     yield { do: 'isolate', node: leader, way: 'out' };
     yield* d.submit(leader);
-    yield* d.deliverDuplicates('oldest-first');
+    yield* d.deliverHeld('oldest-first');
     yield wait(100);
-    yield* d.connect(followers);
+    yield connect(followers);
     yield* d.requireWrites('C2');
   },
 );
@@ -208,24 +208,24 @@ const repliesOfEarlierTerm = scripted(
     const leader = yield* d.requireStableLeader();
     const [partner, witness, ...rest] = d.except(leader) as [NodeId, NodeId, NodeId, NodeId];
     const majority = [witness, ...rest];
-    yield* d.connect([leader, partner], majority);
+    yield connect([leader, partner], majority);
     yield* d.keepDuplicates([partner], [leader]);
     yield* d.submit(leader, 8);
     const second = yield* d.requireStableLeader(majority);
-    yield* d.each('pause', [partner]);
+    yield* d.inject('pause', [partner]);
     yield* d.submit(second);
     yield* d.waitForApply(second, 500);
-    yield* d.connect([leader, ...majority]);
+    yield connect([leader, ...majority]);
     yield* d.requireCaughtUp([leader, ...majority]);
     if (!(yield* d.promote(leader, [leader, ...majority]))) return;
-    yield* d.connect([leader, partner, witness]);
+    yield connect([leader, partner, witness]);
     yield* d.submit(leader);
     yield wait(60);
-    yield* d.deliverDuplicates('oldest-first');
+    yield* d.deliverHeld('oldest-first');
     yield wait(100);
-    yield* d.connect([partner, ...rest]);
-    yield* d.each('pause', [leader]);
-    yield* d.each('resume', [partner]);
+    yield connect([partner, ...rest]);
+    yield* d.inject('pause', [leader]);
+    yield* d.inject('resume', [partner]);
     yield* d.requireWrites('C1');
   },
 );
@@ -234,10 +234,9 @@ test('is not misled by late and duplicated messages', () => runAll(2, lateReques
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
   const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
-  const runs = [
+  await runConfigurations(replicationSpace, 6, [
     { servers: 3, faults, levels: ['very late messages'] },
-    { servers: 3, levels: [AIMED] },
-    { servers: 5, levels: [AIMED, 'unreliable links'] },
-  ];
-  for (const configuration of runs) await simulate({ ...simulationOf(replicationSpace, configuration), seeds: 6 });
+    { servers: 3, levels: [LEADER_FAULTS] },
+    { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
+  ]);
 });

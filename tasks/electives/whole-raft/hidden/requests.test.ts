@@ -1,4 +1,4 @@
-import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
 import {
@@ -7,12 +7,13 @@ import {
   finalPhase,
   read,
   runAll,
+  runConfigurations,
   scripted,
   withRetries,
   write,
   type ClientSettings,
 } from './scenario.ts';
-import { AIMED, requestSpace } from './spaces.ts';
+import { LEADER_FAULTS, requestSpace } from './spaces.ts';
 
 const retryWhilePending = scripted(
   'a client retries while its first attempt is still uncommitted',
@@ -38,7 +39,7 @@ const lateRequest = scripted(
     yield* d.requireStableLeader();
     yield* d.keepDuplicates(['C1']);
     yield* d.requireWrites('C1', 2);
-    yield* d.deliverDuplicates('newest-first');
+    yield* d.deliverHeld('newest-first');
     yield wait(200);
     yield* d.requireResult('C2', read());
   },
@@ -53,7 +54,7 @@ const lateFailedCas = scripted(
     yield* d.keepDuplicates(['C1']);
     yield* d.requireResult('C1', cas(1, 2));
     yield* d.requireResult('C2', write(1));
-    yield* d.deliverDuplicates('oldest-first');
+    yield* d.deliverHeld('oldest-first');
     yield wait(200);
     yield* d.requireResult('C2', read());
   },
@@ -94,15 +95,15 @@ function staleRead(fault: 'cut off' | 'paused'): Scenario {
     yield note(`the last replies to ${old} arrive only after the read`);
     yield* hold(others, [old]);
     yield* d.waitForSender((server) => server !== old, 200);
-    yield* d.connect(others);
-    if (fault === 'paused') yield* d.each('pause', [old]);
+    yield connect(others);
+    if (fault === 'paused') yield* d.inject('pause', [old]);
     yield* d.requireResult(clientOf(yield* d.requireLeader(others)), write(2));
     yield* d.begin(clientOf(old), read());
     yield wait(10);
-    yield* d.each('resume', [old]);
+    yield* d.inject('resume', [old]);
     yield* d.allowOnly(...others.map((server) => [server, old] as const));
-    yield* d.deliverDuplicates('oldest-first');
-    yield* d.connect(others);
+    yield* d.deliverHeld('oldest-first');
+    yield connect(others);
     yield* d.waitFor(() => d.run.isFree(clientOf(old)), 500);
   });
 }
@@ -115,10 +116,10 @@ const readAtNewLeader = scripted(
     const [next, behind] = d.except(old) as [NodeId, NodeId];
     yield* d.requireResult('C1', write(1));
     yield* d.requireCaughtUp();
-    yield* d.connect([old, next]);
+    yield connect([old, next]);
     yield* d.begin('C1', write(2));
     yield* d.waitForApply(old, 500);
-    yield* d.connect([next, behind]);
+    yield connect([next, behind]);
     yield* d.waitFor(() => d.run.isFree('C1'), 100);
     yield* hold([clientOf(next)], [next]);
     yield* d.begin(clientOf(next), read());
@@ -139,7 +140,7 @@ function pendingAtFormerLeader(fate: 'overwritten' | 'committed'): Scenario {
     yield { do: 'isolate', node: old, way: fate === 'committed' ? 'in' : 'both' };
     yield* d.begin(clientOf(old), write(2));
     yield wait(100);
-    yield* d.connect(d.except(old));
+    yield connect(d.except(old));
     yield* d.requireLeader(d.except(old));
     for (const value of [1, 2]) yield* d.requireResult('C1', write(value, 'y'));
     yield heal;
@@ -158,10 +159,10 @@ const duplicatedForward = scripted(
     yield* d.allowOnly([follower, old], [old, next]);
     yield* d.begin(clientOf(follower), write(1));
     yield wait(80);
-    yield* d.connect([old, next]);
+    yield connect([old, next]);
     yield* d.promote(next, [old, next], 1);
-    yield* d.connect([old, follower]);
-    yield* d.deliverDuplicates('oldest-first');
+    yield connect([old, follower]);
+    yield* d.deliverHeld('oldest-first');
     yield* d.waitFor(() => d.run.isFree(clientOf(follower)), 100);
   },
 );
@@ -179,10 +180,9 @@ test('gives no wrong reply when the leader changes', () =>
 
 test('stays linearizable with retries under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;
-  const runs = [
+  await runConfigurations(requestSpace, 5, [
     { servers: 3, faults, levels: ['impatient clients', 'three values', 'unreliable links'] },
-    { servers: 3, levels: [AIMED, 'five clients', 'drifting clocks'] },
+    { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
-  ];
-  for (const configuration of runs) await simulate({ ...simulationOf(requestSpace, configuration), seeds: 5 });
+  ]);
 });

@@ -1,4 +1,4 @@
-import { note, type Scenario } from '#harness/suite';
+import { connect, note, type Scenario } from '#harness/suite';
 import type { KvOperation } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { cas, read, scripted, withRetries, write } from './scenario.ts';
@@ -16,12 +16,12 @@ export function lostReplies(interludeName: string, tag: string, interlude: (driv
         yield note('the reply to C1 is lost');
         yield { do: 'cut', links: d.servers.map((server) => [server, 'C1'] as const) };
         yield* d.begin('C1', operation);
-        yield* d.each('pause', ['C1']);
+        yield* d.inject('pause', ['C1']);
         yield* d.waitForApply(yield* d.requireLeader(), 500);
         for (const other of [read('y'), write(3, 'y')]) yield* d.requireResult('C2', other);
         yield* interlude(d);
-        yield* d.connect(d.servers);
-        yield* d.each('resume', ['C1']);
+        yield connect(d.servers);
+        yield* d.inject('resume', ['C1']);
         yield* d.waitForOutcome('C1', 5000);
         yield* d.requireResult('C1', read('y'));
       }

@@ -1,4 +1,11 @@
-import { simulateAll, type Scenario } from '#harness/suite';
+import {
+  simulate,
+  simulateAll,
+  simulationOf,
+  type Configuration,
+  type ConfigurationSpace,
+  type Scenario,
+} from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { driven, PROGRESS_MS, type Driver, type Steps } from './driver.ts';
 
@@ -44,4 +51,12 @@ export function scripted(name: string, options: Partial<Scenario>, script: (driv
 
 export function runAll(seeds: number, ...scenarios: readonly Scenario[]): Promise<void> {
   return simulateAll({ scenarios, checkers, seeds });
+}
+
+export async function runConfigurations(
+  space: ConfigurationSpace,
+  seeds: number,
+  configurations: readonly Configuration[],
+): Promise<void> {
+  for (const configuration of configurations) await simulate({ ...simulationOf(space, configuration), seeds });
 }

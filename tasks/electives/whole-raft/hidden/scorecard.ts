@@ -1,5 +1,5 @@
 /** The scorecard's runs. The lesson's section "The scorecard" states their conditions and what each row means. */
-import { heal, note, raftRules, simulate, wait } from '#harness/suite';
+import { connect, heal, note, raftRules, simulate, wait } from '#harness/suite';
 import type { KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 import { scripted } from './scenario.ts';
@@ -75,11 +75,11 @@ function* failovers(d: Driver): Steps {
   for (let round = 1; round <= FAILOVER_COUNT; round++) {
     // The random wait lets the crash fall anywhere between two heartbeats.
     const leader = yield* d.requireStableLeader(d.servers, 50 + d.run.random.between(0, 100));
-    yield* d.each('crash', [leader]);
+    yield* d.inject('crash', [leader]);
     yield note(PERIOD_BEGINS);
     yield* requireWrite(d, round, d.except(leader));
     yield note(PERIOD_ENDS);
-    yield* d.each('restart', [leader]);
+    yield* d.inject('restart', [leader]);
     yield* d.requireCaughtUp();
   }
 }
@@ -88,7 +88,7 @@ function* returningFollowers(d: Driver): Steps {
   for (let round = 1; round <= RETURN_COUNT; round++) {
     const [follower] = d.except(yield* d.requireStableLeader()) as [NodeId];
     const others = d.except(follower);
-    yield* d.connect(others);
+    yield connect(others);
     yield* requireWrite(d, round, others);
     // A server that hears nothing sends only when its election timer fires, however long its timeout is.
     yield* d.waitForSender((server) => server === follower, ELECTION_MS);

@@ -1,10 +1,10 @@
-import { heal, hold, note, release, simulate, simulationOf, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { lostReplies } from './retries.ts';
-import { cas, largeValue, read, runAll, scripted, withRetries, write } from './scenario.ts';
+import { cas, largeValue, read, runAll, runConfigurations, scripted, withRetries, write } from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
-import { AIMED, REBOOTS, snapshotSpace } from './spaces.ts';
+import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
 const DISK_SIZE_MAX = 40_000;
@@ -33,10 +33,10 @@ function* requireSmallDisks(d: Driver, group: readonly NodeId[]): Steps {
 const writeMany = (d: Driver, client = 'C1'): Steps => d.requireWrites(client, WRITES_PER_SNAPSHOT, largeValue);
 
 const longHistory = scripted('many large writes, at first with a server down', withRetries, function* (d) {
-  yield* d.each('crash', ['S3']);
+  yield* d.inject('crash', ['S3']);
   yield* writeMany(d);
   yield* requireSmallDisks(d, ['S1', 'S2']);
-  yield* d.each('restart', ['S3']);
+  yield* d.inject('restart', ['S3']);
   yield* requireSmallDisks(d, d.servers);
   yield* writeMany(d);
   yield* requireSmallDisks(d, d.servers);
@@ -66,19 +66,19 @@ const installedSnapshot = scripted(
     const [other, behind] = d.except(leader) as [NodeId, NodeId];
     yield* d.keepDuplicates([leader], [behind]);
     yield* d.requireResult('C2', write(1, 'y'));
-    yield* d.each('crash', [behind]);
+    yield* d.inject('crash', [behind]);
     const { lastApplied } = d.status(leader);
     yield* d.requireResult('C2', cas(1, 2, 'y'));
     yield* writeMany(d);
-    yield* d.each('restart', [behind]);
+    yield* d.inject('restart', [behind]);
     yield* d.waitForSender((server) => server === behind && d.status(behind).lastApplied > lastApplied, 2000);
     yield* d.reboot([behind]);
     yield* d.requireCaughtUp();
-    yield* d.connect([leader, behind]);
+    yield connect([leader, behind]);
     yield* d.requireResult('C2', cas(2, 3, 'y'));
-    yield* d.each('pause', [leader]);
-    yield* d.deliverDuplicates('oldest-first');
-    yield* d.connect([other, behind]);
+    yield* d.inject('pause', [leader]);
+    yield* d.deliverHeld('oldest-first');
+    yield connect([other, behind]);
     yield* d.reboot([behind]);
     yield* d.requireResult('C1', read('y'));
   },
@@ -92,14 +92,14 @@ const emptyLog = scripted(
     const [, behind] = d.except(leader) as [NodeId, NodeId];
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
-    yield* d.each('crash', [behind]);
+    yield* d.inject('crash', [behind]);
     for (let count = 0, size = 0; count < WRITES_PER_SNAPSHOT && d.diskSize(leader) >= size; count++) {
       size = d.diskSize(leader);
       yield* d.requireWrites('C1', 1, largeValue);
       yield wait(5);
     }
     yield note(`${leader} restarts right after a snapshot`);
-    yield* d.connect([leader, behind]);
+    yield connect([leader, behind]);
     yield* d.reboot([leader, behind]);
     yield* d.promote(behind, [leader, behind], 1);
     yield* d.requireWrites('C2');
@@ -127,12 +127,12 @@ function lateSnapshot(entries: number): Scenario {
     yield* d.allowOnly([leader, follower], [follower, leader], [other, leader]);
     yield* d.submit(leader, 2);
     yield* waitForLeader();
-    yield* d.deliverDuplicates('oldest-first', other);
+    yield* d.deliverHeld('oldest-first', other);
     yield* d.waitForApply(leader, 20);
     yield* waitForLeader();
     yield release;
     yield* d.waitForApply(leader, 30);
-    yield* d.connect([other, follower]);
+    yield connect([other, follower]);
     yield* d.requireWrites('C2');
   });
 }
@@ -140,7 +140,7 @@ function lateSnapshot(entries: number): Scenario {
 const betweenWrites = scripted('a follower crashes between two consecutive writes', withRetries, function* (d) {
   const leader = yield* d.requireStableLeader();
   const [follower, absent] = d.except(leader) as [NodeId, NodeId];
-  yield* d.each('crash', [absent]);
+  yield* d.inject('crash', [absent]);
   let crashCount = 0;
   for (let count = 0; count < WRITES_PER_SNAPSHOT && crashCount < 4; count++) {
     yield* d.submit(d.leaderOf() ?? leader, 1, largeValue);
@@ -150,8 +150,8 @@ const betweenWrites = scripted('a follower crashes between two consecutive write
       crashCount++;
     }
   }
-  yield* d.connect([follower, absent]);
-  yield* d.each('restart', [absent]);
+  yield connect([follower, absent]);
+  yield* d.inject('restart', [absent]);
   yield* d.requireWrites('C1');
 });
 
@@ -172,11 +172,10 @@ test('recovers and catches up from snapshots', () =>
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'isolate', 'split'] as const;
-  const runs = [
+  await runConfigurations(snapshotSpace, 4, [
     { servers: 3, faults, levels: ['lasting faults', 'many duplicates', 'five clients'] },
-    { servers: 3, faults: ['isolate', 'pause'] as const, levels: [REBOOTS, 'lasting faults', 'five clients'] },
-    { servers: 3, levels: [AIMED, 'unreliable links', 'five clients'] },
-  ];
-  for (const configuration of runs) await simulate({ ...simulationOf(snapshotSpace, configuration), seeds: 4 });
+    { servers: 3, faults: ['isolate', 'pause'], levels: [SENDER_REBOOTS, 'lasting faults', 'five clients'] },
+    { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
+  ]);
   await measureScorecard();
 });

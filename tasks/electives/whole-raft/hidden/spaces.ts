@@ -2,7 +2,7 @@
 import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
 import type { KvOperation } from '#tasks/electives/whole-raft';
 import { driven } from './driver.ts';
-import { attackLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
+import { interruptLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
 import { cas, checkers, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
 
 const { links, disks, clocks, length, faultRate, load } = commonDimensions;
@@ -11,15 +11,15 @@ const { links, disks, clocks, length, faultRate, load } = commonDimensions;
 const allFaults = raftSpace.faults.filter((kind) => kind !== 'election');
 const faultsWithoutCrashes = allFaults.filter((kind) => !['crash', 'reboot', 'power-cut'].includes(kind));
 
-export const AIMED = 'faults aimed at each new leader';
-export const REBOOTS = 'servers that restart just after they send';
+export const LEADER_FAULTS = 'faults aimed at each new leader';
+export const SENDER_REBOOTS = 'servers that restart just after they send';
 
-function aim(options: Omit<NemesisOptions, 'forMs'>): Dimension {
+function reactiveFaults(options: Omit<NemesisOptions, 'forMs'>): Dimension {
   return {
     'random faults only': {},
-    [AIMED]: ({ forMs }) => ({
+    [LEADER_FAULTS]: ({ forMs }) => ({
       forMs: 2 * forMs,
-      reactions: driven((d) => attackLeaders(d, { forMs: 2 * forMs, ...options })),
+      reactions: driven((d) => interruptLeaders(d, { forMs: 2 * forMs, ...options })),
     }),
   };
 }
@@ -33,12 +33,12 @@ export const electionSpace: ConfigurationSpace = {
     clocks,
     length,
     faultRate,
-    aim: {
-      [AIMED]: ({ forMs }) => ({
+    reactiveFaults: {
+      [LEADER_FAULTS]: ({ forMs }) => ({
         reactions: driven(function* (d) {
-          yield* attackLeaders(d, { forMs, submits: false, crashes: false });
+          yield* interruptLeaders(d, { forMs, submits: false, crashes: false });
           yield heal;
-          yield* d.each('resume', d.servers);
+          yield* d.inject('resume', d.servers);
           yield { do: 'stabilize' };
           yield* d.requireStableLeader(d.servers, 400);
         }),
@@ -65,7 +65,15 @@ export const replicationSpace: ConfigurationSpace = {
   servers: raftSpace.servers,
   faults: faultsWithoutCrashes,
   base: { checkers, ...finalPhase, ...clientsWith(3, { retries: false }) },
-  dimensions: { links, clocks, length, faultRate, load, values, aim: aim({ submits: true, crashes: false }) },
+  dimensions: {
+    links,
+    clocks,
+    length,
+    faultRate,
+    load,
+    values,
+    reactiveFaults: reactiveFaults({ submits: true, crashes: false }),
+  },
 };
 
 export const recoverySpace: ConfigurationSpace = {
@@ -74,9 +82,9 @@ export const recoverySpace: ConfigurationSpace = {
   dimensions: {
     ...replicationSpace.dimensions,
     disks,
-    aim: {
-      ...aim({ submits: true, crashes: true }),
-      [REBOOTS]: ({ forMs }) => ({ reactions: driven((d) => rebootSenders(d, forMs)) }),
+    reactiveFaults: {
+      ...reactiveFaults({ submits: true, crashes: true }),
+      [SENDER_REBOOTS]: ({ forMs }) => ({ reactions: driven((d) => rebootSenders(d, forMs)) }),
     },
   },
 };

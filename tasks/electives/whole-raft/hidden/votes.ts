@@ -1,4 +1,4 @@
-import { note, wait, type Scenario } from '#harness/suite';
+import { connect, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { scripted } from './scenario.ts';
@@ -14,14 +14,14 @@ export function twoCandidates(name: string, tag: string, interlude: Interlude): 
     if (rival === undefined) return;
     const { term } = d.status(rival);
     yield note(`${rival}'s request for votes is delayed`);
-    yield* d.connect(d.except(rival));
+    yield connect(d.except(rival));
     const hasJoined = (server: NodeId): boolean => server !== rival && d.status(server).term === term;
     const winner = yield* d.waitForSender(hasJoined, 1000);
     const voter = yield* d.waitForSender((server) => server !== winner && hasJoined(server), 200);
     if (winner === undefined || voter === undefined) return;
     yield* interlude(d, winner, voter);
-    yield* d.connect([rival, voter], [rival, winner]);
-    yield* d.deliverDuplicates('oldest-first');
+    yield connect([rival, voter], [rival, winner]);
+    yield* d.deliverHeld('oldest-first');
     yield wait(150);
   });
 }
@@ -42,17 +42,17 @@ export const voterKnowsTerm = scripted(
     const term = d.status(voter).term + 1;
     const areRunning = (): boolean => d.status(winner).term === term && d.status(rival).term === term;
     yield* d.keepDuplicates([winner, rival], [voter]);
-    yield* d.connect();
+    yield connect();
     if (!(yield* d.waitFor(areRunning, 1500))) return;
     yield wait(13);
-    yield* d.connect([voter, winner]);
+    yield connect([voter, winner]);
     yield* d.waitFor(() => d.status(voter).term === term, 120);
     yield wait(15);
-    yield* d.deliverDuplicates('oldest-first', winner);
+    yield* d.deliverHeld('oldest-first', winner);
     yield* waitForWin(d, winner, voter);
     yield* d.reboot([voter]);
-    yield* d.connect([voter, rival]);
-    yield* d.deliverDuplicates('oldest-first');
+    yield connect([voter, rival]);
+    yield* d.deliverHeld('oldest-first');
     yield wait(100);
   },
 );
