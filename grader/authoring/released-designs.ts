@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { replaceFile } from '../support/replace-file.ts';
 import { archiveKey } from '../workbook/archive.ts';
 
 /** The text of every released solution: a JSON object from a file's path to its distinct versions, newest first. */
@@ -15,6 +16,18 @@ export async function releasedVersionsOf(root: string, file: string): Promise<re
   const designs = cache.get(root) ?? readReleasedDesigns(root);
   cache.set(root, designs);
   return (await designs)[archiveKey(root, file)] ?? [];
+}
+
+/** Adds a release's solutions, given by path, as the newest versions. Returns how many were not stored yet. */
+export async function storeReleasedDesigns(root: string, designs: ReadonlyMap<string, string>): Promise<number> {
+  const stored = { ...(await readReleasedDesigns(root)) };
+  const added = [...designs].filter(([path, text]) => !stored[path]?.includes(text));
+  if (added.length === 0) return 0;
+  for (const [path, text] of added) stored[path] = [text, ...(stored[path] ?? [])];
+  const sorted = JSON.stringify(stored, Object.keys(stored).sort());
+  await replaceFile(join(root, RELEASED_DESIGNS_PATH), gzipSync(sorted, { level: 9 }));
+  cache.delete(root);
+  return added.length;
 }
 
 async function readReleasedDesigns(root: string): Promise<ReleasedDesigns> {

@@ -7,16 +7,17 @@ export function referenceIn(root: string, task: string): string | null {
   return referencesIn(root, task).get(task) ?? null;
 }
 
-/**
- * Returns the paths of reference solutions by task id. A reference is the only TypeScript file in its solution folder,
- * apart from tests and lists of injected bugs (mutants).
- */
+/** Whether a file under `solutions/` is a solution, and not a test or a list of mutants. */
+export function isDesignFile(path: string): boolean {
+  return path.endsWith('.ts') && !/(\.test|^mutants|\.mutants)\.ts$/.test(basename(path));
+}
+
+/** Returns the paths of reference solutions by task id. A reference is the only solution at the top of its folder. */
 export function referencesIn(root: string, task?: string): ReadonlyMap<string, string> {
   const byTask = new Map<string, string[]>();
   for (const file of globWorkbook(root, `${task === undefined ? SOLUTION_FOLDERS : solutionFolder(task)}/*.ts`)) {
-    const [folder, name] = [basename(dirname(file)), basename(file)];
-    if (!/(\.test|^mutants|\.mutants)\.ts$/.test(name))
-      byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);
+    const folder = basename(dirname(file));
+    if (isDesignFile(file)) byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);
   }
   return new Map(
     [...byTask].flatMap(([folder, [file, ...others]]) =>
