@@ -16,16 +16,17 @@ const gradeTask = (...flags: string[]) => grade('3', '--seeds', '1', ...flags);
 
 test('a cached failure has the same result, progress and follow-up commands', async () => {
   book.write(`tasks/${task}/commitment.ts`, reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
-  const first = JSON.parse((await gradeTask('--json')).out) as RunResult;
+  const first = JSON.parse((await gradeTask('--json', '--seed', '5')).out) as RunResult;
   const files = ['.grade/progress.json', `.grade/last/${task}.json`];
   const saved = files.map(read);
   for (const file of files) rmSync(join(book.root, file));
-  const second = await gradeTask('--json');
+  const second = await gradeTask('--json', '--seed', '5');
   expect(second.code).toBe(1);
   expect(JSON.parse(second.out)).toEqual({ ...first, tasks: [{ ...first.tasks[0], cached: true }] });
   expect(files.map(read)).toEqual(saved);
   expect((await grade('hint')).out).toContain('hint 1 of');
-  expect((await grade('replay')).out).toContain('AppendEntries');
+  // A replay defaults to the task and seed of the last failure.
+  expect((await grade('replay')).out).toMatch(/\(Raft Fig\. 8d\), seed 5,[^]*AppendEntries/);
   expect(await grade('report')).toMatchObject({ code: 0, err: '' });
 });
 

@@ -80,9 +80,10 @@ async function evaluate(client: InspectorClient, { callFrameId }: PauseLocation,
   return (result as { value: unknown }).value;
 }
 
-test('pauses a simulated run just before the call that violates the rule', async () => {
+test('pauses the first simulated run that fails with --seed, just before the call that violates the rule', async () => {
   book.write(file, wrong);
-  const { client, out, ended } = await debug('--test', 'when the old entry', '--seed', '2');
+  const { client, out, ended } = await debug('--seed', '2');
+  expect(out).toContain('seed 2');
   expect(out).toContain('Broken at event');
   const stop = await stepIntoLearnerCode(client);
   expect(stop).toMatchObject({
@@ -169,13 +170,6 @@ test('pauses before a call that never returns', async () => {
   expect(await ended).toBe(exitCodes.failed);
 });
 
-test('--seed alone selects the first simulated test that fails with it', async () => {
-  book.write(file, wrong);
-  const { client, out } = await debug('--seed', '2');
-  expect(out).toContain('seed 2');
-  expect((await stepIntoLearnerCode(client)).source).toBe(pathToFileURL(join(book.root, file)).href);
-});
-
 test('pauses a hand-played run at its last step if no rule is violated', async () => {
   book.write(file, reference);
   const choices = [
@@ -232,9 +226,9 @@ function isAlive(pid: number): boolean {
 
 test('explains why there is nothing to debug', async () => {
   book.write(file, reference);
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+  expect(await grade('debug', '3', '--test', 'when the old entry', '--seed', '2')).toMatchObject({
     code: 0,
-    out: expect.stringContaining('passes with seed') as unknown,
+    out: expect.stringMatching(/passes with seed\s2\b/) as unknown,
   });
   expect((await grade('debug', '3', '--seed', '4')).out.replaceAll('\n', ' ')).toContain(
     'With seed 4, all simulated tests of task-03 pass',

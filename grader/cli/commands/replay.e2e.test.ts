@@ -100,12 +100,6 @@ test("--reference ignores the learner's file", async () => {
   expect(whole).toEqual(await grade(...figure8, '--seed', '2', '--whole'));
 });
 
-test('defaults to the task and seed of the last failure', async () => {
-  write(false);
-  await grade('3', '--seed', '5', '--seeds', '1');
-  expect((await grade('replay', ...figure8.slice(2))).out).toContain('(Raft Fig. 8d), seed 5,');
-});
-
 test.each([
   [['replay', '3', '--test', 'nothing of the kind'], 'No test of this task is named “nothing of the kind”.'],
   [['replay', '3', '--test', 'Figure 8'], 'Several tests match “Figure 8”:\n  '],
