@@ -24,8 +24,12 @@ export function nextCommitIndex(view) {
   return index > view.commitIndex && view.termAt(index) === view.currentTerm ? index : view.commitIndex;
 }`;
 
+let halfIsEnoughGraded: ReturnType<typeof gradeCode> | undefined;
+/** The ordinary grading, which several tests compare theirs with. */
+const gradeHalfIsEnough = () => (halfIsEnoughGraded ??= gradeCode('task-03-commitment', halfIsEnough));
+
 test('marks a wrong comparison in a helper, and gives three different hints about that row', async () => {
-  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough);
+  const { result, failure } = await gradeHalfIsEnough();
   expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
   expect(result.cause?.lines).toContain(2);
   expect(failure?.frame?.marks).toContainEqual({
@@ -43,7 +47,7 @@ test('marks a wrong comparison in a helper, and gives three different hints abou
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
-  const local = await gradeCode('task-03-commitment', halfIsEnough);
+  const local = await gradeHalfIsEnough();
   const isolated = await gradeCode('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
   expect(local.failure?.frame).toBeDefined();
   expect(isolated.failure?.frame).toEqual(local.failure?.frame);
@@ -52,7 +56,7 @@ test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async ()
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {
   const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
   const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { heartbeatTimeoutMs: 2000 } });
-  const expected = await gradeCode('task-03-commitment', halfIsEnough);
+  const expected = await gradeHalfIsEnough();
   expect(failure?.frame).toBeUndefined();
   expect(result.tests.map(({ verdict, runs }) => [verdict, runs])).toEqual(
     expected.result.tests.map(({ verdict, runs }) => [verdict, runs]),
@@ -85,7 +89,7 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
 });
 
 test('finds the same lines when the failing test runs in a process of its own', async () => {
-  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough);
+  const { result, failure } = await gradeHalfIsEnough();
   const split = await gradeCode('task-03-commitment', halfIsEnough, {
     runsSeparately: ({ name }) => name === result.counterexample,
   });

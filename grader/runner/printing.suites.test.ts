@@ -21,6 +21,9 @@ function referenceOf(id: string) {
 
 const outcomesOf = ({ tests }: TaskResult) => tests.map(({ name, verdict, hash }) => ({ name, verdict, hash }));
 
+/** The grading of task 5's reference without prints, which both modes are compared with. */
+let quietGrading: ReturnType<typeof gradeCode> | undefined;
+
 const modes = [
   { mode: 'a local run', request: {}, stride: 1 },
   ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox }, stride: 4 }] : []),
@@ -38,7 +41,7 @@ describe.each(modes)('in $mode', ({ request, stride }) => {
     const id = 'task-05-election-restriction';
     const prints = "console.log(++elections); console.count(); console.time(); process.stderr.write('x');";
     const printing = `let elections = 0;\n${referenceOf(id).replace('state.votesGranted = [ctx.id];', `$& ${prints}`)}`;
-    const quiet = await gradeCode(id, referenceOf(id), everyTest);
+    const quiet = await (quietGrading ??= gradeCode(id, referenceOf(id), everyTest));
     const { result } = await gradeCode(id, printing, { ...everyTest, ...request });
     expect(result.tests.flatMap(({ output = [] }) => output)).toContain('default: 1');
     expect(outcomesOf(result)).toEqual(outcomesOf(quiet.result));

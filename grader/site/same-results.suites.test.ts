@@ -40,11 +40,17 @@ let site: string;
 let inTerminal: Grade;
 const terminalResults = new Map<string, Promise<TaskResult>>();
 
+/** Grades each submission only once, for both browsers. */
+function terminalResult(task: string, sources: Record<string, string>): Promise<TaskResult> {
+  const key = JSON.stringify([task, sources]);
+  const result = terminalResults.get(key) ?? inTerminal(task, sources);
+  terminalResults.set(key, result);
+  return result;
+}
+
 /** Grades both ways, and compares everything that is stored: verdicts, hashes, counterexamples, lines and diagnoses. */
 async function expectSameResult(inBrowser: Grade, task: string, sources: Record<string, string>) {
-  const key = JSON.stringify([task, sources]);
-  terminalResults.set(key, terminalResults.get(key) ?? inTerminal(task, sources));
-  const expected = await terminalResults.get(key);
+  const expected = await terminalResult(task, sources);
   const result = await inBrowser(task, sources);
   expect(result).toEqual(expected);
   return result;
@@ -103,7 +109,7 @@ describe.runIf(hasFirefox())('Firefox gives the result of the command line', () 
   test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', async (name) => {
     const [statement, pattern] = BUGS[name];
     const sources = commitmentWith(statement);
-    const [result, expected] = [await inFirefox(COMMITMENT, sources), await inTerminal(COMMITMENT, sources)];
+    const [result, expected] = [await inFirefox(COMMITMENT, sources), await terminalResult(COMMITMENT, sources)];
     // Columns in stack traces differ between engines.
     const withoutColumns = (one: TaskResult) =>
       JSON.parse(JSON.stringify(one).replace(/"column":\d+/g, '"column":0')) as unknown;
