@@ -53,7 +53,7 @@ test('names a missing field instead of calling its function right so far', async
 
 test('credits a function that only exhaustive tests call', async () => {
   const file = 'task-13-paxos-safety/paxos-safety.ts';
-  copyTask(book, 'task-13-paxos-safety');
+  copyTask(book, 'task-13-paxos-safety', /^sees where a promise|^tells which|^finds what two ballots/);
   book.write(`tasks/${file}`, withStubs(read(`solutions/${file}`), ['explain']));
   expect((await grade('13', '--seeds', '1')).out).toContain('Right so far: checkTrace, explore.');
 });

@@ -82,36 +82,35 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test.each(['light', 'dark'] as const)(
-    'the editor works by keyboard before TypeScript loads (%s)',
-    async (colorScheme) => {
-      const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
+  test('the editor works by keyboard before TypeScript loads', async () => {
+    const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
+    await call(page, 'editor.setSource', HANDLER);
+    await call(page, 'editor.markLines', [{ line: 3, message: '<b>Suspect</b>' }]);
+    await call(page, 'editor.goToLine', 2);
+    await page.keyboard.press('Control+Enter');
+    await page.keyboard.type('\n');
+    expect(await page.evaluate('calls')).toEqual(['grade', 'change']);
+    await textsOf(page, '.cm-suspect-line, .cm-suspect-message').toEqual([
+      '  state.commitIndex = 0;',
+      '<b>Suspect</b>',
+    ]);
+    expect(await page.locator('.cm-suspect-mark').count()).toBe(1);
+    for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
-      await call(page, 'editor.setSource', HANDLER);
-      await call(page, 'editor.markLines', [{ line: 3, message: '<b>Suspect</b>' }]);
-      await call(page, 'editor.goToLine', 2);
-      await page.keyboard.press('Control+Enter');
-      await page.keyboard.type('\n');
-      expect(await page.evaluate('calls')).toEqual(['grade', 'change']);
-      await textsOf(page, '.cm-suspect-line, .cm-suspect-message').toEqual([
-        '  state.commitIndex = 0;',
-        '<b>Suspect</b>',
-      ]);
-      expect(await page.locator('.cm-suspect-mark').count()).toBe(1);
-      expect(await accessibilityProblems(page)).toEqual([]);
+      expect([colorScheme, await accessibilityProblems(page)]).toEqual([colorScheme, []]);
+    }
 
-      await call(page, 'editor.goToLine', 4);
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('ControlOrMeta+/');
-      await textsOf(page, '.cm-suspect-line, .cm-suspect-mark').toEqual([]);
-      expect(await call(page, 'editor.getSource')).toContain('\n    // state.commitIndex');
+    await call(page, 'editor.goToLine', 4);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('ControlOrMeta+/');
+    await textsOf(page, '.cm-suspect-line, .cm-suspect-mark').toEqual([]);
+    expect(await call(page, 'editor.getSource')).toContain('\n    // state.commitIndex');
 
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('Tab');
-      await textsOf(page, ':focus').toEqual(['After']);
-      expect(problems).toEqual([]);
-    },
-  );
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Tab');
+    await textsOf(page, ':focus').toEqual(['After']);
+    expect(problems).toEqual([]);
+  });
 
   test('the diagnosis is the CLI’s, and survives code that TypeScript never finishes', async () => {
     const result = await gradeWithoutDiagnosis(FAULTY);

@@ -42,7 +42,8 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   copyTask(course, TASK);
   mkdirSync(join(course.root, 'submissions'));
   await download.saveAs(join(course.root, 'submissions', 'ada.zip'));
-  const { code } = await gradeIn(course).grade('class', 'submissions', '--out', 'results', '--tasks', '1');
+  const flags = ['--out', 'results', '--tasks', '1', '--seeds', '1'];
+  const { code } = await gradeIn(course).grade('class', 'submissions', ...flags);
   expect(code).toBe(0);
   expect(readFileSync(join(course.root, 'results/scores.csv'), 'utf8')).toMatch(/^"ada",20,20,.*,"marked",/m);
 });
