@@ -7,7 +7,7 @@ import { sample } from './testing/sample.ts';
 import { emptyWorkbook } from './testing/workbook.ts';
 
 // Stored reports name seeds, so a seed must keep generating the same runs. New runs may only follow them.
-// The counts and digests were recorded with release ea5a8d83, and must never be updated.
+// The counts and digests were recorded with release ea5a8d83, and whole-raft's with de4fee02. Never update them.
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
@@ -32,6 +32,11 @@ test.each(
     ['task-14-multi-paxos', 'agrees through crashes', 12, 'de5f94c0d7eb7d49'],
     ['membership', 'random changes and faults', 4, 'adc93466928ea677'],
     ['viewstamped', 'random crashes', 3, 'f1340b3fe9e561ef'],
+    ['whole-raft', 'has one leader per term', 2, '57740ed47d7ca882'],
+    ['whole-raft', 'not misled by late', 3, 'dbc54c7a5ea432e8'],
+    ['whole-raft', 'keeps every entry that it has', 3, '1f989c726c6caced'],
+    ['whole-raft', 'linearizable with retries', 3, 'cdd97422f82f12c3'],
+    ['whole-raft', 'linearizable with snapshots', 3, 'dd272b1b541b4170'],
   ]),
 )('a seed of %s generates the released runs in “%s”', async (task, name, count, digest) => {
   expect(await digestOfRuns(task, count, '--seed', '7', '--test', name)).toBe(digest);
@@ -43,6 +48,7 @@ test.each(
     ['task-14-multi-paxos', 4, '87acf9cd28d56923'],
     ['membership', 4, 'e65e5d9ed0d6de9a'],
     ['viewstamped', 36, '9ef38de6db610925'],
+    ['whole-raft', 4, '2ef32e2bf1f56844'],
   ]),
 )('a fuzz seed of %s generates the released run: %i', async (task, seed, digest) => {
   expect(await digestOfRuns(task, 1, '--seed', String(seed), '--fuzz')).toBe(digest);
