@@ -17,6 +17,6 @@ export function exitCodeOf({ tasks, graderError, interrupted }: Results): ExitCo
   if (interrupted) return exitCodes.interrupted;
   if (graderError !== undefined) return exitCodes.graderError;
   if (tests.some(({ verdict }) => verdict === 'grader-error')) return exitCodes.graderError;
-  if (tasks.some(({ problem }) => problem)) return exitCodes.notLoaded;
+  if (tasks.some(({ problem, reference }) => problem && !reference)) return exitCodes.notLoaded;
   return tests.every(({ verdict }) => verdict === 'pass') ? exitCodes.passed : exitCodes.failed;
 }

@@ -83,6 +83,8 @@ export interface Task {
   readonly manifest: TaskManifest;
   /** Absolute path of the file to be graded: the learner's, the reference, or an alternative solution. */
   readonly submission: string;
+  /** Set if the submission is the task's reference, so that a run counts although the reference fails it. */
+  readonly isReference?: true;
   /** For a capstone: the earlier tasks whose files it uses. If absent, the references are used. */
   readonly own?: readonly Task[];
   /** Workbook-relative paths of the same file in copies of the task's folder. These are not graded. */
@@ -166,6 +168,8 @@ export interface TaskResult {
   readonly title: string;
   /** Path of the graded file, relative to the workbook. */
   readonly file: string;
+  /** Set if the reference was graded in place of the learner's file. */
+  readonly reference?: true;
   readonly problem?: LoadProblem;
   /** For a capstone: the learner's earlier parts that were replaced by references, and why. */
   readonly standIns?: readonly ReplacedPart[];

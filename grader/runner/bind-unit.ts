@@ -6,6 +6,7 @@ import { loadersOf } from './compile/import-compiled.ts';
 import type { Job, JobUnit } from './job.ts';
 import { earlyCheckSettings } from './partly-written.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
+import { locateSuiteError } from './suite-error.ts';
 import '../protocols/index.ts';
 import { nameOfTest } from '../results/test-title.ts';
 
@@ -65,9 +66,12 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
   );
   const logs = caseLogsFor(job, unit);
   const writeTestLine = (line: TestLine): void => {
-    // An author needs the whole stack trace of a faulty suite.
-    const isSuiteError = 'verdict' in line && line.verdict === 'grader-error';
-    send({ kind: 'test', unit: unitIndex, suite: suiteName, line: isSuiteError ? line : shortenTexts(line) });
+    const error = 'verdict' in line && line.verdict === 'grader-error' ? line.failure : undefined;
+    // An author needs the whole message of a faulty suite.
+    const sent = error
+      ? { ...line, failure: { ...error, summary: locateSuiteError(error.summary, job.folder) } }
+      : shortenTexts(line);
+    send({ kind: 'test', unit: unitIndex, suite: suiteName, line: sent });
   };
   let pendingTests = suite.tests.length;
   /** The parent stops this process at the last `end` line, so that line waits for the search for the faulty lines. */
@@ -87,6 +91,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     exports: unit.exports,
     messagesMax: unit.messagesMax,
     submissionFile: unit.submissionFile,
+    isReference: unit.isReference,
     register: (test, body, warmUp) => {
       send({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
       if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);

@@ -50,6 +50,7 @@ export interface JobUnit {
   readonly partlyWritten?: PartlyWritten | undefined;
   readonly messagesMax?: number | undefined;
   readonly submissionFile: string;
+  readonly isReference?: true | undefined;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;
   /**

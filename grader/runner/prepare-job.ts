@@ -14,6 +14,8 @@ export interface Preparation {
   readonly job: Job;
   /** Load problems by unit index. */
   readonly problems: ReadonlyMap<number, LoadProblem>;
+  /** Set if no test can run, because a graded reference doesn't compile. Any task's nodes may include it. */
+  readonly isBlocked?: true;
   /** Warnings about features that are unavailable in isolation or on the oldest supported Node.js, by unit index. */
   readonly remarks: ReadonlyMap<number, string>;
   /**
@@ -45,7 +47,7 @@ export async function prepareUnits(
     }),
   );
   return {
-    units: compiled.map(({ task: { id, manifest, submission }, url, own, partlyWritten }) => ({
+    units: compiled.map(({ task: { id, manifest, submission, isReference }, url, own, partlyWritten }) => ({
       task: id,
       part: manifest.part,
       exports: manifest.exports,
@@ -53,6 +55,7 @@ export async function prepareUnits(
       steps: manifest.steps,
       messagesMax: manifest.messagesMax,
       submissionFile: submission,
+      isReference,
       submission: url,
       own,
       partlyWritten,

@@ -46,10 +46,14 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
       isolation || (await isHuge(settings.task)) ? compilerProcess.compile(settings) : compileSubmission(settings);
     const [{ units, ...findings }, references] = await Promise.all([
       target.then((settings) => prepareUnits(tasks, fileCompiler(folder, settings, compile))),
-      compiledReferences,
+      compiledReferences.catch(() => undefined),
       suites,
     ]).finally(compilerProcess.close);
-    return { job: { folder, options, ...(isolation && { isolation }), references, units }, ...findings };
+    const job = { folder, options, ...(isolation && { isolation }), units };
+    // A graded reference's error is reported as its own problem. Any other reference's is a grader error.
+    if (!references && [...findings.problems.keys()].some((unit) => tasks[unit]?.isReference))
+      return { job: { ...job, references: {} }, ...findings, isBlocked: true };
+    return { job: { ...job, references: await compiledReferences }, ...findings };
   };
 }
 

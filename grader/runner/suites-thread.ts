@@ -1,6 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { startTests, type File, type VitestRunner } from '@vitest/runner';
 import { suiteFile, type ChildLine, type Job } from './job.ts';
+import { locateSuiteError } from './suite-error.ts';
 import { receiveJob } from './thread-job.ts';
 import { writeLine } from './write-line.ts';
 
@@ -61,15 +62,16 @@ async function runSuites(): Promise<FinalMessage> {
       runner,
     );
     for (const [i, { name }] of suites.entries()) {
-      const message = collectionError(files[i]);
+      const message = collectionError(files[i], job.folder);
       if (message !== undefined) suiteLoadErrors.push({ unit, suite: name, message });
     }
   }
   return { kind: 'final', suiteLoadErrors };
 }
 
-function collectionError(file: File | undefined): string | undefined {
-  return file?.result?.errors?.[0]?.message;
+function collectionError(file: File | undefined, folder: string): string | undefined {
+  const error = file?.result?.errors?.[0];
+  return error && locateSuiteError(error.stack ?? error.message, folder);
 }
 
 // The harness reports stray errors from the code under test. They must not end the thread.

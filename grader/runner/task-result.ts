@@ -21,6 +21,7 @@ export function taskResult(
     task: task.id,
     title: task.manifest.title,
     file: pathIn(root, task.submission),
+    ...(task.isReference && { reference: true as const }),
     ...(problem && { problem }),
     ...(replacedParts.length > 0 && { standIns: replacedParts }),
     ...(task.manifest.steps && { steps: task.manifest.steps }),

@@ -13,6 +13,8 @@ export interface SuiteBinding {
   readonly exports: readonly string[];
   /** Absolute path of the file under test, for stack traces only. */
   readonly submissionFile: string;
+  /** Set if the submission is the reference itself. Comparing the two would then discard every failing run. */
+  readonly isReference?: true | undefined;
   /**
    * Registers a test with the test runner. `body` rejects if the test fails; `warmUp` silently runs it against the
    * reference solution.

@@ -42,6 +42,16 @@ export class TestFailure extends Error {
 /** Thrown when the submission's process has ended, so that the rest of the test can't run. */
 export class HostTerminated extends TestFailure {}
 
+/** Wraps an error that the suite's own check of a table row has thrown. */
+export class RowCheckError extends Error {
+  readonly row: string;
+
+  constructor(row: string, cause: unknown) {
+    super(`The check of the row “${row}” threw.`, { cause });
+    this.row = row;
+  }
+}
+
 interface FailedOutcome {
   readonly verdict: TestVerdict;
   readonly failure: Failure;
@@ -118,7 +128,7 @@ export class Session {
     this.binding = binding;
     this.#earlyChecker = new EarlyChecker(binding);
     this.#host = this.#monitor(submissionHost);
-    this.#reference = reference && this.#monitor(reference);
+    this.#reference = reference && !binding.isReference ? this.#monitor(reference) : undefined;
     this.#trialHost = onTrial && !nodeFactoryOf(binding.part).isWholeNode ? this.#monitor(onTrial) : undefined;
   }
 
@@ -361,6 +371,7 @@ export class Session {
     const { untilFailure, onlyScripts, tell } = this.binding.options;
     // Only the report of a solved task shows measurements.
     if (measurers.length === 0 || this.#hasFailedTest || untilFailure || onlyScripts || tell) return [];
+    if (this.binding.isReference) return [];
     // Emit the verdict first: the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict: 'pass' });
     const measurements: Measurement[] = [];
@@ -562,7 +573,8 @@ function isReproducible({ verdict, failure }: FailedOutcome): boolean {
   );
 }
 
-function toGraderError(error: unknown): { verdict: TestVerdict; failure: Failure } {
+function toGraderError(thrown: unknown): FailedOutcome {
+  const [error, place] = thrown instanceof RowCheckError ? [thrown.cause, ` in the row “${thrown.row}”`] : [thrown, ''];
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return { verdict: 'grader-error', failure: { summary: `The hidden suite itself failed: ${text}` } };
+  return { verdict: 'grader-error', failure: { summary: `The hidden suite itself failed${place}: ${text}` } };
 }

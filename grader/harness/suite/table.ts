@@ -11,7 +11,7 @@ import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
 import type { Pace } from './pace.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
-import { HostTerminated, TestFailure, type Session } from './session.ts';
+import { HostTerminated, RowCheckError, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './repeat-row.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
@@ -339,10 +339,14 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 }
 
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
-  const problem = runCheckOrJudge(row, calls);
-  if (problem !== undefined) return splitProblem(problem);
-  const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
-  return wrongStep && { ...splitProblem(wrongStep.problem), wrongStep };
+  try {
+    const problem = runCheckOrJudge(row, calls);
+    if (problem !== undefined) return splitProblem(problem);
+    const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
+    return wrongStep && { ...splitProblem(wrongStep.problem), wrongStep };
+  } catch (error) {
+    throw error instanceof TestFailure ? error : new RowCheckError(row.name, error);
+  }
 }
 
 /**

@@ -72,6 +72,8 @@ function fuzzSuiteOf({ folder }: Task): SuiteEntry {
 async function compileSuite(root: string, entry: SuiteEntry): Promise<string> {
   const { outputFiles } = await build({
     ...entry,
+    // The source map's paths are relative to this folder.
+    absWorkingDir: root,
     bundle: true,
     format: 'esm',
     platform: 'node',
