@@ -14,7 +14,8 @@ export async function runAndDiagnose(
 ): Promise<RunResult> {
   const { root, toolkit, terminal } = session;
   const { tasks, host } = request;
-  const lastRuns = terminal.canAsk ? await Promise.all(tasks.map(({ id }) => readLastRun(root, id))) : [];
+  const hasPreview = terminal.canAsk && !tasks.some(({ isReference }) => isReference);
+  const lastRuns = hasPreview ? await Promise.all(tasks.map(({ id }) => readLastRun(root, id))) : [];
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
   const prepareDiagnosis = diagnosisWorker?.listener();
   const status = createRunStatus(terminal, tasks);

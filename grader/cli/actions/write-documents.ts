@@ -5,6 +5,7 @@ import type { FormatInput } from '../../report/formats/formats.ts';
 import { escapeWorkflowCommands } from '../../report/formats/github.ts';
 import { removeFile, replaceFile } from '../../support/replace-file.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { gradesReferences } from '../../results/grades-references.ts';
 import { escapeText } from '../../support/escape.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { classroomSubmission } from './classroom-submission.ts';
@@ -52,11 +53,13 @@ function createRenderer(
         ? {}
         : {
             file,
-            ...(format.name === 'html' && {
-              // Paths of the interactive pages for failing runs, which the report links to.
-              playPages: await writePlayPages(session, graded.result),
-              discovery: await session.loadTasks(),
-            }),
+            // The play pages and the task list show the learner's code and progress.
+            ...(format.name === 'html' &&
+              !gradesReferences(graded.result) && {
+                // Paths of the interactive pages for failing runs, which the report links to.
+                playPages: await writePlayPages(session, graded.result),
+                discovery: await session.loadTasks(),
+              }),
           };
     return format.write({ ...graded, root: session.root, ...fileOptions, ...(submission && { submission }) });
   };

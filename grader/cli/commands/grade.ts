@@ -22,6 +22,10 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
           type: 'boolean',
           describe: 'Show every failing test in full instead of a one-screen summary',
         })
+        .option('reference', {
+          type: 'boolean',
+          describe: 'Grade the reference solutions instead of your files, and save nothing',
+        })
         .option('cache', {
           type: 'boolean',
           describe: 'Reuse the results of unchanged tasks (default); --no-cache runs them again',
@@ -32,6 +36,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
           ['$0', 'Show your progress and the next task'],
           ['$0 task-03', 'Grade one task (also: 3, commitment, or . in its folder)'],
           ['$0 all --json', 'Grade all tasks and print JSON'],
+          ['$0 all --reference', 'Check that every reference solution passes'],
           ['$0 task-03 --html', 'Also write .grade/report.html'],
           [
             '$0 task-03 --format gradescope --out results.json',
@@ -43,6 +48,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const tasks = args.tasks.map(String);
       if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
+      if (args.reference) throw new UsageError('Name the tasks to check, as in: npx grade all --reference');
       if (resolveDocuments(session, args).length > 0) {
         throw new UsageError(
           'No tasks were given for the report. Name some, as in grade all --html, or run npx grade report for the last results.',

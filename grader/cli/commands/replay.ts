@@ -10,7 +10,7 @@ import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
 import { saveSolved } from '../../progress/solved-puzzles.ts';
 import { withReplayTask } from '../../play/with-replay-task.ts';
 import { withPuzzle } from '../../play/with-puzzle.ts';
-import { referenceIn } from '../../workbook/reference-in.ts';
+import { withReference } from '../actions/with-reference.ts';
 import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -173,7 +173,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
     throw new UsageError(
       `Your server has its own messages and timers, so its runs can't be compared with the reference's. To see the reference's runs: npx grade replay ${task.id} --reference --whole`,
     );
-  const run = args.reference ? withReferenceSolution(session, task) : task;
+  const run = args.reference ? withReference(session.root, task) : task;
   const tests = resolveTestNames(task, args.test);
   const last = (await readLastRunOf(session.root, task))?.result;
   // Undefined if the task was never graded or no failure had a seed.
@@ -206,7 +206,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   };
   const result = withStoredFaultyEvents(await replayed(run), last);
   const withCauses = await locateCauses(result, run, last);
-  const reference = args.against ? await replayed(withReferenceSolution(session, task)) : null;
+  const reference = args.against ? await replayed(withReference(session.root, task)) : null;
   const { terminal, root } = session;
   if (args.json) terminal.printRaw(jsonReport(result, root));
   else
@@ -245,14 +245,4 @@ async function locateCauses(result: RunResult, { submission }: Task, last: TaskR
       })),
     ),
   };
-}
-
-/**
- * Returns the task with the reference solution instead of the learner's file. Dropping `own` does the same for any
- * earlier tasks that it builds on.
- */
-function withReferenceSolution({ root }: Session, { own: _own, ...task }: Task): Task {
-  const submission = referenceIn(root, task.id);
-  if (submission === null) throw new UsageError(`This workbook has no reference solution for ${task.id}.`);
-  return { ...task, submission };
 }

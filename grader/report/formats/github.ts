@@ -1,3 +1,4 @@
+import { REFERENCES_NOTICE } from '../views/view.ts';
 import type { CardTask, ReportCard } from './report-card.ts';
 
 type Command = 'error' | 'warning' | 'notice';
@@ -6,10 +7,13 @@ type Command = 'error' | 'warning' | 'notice';
  * Formats the results as GitHub annotations. GitHub shows at most ten errors per step, so equal failures are merged and
  * unwritten functions get one notice per task.
  */
-export function githubAnnotations({ noGradeReason, tasks }: ReportCard): string {
+export function githubAnnotations({ noGradeReason, gradesReferences, tasks }: ReportCard): string {
   const notGradedWarning =
     noGradeReason === null ? [] : [annotation('warning', { title: 'Not graded' }, noGradeReason)];
-  return [...notGradedWarning, ...tasks.flatMap(annotationsOf)].map((line) => `${line}\n`).join('');
+  const referencesNotice = gradesReferences ? [annotation('notice', { title: 'References' }, REFERENCES_NOTICE)] : [];
+  return [...notGradedWarning, ...referencesNotice, ...tasks.flatMap(annotationsOf)]
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 /** Annotates one task. `mistake` is its most likely diagnosis, and `mistake.signs` describes the evidence for it. */

@@ -1,3 +1,4 @@
+import { gradesReferences } from '../../results/grades-references.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Results, TaskResult, TestResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -7,7 +8,7 @@ import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { taskViewLines } from '../terminal/task-lines.ts';
 import type { Points } from '../../results/total-points.ts';
-import { taskView } from '../views/view.ts';
+import { taskView, titleOfTask } from '../views/view.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { titleOf } from '../../results/test-title.ts';
 
@@ -22,6 +23,7 @@ export interface ReportCard extends Points {
   readonly summary: string;
   /** Whether any test could be run. */
   readonly isLoaded: boolean;
+  readonly gradesReferences: boolean;
   readonly tasks: readonly CardTask[];
   /** The tests of all tasks. */
   readonly tests: readonly CardTest[];
@@ -44,7 +46,7 @@ export interface CardTest extends Points {
   readonly suite: string;
   readonly name: string;
   readonly title: string;
-  /** The test's name, prefixed with the task id if several tasks were graded. */
+  /** The test's name, prefixed with the task id if several tasks or a reference were graded. */
   readonly label: string;
   /** The paper and section that the test is based on. */
   readonly source: string;
@@ -82,6 +84,7 @@ export function reportCard(result: Results, root: string): ReportCard {
         ? summaryOf(result, root)
         : `${noGradeReason}\nThere is no grade yet. Submit again later, or contact your instructor.`,
     isLoaded: tasks.some(({ problem }) => problem === null),
+    gradesReferences: gradesReferences(result),
     tasks,
     tests,
   };
@@ -107,7 +110,7 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
   const id = shortId(task.task);
   return {
     id,
-    title: escapeText(task.title),
+    title: titleOfTask(task),
     file: escapeText(task.file),
     problem: problem ? { message: escapeText(problem.message), line: problem.line ?? null } : null,
     mistake: mistake
@@ -136,7 +139,7 @@ function cardTest(test: TestResult, task: TaskResult, root: string, hasOtherTask
     suite: test.suite,
     name,
     title: escapeText(titleOf(test)),
-    label: hasOtherTasks ? `${id}: ${name}` : name,
+    label: task.reference ? `${id} (reference): ${name}` : hasOtherTasks ? `${id}: ${name}` : name,
     source: escapeText(test.source),
     points: outcome === 'passed' ? test.points : 0,
     maxPoints: test.points,

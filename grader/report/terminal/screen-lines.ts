@@ -69,16 +69,18 @@ function hasNoFailure({ results }: TaskView): boolean {
   return results.length > 0 && results.every(({ tone, status }) => tone === 'good' || status === 'not written yet');
 }
 
-function followUpCommands({ id, results }: TaskView, shown: TestView): NextView {
+function followUpCommands({ id, selector, isReference, results }: TaskView, shown: TestView): NextView {
   const failing = results.filter(({ tone }) => tone === 'bad').length;
   const run = [shown, ...results].find(({ replay }) => replay !== '');
   const does = run === shown ? 'this run, event by event' : 'a cluster run that also fails';
   return {
     sentence: '',
     commands: [
-      { command: `npx grade hint ${id}`, does: 'a hint, one step at a time' },
-      ...(run ? [{ command: `npx grade replay ${id}${run.seed === null ? '' : ` --seed ${run.seed}`}`, does }] : []),
-      { command: `npx grade ${id} --details`, does: `${plural(failing, 'failing test')} in full` },
+      ...(isReference ? [] : [{ command: `npx grade hint ${id}`, does: 'a hint, one step at a time' }]),
+      ...(run
+        ? [{ command: `npx grade replay ${selector}${run.seed === null ? '' : ` --seed ${run.seed}`}`, does }]
+        : []),
+      { command: `npx grade ${selector} --details`, does: `${plural(failing, 'failing test')} in full` },
     ],
   };
 }

@@ -1,5 +1,6 @@
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
+import { gradesReferences } from '../../results/grades-references.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -11,6 +12,7 @@ import { nextView, type NextView } from './next-view.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
+import { selectorOf } from './selector.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
@@ -33,11 +35,15 @@ export interface RunView {
   /** A notice that grading was interrupted, or empty. `graderError` works the same way. */
   readonly interrupted: string;
   readonly graderError: string;
+  /** A notice that references were graded, or empty. */
+  readonly references: string;
 }
 
 export interface TaskView {
   /** The short id, such as `task-03`. Also the task's anchor in a page. */
   readonly id: string;
+  /** The arguments that grade the same code again. */
+  readonly selector: string;
   readonly title: string;
   readonly file: string;
   readonly tests: string;
@@ -45,6 +51,7 @@ export interface TaskView {
   readonly percent: number;
   readonly isComplete: boolean;
   readonly isCached: boolean;
+  readonly isReference: boolean;
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
@@ -120,6 +127,8 @@ const notes: Readonly<Record<Verdict, string>> = {
   'grader-error': 'grader error',
 };
 
+export const REFERENCES_NOTICE = 'Graded the reference solutions. Your files and points are unchanged.';
+
 export function runView(result: Results, root: string): RunView {
   const { tasks, interrupted, graderError } = result;
   const tests = tasks.flatMap((task) => task.tests);
@@ -131,7 +140,14 @@ export function runView(result: Results, root: string): RunView {
     interrupted: interrupted ? 'Interrupted: these results are incomplete.' : '',
     graderError:
       graderError === undefined ? '' : `Internal grader error, not a problem in your code. ${escapeText(graderError)}`,
+    references: gradesReferences(result) ? describeReferences(tests) : '',
   };
+}
+
+function describeReferences(tests: readonly TestResult[]): string {
+  return tests.some(({ failure }) => failure?.schedule && !failure.rows)
+    ? `${REFERENCES_NOTICE} A cluster also runs the references of other tasks, so its failure may come from one of those.`
+    : REFERENCES_NOTICE;
 }
 
 export function taskView(task: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
@@ -141,13 +157,15 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
   const hasResults = !problem && !notRun;
   return {
     id: shortId(task.task),
-    title: escapeText(task.title),
+    selector: selectorOf(task),
+    title: titleOfTask(task),
     file: escapeText(task.file),
     tests: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')}`,
     points: pointsOf(task),
     percent: maxPoints === 0 ? 0 : Math.round((100 * points) / maxPoints),
     isComplete: points === maxPoints,
     isCached: task.cached === true,
+    isReference: task.reference === true,
     problem,
     notRun,
     printed: printedViews(tests),
@@ -165,6 +183,10 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     scorecard: scorecardView(task),
     next: hasResults ? nextView(task, root) : null,
   };
+}
+
+export function titleOfTask({ title, reference }: TaskResult): string {
+  return escapeText(reference ? `${title} (reference)` : title);
 }
 
 function pointsOf({ points, maxPoints }: Points): string {
@@ -235,7 +257,7 @@ function resultsOf(result: TaskResult, root: string): readonly TestView[] {
     if (earlier && test !== counterexample) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
     byFailure.set(key, view);
     const failure = failureView(test.failure, root);
-    return { ...view, failure, replay: isRun(failure) ? replayCommandFor(task, test, tests) : '' };
+    return { ...view, failure, replay: isRun(failure) ? replayCommandFor(result, test) : '' };
   });
 }
 
@@ -243,15 +265,15 @@ export function failuresFirst<Test extends TestView>(tests: readonly Test[]): re
   return [true, false].flatMap((isFailure) => tests.filter(({ tone }) => (tone === 'bad') === isFailure));
 }
 
-function replayCommandFor(task: string, test: TestResult, tests: readonly TestResult[]): string {
-  const selectsOnlyThis = (query: string): boolean => findTests(query, tests).every((found) => found === test);
+function replayCommandFor(result: TaskResult, test: TestResult): string {
+  const selectsOnlyThis = (query: string): boolean => findTests(query, result.tests).every((found) => found === test);
   // Use the shortest prefix of whole words.
   const prefixes = titleOf(test)
     .split(' ')
     .map((_, i, words) => words.slice(0, i + 1).join(' '));
   const prefix = prefixes.find(selectsOnlyThis) ?? titleOf(test);
   const seed = test.failure?.seed === undefined ? '' : ` --seed ${test.failure.seed}`;
-  return escapeText(`npx grade replay ${shortId(task)}${seed} --test "${prefix}"`);
+  return escapeText(`npx grade replay ${selectorOf(result)}${seed} --test "${prefix}"`);
 }
 
 /** Returns a test's element id, given its index in the task. */
