@@ -72,6 +72,7 @@ function fakeTerminal() {
     size: null,
     paint: plain,
     canAsk: true,
+    hasStatusLine: true,
     print: (lines) => {
       const text = lines.join('\n');
       if (text.includes('graded in')) onReport(text);

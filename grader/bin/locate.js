@@ -18,6 +18,11 @@ export function ignoresEnclosingWorkbook(argv) {
   return argv[0] === 'init' || (argv[0] === 'site' && argv.some((word) => /^--from(=|$)/.test(word)));
 }
 
+/** Whether the command is for instructors, and `workbook` is an edition for learners, which lacks it. */
+export function isMissingFromEdition(argv, workbook) {
+  return ['class', 'handout'].includes(argv[0]) && existsSync(join(workbook, 'solutions/sealed'));
+}
+
 /** npm leaves lock files out of packages, so a workbook that was created from one has none at first. */
 export function installCommand(root) {
   return existsSync(join(root, 'package-lock.json')) ? 'npm ci' : 'npm install';

@@ -2,7 +2,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
-import { findEnclosingWorkbook, ignoresEnclosingWorkbook, installCommand, isInstalledPackage } from './locate.js';
+import {
+  findEnclosingWorkbook,
+  ignoresEnclosingWorkbook,
+  installCommand,
+  isInstalledPackage,
+  isMissingFromEdition,
+} from './locate.js';
 
 /** Locates the workbook, builds the grader if necessary and runs the CLI. */
 export async function start() {
@@ -10,7 +16,7 @@ export async function start() {
   const argv = process.argv.slice(2);
   const isPackage = isInstalledPackage(root);
   const workbook = isPackage && canDelegate(argv) ? findEnclosingWorkbook(process.cwd()) : null;
-  if (workbook !== null) {
+  if (workbook !== null && !isMissingFromEdition(argv, workbook)) {
     // A workbook's tests need the version of the grader that came with them.
     await import(pathToFileURL(join(workbook, 'grader/bin/grade.js')).href);
     return;

@@ -1,4 +1,3 @@
-import { ignoresEnclosingWorkbook } from '../bin/locate.js';
 import { isCommand } from '../workbook/command-words.ts';
 import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
@@ -7,7 +6,7 @@ import { withSpareChild } from '../runner/spawn-child.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';
-import { rejectOtherWorkbook, requireWorkbook } from './actions/own-workbook.ts';
+import { requireMatchingWorkbook } from './actions/own-workbook.ts';
 import { createSession, type Environment, type Session } from './session.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
@@ -33,10 +32,7 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
   const { root, terminal } = environment;
   try {
-    if (!ignoresEnclosingWorkbook(argv)) {
-      requireWorkbook(environment, argv);
-      rejectOtherWorkbook(environment);
-    }
+    requireMatchingWorkbook(environment, argv);
     const starterProblem = await installStarters(root);
     if (starterProblem !== null) terminal.note(starterProblem);
     return await dispatch(createSession(environment), argv);

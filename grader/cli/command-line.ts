@@ -67,7 +67,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     throw new UsageError(
       word === 'site'
         ? `\`grade site\` is not available in the edition for learners. In the full workbook, or where its package is installed, run: npx grade site <folder> --from "${resolve(session.root)}"`
-        : `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources.`,
+        : `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources. Run it in a clone of the workbook's repository${word === 'dev' ? '' : ', or outside this folder, where its package is installed'}.`,
     );
   }
   let code: ExitCode = exitCodes.passed;

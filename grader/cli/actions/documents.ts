@@ -1,4 +1,5 @@
 import { extname, join, resolve } from 'node:path';
+import { isInstalledPackage } from '../../bin/locate.js';
 import { formatNamed, formats, type Format } from '../../report/formats/formats.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -48,7 +49,8 @@ function resolveDocument({ root, cwd }: Session, name: unknown, destination: unk
   if (typeof destination !== 'string') throw new UsageError(`${option} can be given only once.`);
   const format = requireFormat(name);
   if (destination === '-' || (destination === '' && format.kind !== 'page')) return { format, file: null, option };
-  if (destination === '') return { format, file: join(root, '.grade', `report${format.extension}`), option };
+  if (destination === '')
+    return { format, file: join(isInstalledPackage(root) ? cwd : root, '.grade', `report${format.extension}`), option };
   // Require the extension: the value may really be a task name, or a learner's file that must not be overwritten.
   if (extname(destination).toLowerCase() !== format.extension) {
     const advice = option === '--out' ? '' : ` Put the tasks before the option: grade task-03 ${option}.`;

@@ -1,7 +1,8 @@
 import { execSync, spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readScores } from '../../class/testing/fake-class.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { bin } from '../../../package.json';
 
@@ -43,6 +44,22 @@ test('the package has the hidden suites, but not the tests of the grader', () =>
 test('outside a workbook, the package says how to create one', () => {
   for (const cwd of [project, installed]) expect(grade(cwd, 'task-01')).toEqual(outcome(2, 'npx grade init my-book'));
   expect(grade(project, '--help')).toEqual(outcome(0, 'grade init'));
+});
+
+test('the package checks its references, and says that `grade dev` needs a clone', () => {
+  expect(grade(project, '1', '--reference', '--seeds', '1', '--markdown')).toEqual(outcome(0, '20 of 20 points'));
+  expect(existsSync(join(project, '.grade/report.md'))).toBe(true);
+  expect(existsSync(join(installed, '.grade'))).toBe(false);
+  expect(grade(project, 'dev', 'check')).toEqual(outcome(2, 'needs a clone'));
+});
+
+test('the package hands out its own tasks and grades a class on them, also from inside a hand-out', () => {
+  expect(grade(project, 'handout', 'edition', '--public-only')).toEqual(outcome(0, 'ready to be handed out'));
+  const file = 'task-01-log-replication/log-replication.ts';
+  cpSync(join(installed, 'solutions', file), join(project, 'class/ada/tasks', file));
+  const args = ['class', '../class', '--out', '../results', '--tasks', '1', '--seeds', '1', '--unsafe'];
+  expect(grade(join(project, 'edition'), ...args)).toEqual(outcome(0, 'tests of the installed package'));
+  expect(readScores(join(project, 'results'))).toMatchObject([{ points: '20' }]);
 });
 
 test('creates a workbook, grades in it, and never overwrites it', () => {

@@ -24,6 +24,8 @@ export interface Terminal {
   readonly paint: Paint;
   /** Whether the terminal is interactive, so that the user can be prompted. */
   readonly canAsk: boolean;
+  /** Whether `status` shows anything. */
+  readonly hasStatusLine: boolean;
   /** Writes lines to stdout. Don't use it with `--json`, where stdout must contain only the document. */
   readonly print: (lines: readonly string[]) => void;
   readonly printRaw: (text: string) => void;
@@ -80,6 +82,7 @@ export function createTerminal(argv: readonly string[], { stdout, stderr, env }:
     },
     paint: createPaint(wantsColor(argv, env, stdout.isTTY === true)),
     canAsk: isatty(0) && stderr.isTTY === true,
+    hasStatusLine: interactive === true,
     print: (lines) => write(stdout, lines.map((line) => `${sanitize(line)}\n`).join('')),
     printRaw: (text) => write(stdout, text),
     note: (line) => write(stderr, `${sanitize(line)}\n`),

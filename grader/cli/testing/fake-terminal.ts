@@ -32,6 +32,7 @@ export function createFakeTerminal(): FakeTerminal {
     },
     paint: plain,
     canAsk: true,
+    hasStatusLine: true,
     print: (lines) => {
       text += lines.map((line) => `${line}\n`).join('');
     },

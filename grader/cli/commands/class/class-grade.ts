@@ -91,7 +91,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
         entrants,
         tasks,
         chosen: settings.tasks,
-        workbookNames: { top: rootEntries, tasks: taskEntries },
+        // An installed package lacks these two files of a clone.
+        workbookNames: { top: [...rootEntries, 'package-lock.json', 'vitest.config.ts'], tasks: taskEntries },
         suiteFingerprints,
         options,
         mistakes,
@@ -251,7 +252,7 @@ function progressReporter({ terminal }: Session, total: number): (id: string) =>
     done += 1;
     const line = `${progressBar(done, total)}  ${escapeText(id)}`;
     terminal.status(line);
-    if (process.stderr.isTTY || performance.now() - printedAtMs < STATUS_LINE_MS) return;
+    if (terminal.hasStatusLine || performance.now() - printedAtMs < STATUS_LINE_MS) return;
     printedAtMs = performance.now();
     terminal.note(line);
   };
