@@ -87,6 +87,21 @@ test('requires an unnamed mutant to be killed, but not diagnosed', () => {
   ]);
 });
 
+test('requires a further mutant to be killed, and leaves it out of the diagnosis totals', () => {
+  const further = (verdicts: readonly Verdict[]): GradedVariant =>
+    gradedVariant(
+      { kind: 'mutant', design: 'other', planted: { mistake: 'X', second: true }, isKillOnly: true },
+      verdicts,
+    );
+  expect(checkTask(taskInput(reference, further(['fail', 'not-run'])))).toMatchObject({
+    problems: [],
+    mutants: [],
+    undiagnosed: [{ mistake: 'X', killedBy: ['unit'] }],
+  });
+  expect(problems(reference, further(['pass', 'pass']))).toEqual([expect.stringContaining('survives')]);
+  expect(problems(reference, further(['grader-error', 'not-run']))).toEqual([expect.stringContaining('no verdict')]);
+});
+
 test('reports a scenario that also fails with the reference only once', () => {
   const fault = { during: 'two elections', seed: 7, summary: 'Progress: S1 was to lead' };
   const faulty = [reference, accepted].map((one): GradedVariant => {

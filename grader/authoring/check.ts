@@ -38,6 +38,8 @@ export interface TaskCheck {
   readonly holder: CodeHostKind;
   readonly designs: readonly DesignCheck[];
   readonly mutants: readonly MutantCheck[];
+  /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
+  readonly undiagnosed: readonly KilledMutant[];
   /** Results of the mutants that correspond to no catalogued mistake. */
   readonly slips: readonly UnnamedMutantCheck[];
   /** For a task that builds on earlier ones: how many combinations of their solutions its reference was run with. */
@@ -55,13 +57,16 @@ export interface DesignCheck {
   readonly maxPoints: number;
 }
 
-export interface MutantCheck {
+export interface KilledMutant {
   readonly mistake: string;
   readonly design: string;
   /** Marks a second mutant: the same mistake, written in another way. */
   readonly second: boolean;
-  /** The suites with at least one failing test. */
+  /** The suites with at least one failing test; only the first if the mutant was not graded any further. */
   readonly killedBy: readonly string[];
+}
+
+export interface MutantCheck extends KilledMutant {
   readonly alone: string | null;
   readonly withCode: string | null;
 }
@@ -81,13 +86,16 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
     reaches,
   );
   const unreached = reaches.filter((name) => reached[name] === 0);
-  const suiteProblems = suiteProblemsIn(graded);
+  const suiteProblems = [...suiteProblemsIn(graded), ...suiteErrorsIn(graded)];
   return {
     task,
     title,
     holder: host,
     designs: graded.filter(isDesign).map(designCheck),
-    mutants: graded.flatMap(mutantCheck),
+    mutants: graded.filter(({ variant }) => !variant.isKillOnly).flatMap(mutantCheck),
+    undiagnosed: graded.flatMap(({ variant: { design, planted, isKillOnly }, result }) =>
+      planted && isKillOnly ? [{ ...planted, design, killedBy: failingSuites(result) }] : [],
+    ),
     slips: graded.flatMap(({ variant: { design, about }, result }) =>
       about === undefined ? [] : [{ about, design, killedBy: failingSuites(result) }],
     ),
@@ -110,9 +118,9 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
 function variantProblems({ variant, result, alone, withCode }: GradedVariant): readonly string[] {
   const name = describeVariant(variant);
   if (result.problem) return [`${name} can't be loaded: ${result.problem.message}`];
-  const errored = result.tests.find(({ verdict }) => verdict === 'grader-error');
-  if (errored)
-    return [`${name}: the test “${errored.name}” gave no verdict. ${errored.failure?.summary ?? ''}`.trimEnd()];
+  const errored = result.tests.find(isGraderError);
+  if (errored) return [describeGraderError(name, errored)];
+  if (variant.isKillOnly) return survivalProblems(name, result);
   switch (variant.kind) {
     case 'starter':
       return result.tests
@@ -147,6 +155,24 @@ function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
         ),
       ),
     );
+}
+
+/** Lists the errors of the suites themselves in the reference's run. Tests that share an error report it once. */
+function suiteErrorsIn(graded: readonly GradedVariant[]): readonly string[] {
+  const reference = graded.find(({ variant }) => variant.kind === 'reference');
+  if (!reference) return [];
+  const errored = reference.result.tests.filter((test) => isGraderError(test) && !test.suiteProblems);
+  return errored
+    .filter(({ failure }, i) => errored.findIndex((other) => other.failure?.summary === failure?.summary) === i)
+    .map((test) => describeGraderError(describeVariant(reference.variant), test));
+}
+
+function describeGraderError(variantName: string, { name, failure }: TestResult): string {
+  return `${variantName}: the test “${name}” gave no verdict. ${failure?.summary ?? ''}`.trimEnd();
+}
+
+function isGraderError({ verdict }: TestResult): boolean {
+  return verdict === 'grader-error';
 }
 
 /**
@@ -210,7 +236,7 @@ function mutantProblems(
     );
 }
 
-function describeVariant({ kind, design, planted, about, task }: Variant): string {
+export function describeVariant({ kind, design, planted, about, task }: Variant): string {
   if (kind === 'mix') return `${task.id}: the reference on ${design}`;
   const designName = design === 'reference' ? 'the reference' : design;
   if (about !== undefined) return `${task.id}: “${about}” in ${designName}`;

@@ -38,8 +38,8 @@ test('requires a first and a second mutant for every mistake, and a mistake for 
     expect.stringContaining('a.ts has no first and no second mutant'),
     expect.stringContaining('b.ts'),
   ]);
-  expect(unknownMistakeProblems(files, 'task-01-a', mutants)).toEqual([
-    expect.stringContaining('refers to C, and no file'),
+  expect(unknownMistakeProblems(files, 'ours.mutants.ts', mutants)).toEqual([
+    expect.stringContaining('ours.mutants.ts refers to C, and no file'),
   ]);
 });
 

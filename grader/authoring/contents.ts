@@ -5,7 +5,6 @@ import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
-import { solutionFolder } from '../workbook/task-folders.ts';
 
 const POINTS_PER_TASK = 20;
 
@@ -163,16 +162,16 @@ export function affectsProblems(mistakes: readonly MistakeFile[], exported: read
   });
 }
 
-/** Reports mutants whose mistake id has no file. */
+/** Reports the mutants in `file` whose mistake is not defined. */
 export function unknownMistakeProblems(
   allowed: readonly MistakeFile[],
-  task: string,
+  file: string,
   mutants: readonly MutantLabel[],
 ): readonly string[] {
   const unknownIds = mutants
     .map(({ mistake }) => mistake)
     .filter((mistake) => !allowed.some(({ id }) => id === mistake));
   return [...new Set(unknownIds)].map(
-    (id) => `${solutionFolder(task)}/mutants.ts refers to ${id}, and no file in a mistakes/ folder has that id.`,
+    (id) => `${file} refers to ${id}, and no file in a mistakes/ folder has that id.`,
   );
 }

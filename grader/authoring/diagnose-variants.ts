@@ -22,16 +22,21 @@ export async function diagnoseVariants(
   const problems = await checkMistakeReferences(root, mistakes, references);
   const withoutCode = await diagnose(run, { root, mistakes, withCode: false, fromAllFailures: true });
   const withCode = await diagnose(run, { root, mistakes, fromAllFailures: true });
+  return pairVariants(variants, withCode).map(({ variant, result }, i) => ({
+    variant,
+    result,
+    alone: topDiagnosis(withoutCode.tasks[i]),
+    withCode: topDiagnosis(result),
+    ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
+  }));
+}
+
+/** Pairs each variant with its result, without a diagnosis. */
+export function pairVariants(variants: readonly Variant[], { tasks }: RunResult): readonly GradedVariant[] {
   return variants.map((variant, i) => {
-    const result = withCode.tasks[i];
+    const result = tasks[i];
     if (!result) throw new Error('A variant has no result.');
-    return {
-      variant,
-      result,
-      alone: topDiagnosis(withoutCode.tasks[i]),
-      withCode: topDiagnosis(withCode.tasks[i]),
-      ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
-    };
+    return { variant, result, alone: null, withCode: null };
   });
 }
 

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import type { Task } from '../results/model.ts';
+import { UsageError } from '../support/usage-error.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import {
   comparisonProblems,
@@ -13,7 +15,8 @@ import {
 } from './contents.ts';
 import { loadStarter } from './starter-of.ts';
 import { buildMixes } from './mixes.ts';
-import { readMutants, buildVariants, type Variant } from './variants.ts';
+import { readMutantFiles, type MutantFile } from './mutant-files.ts';
+import { buildVariants, type Variant } from './variants.ts';
 import { SOLUTION_FOLDERS } from '../workbook/task-folders.ts';
 
 /** The inputs of `grade dev check`, collected before any test runs. */
@@ -48,9 +51,51 @@ export async function prepareCheck(
   const prepared = await Promise.all(tasks.map((task) => prepareTask(root, task, folder, mistakes, seed)));
   problems.push(...prepared.flatMap((task) => task.problems));
   const shared = mistakes.filter(({ task }) => task === null);
-  if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root)));
+  if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root, null)));
   problems.push(...(await comparisonProblems(root)));
   return { tasks: prepared, mistakes, problems };
+}
+
+/** Prepares the check of one mistake: its mutants in any of the tasks, and those tasks' references. */
+export async function prepareMistakeCheck(
+  root: string,
+  tasks: readonly Task[],
+  folder: string,
+  id: string,
+): Promise<PreparedCheck> {
+  const mistakes = await loadMistakes(root).catch((error: unknown) => (error as Error).message);
+  if (typeof mistakes === 'string') return { tasks: [], mistakes: [], problems: [mistakes] };
+  const mistake = findMistake(mistakes, id);
+  const candidates = tasks.filter((task) => mistake.task === null || mistake.task === task.id);
+  if (candidates.length === 0)
+    throw new UsageError(`${mistake.id} belongs to ${mistake.task ?? ''}. Name that task, or none.`);
+  const built = await Promise.all(
+    candidates.map(async (task) => ({ task, ...(await buildVariants(root, task, folder, mistake.id)) })),
+  );
+  const labels = await readAllMutantLabels(root, mistake.task);
+  const problems = [
+    ...built.flatMap((one) => one.problems),
+    ...missingMutantProblems([mistake], labels),
+    ...candidates.flatMap(({ manifest }) =>
+      mistake.task === null ? [] : affectsProblems([mistake], manifest.exports),
+    ),
+  ];
+  const withMutants = built.filter(({ variants }) => variants.some(({ planted }) => planted));
+  if (withMutants.length === 0 && problems.length === 0)
+    throw new UsageError(`${mistake.id} has its mutants in other tasks. Name no task to check all of them.`);
+  return { tasks: withMutants, mistakes, problems };
+}
+
+function findMistake(mistakes: readonly LoadedMistake[], id: string): LoadedMistake {
+  const mistake = mistakes.find((one) => one.id.toUpperCase() === id.toUpperCase());
+  if (mistake) return mistake;
+  const suggestion = nearest(
+    id.toUpperCase(),
+    mistakes.map((one) => one.id),
+  );
+  throw new UsageError(
+    `There is no mistake \`${id}\`. ${suggestion === null ? 'Its id is the name of its file in a mistakes/ folder, such as L3-HALF.' : `Did you mean \`${suggestion}\`?`}`,
+  );
 }
 
 async function prepareTask(
@@ -60,18 +105,17 @@ async function prepareTask(
   mistakes: readonly LoadedMistake[],
   seed: number,
 ): Promise<PreparedTask & { readonly problems: readonly string[] }> {
-  const [built, contents, starterDrift] = await Promise.all([
+  const [built, files, contents, starterDrift] = await Promise.all([
     buildVariants(root, task, folder),
+    readMutantFiles(root, task.id),
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
-  // Only mutants have `planted`, which identifies the injected mistake.
-  const labels = built.variants.flatMap((variant) => variant.planted ?? []);
   const taskMistakes = mistakes.filter((mistake) => mistake.task === task.id);
   const mutantProblems = [
-    ...missingMutantProblems(taskMistakes, labels),
+    ...missingMutantProblems(taskMistakes, files.flatMap(labelsOf)),
     ...affectsProblems(taskMistakes, task.manifest.exports),
-    ...unknownMistakeProblems(mistakes, task.id, labels),
+    ...files.flatMap((one) => unknownMistakeProblems(mistakes, one.file, labelsOf(one))),
   ];
   return {
     task,
@@ -89,9 +133,18 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
   ];
 }
 
-/** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */
-async function readAllMutantLabels(root: string): Promise<readonly MutantLabel[]> {
-  const tasks = new Set(globWorkbook(root, `${SOLUTION_FOLDERS}/*mutants.ts`).map((file) => basename(dirname(file))));
-  const lists = await Promise.all([...tasks].map((task) => readMutants(root, task)));
-  return lists.flatMap((mutants) => mutants ?? []).map(({ mistake, second = false }) => ({ mistake, second }));
+/** Reads the mutants of a mistake's task. A shared mistake has none (null), and may have its mutants in any task. */
+async function readAllMutantLabels(root: string, task: string | null): Promise<readonly MutantLabel[]> {
+  const tasks =
+    task === null
+      ? globWorkbook(root, `${SOLUTION_FOLDERS}/*mutants.ts`).map((file) => basename(dirname(file)))
+      : [task];
+  const files = await Promise.all([...new Set(tasks)].map((id) => readMutantFiles(root, id)));
+  return files.flat().flatMap(labelsOf);
+}
+
+function labelsOf({ mutants }: MutantFile): readonly MutantLabel[] {
+  return mutants.flatMap((mutant) =>
+    'mistake' in mutant ? [{ mistake: mutant.mistake, second: mutant.second ?? false }] : [],
+  );
 }

@@ -6,7 +6,7 @@ import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
 import type { PuzzlePlan } from './mutant.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { readMutants } from './variants.ts';
+import { readMutants } from './mutant-files.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 
 /** A puzzle without its solution. In a puzzle, a player chooses steps until buggy code violates an invariant. */
@@ -51,7 +51,7 @@ export async function loadPuzzles(root: string, tasks: readonly string[]): Promi
 
 /** Returns the puzzles defined in a task's mutant files. Throws if a mutant's edits no longer apply. */
 export async function readPlannedPuzzles(root: string, task: string): Promise<readonly PlannedPuzzle[]> {
-  const mutants = (await readMutants(root, task)) ?? [];
+  const mutants = await readMutants(root, task);
   const designs = designsIn(root, task);
   return Promise.all(
     mutants.flatMap((mutant) => {

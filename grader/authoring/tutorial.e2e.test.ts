@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -29,6 +30,14 @@ test('every command and code block of the tutorial is a step that these tests ru
   expect([extending, ...creating].flatMap(stepsOf)).toHaveLength(count(/^ +npx /gm) + count(/^```\w/gm));
 });
 
+test('the tutorial’s code passes the format check', () => {
+  for (const step of [extending, ...creating].flatMap(stepsOf)) {
+    if (!('path' in step) || !step.path.endsWith('.ts')) continue;
+    const args = ['node_modules/oxfmt/bin/oxfmt', '--stdin-filepath', step.path];
+    expect(execFileSync(process.execPath, args, { cwd: repository, input: step.text }).toString()).toBe(step.text);
+  }
+});
+
 test('the tutorial creates a task and an elective', async () => {
   const book = emptyWorkbook();
   const { grade } = gradeIn(book);
@@ -38,7 +47,8 @@ test('the tutorial creates a task and an elective', async () => {
       continue;
     }
     const { code, out, err } = await grade(...step.args);
-    expect({ code, err }, `${step.args.join(' ')}\n${out}`).toEqual({ code: step.failure ? 1 : 0, err: '' });
+    const withoutProgress = err.replaceAll(/^\[\d+\/\d+\] .*\n/gm, '');
+    expect([code, withoutProgress], `${step.args.join(' ')}\n${out}`).toEqual([step.failure ? 1 : 0, '']);
     expect(out.toLowerCase()).toContain(step.failure ?? '');
   }
 });
@@ -70,7 +80,7 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
   ])
     rmSync(join(book.root, unneeded), { recursive: true });
   const files = stepsOf(extending).filter((step) => 'path' in step);
-  const [command] = stepsOf(extending).filter((step) => 'args' in step);
+  const [command, oneMistake] = stepsOf(extending).filter((step) => 'args' in step);
   for (const { path, text } of files) book.write(path, text);
 
   const { grade } = gradeIn(book);
@@ -95,7 +105,7 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
 
   for (const { path, text } of files)
     book.write(path, text.replace("tag: 'three-of-seven'", "tag: ['three-of-seven', 'typo']"));
-  const rejected = await grade('dev', 'check', 'task-03', '--brief', '--json');
+  const rejected = await grade(...(oneMistake?.args ?? []), '--json');
   expect(rejected.out).toMatch(/ours-three\.ts:\d+: unknown row tag “typo”/);
   expect(rejected.code).toBe(1);
 });

@@ -1,9 +1,10 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { globWorkbook } from '../workbook/archive.ts';
-import { mutantName, type Mutant, type UnnamedMutant } from './mutant.ts';
+import { pathIn } from '../support/path-in.ts';
+import { mutantName } from './mutant.ts';
+import { readMutantFiles } from './mutant-files.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { loadStarter } from './starter-of.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
@@ -26,6 +27,8 @@ export interface Variant {
   readonly planted?: { readonly mistake: string; readonly second: boolean };
   /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
+  /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */
+  readonly isKillOnly?: true;
   /** The task, with the variant as its submission. */
   readonly task: Task;
 }
@@ -37,10 +40,16 @@ export interface Variants {
 }
 
 /**
- * Builds a task's starter, design and mutant variants, writing generated files into `folder`. Drops `own`, the
- * learner's solutions to earlier tasks, so that the reference solutions are used instead.
+ * Builds a task's starter, design and mutant variants, writing generated files into `folder`. With `mistake`, builds
+ * only the reference and that mistake's mutants. Drops `own`, the learner's solutions to earlier tasks, so that the
+ * reference solutions are used instead.
  */
-export async function buildVariants(root: string, { own: _own, ...task }: Task, folder: string): Promise<Variants> {
+export async function buildVariants(
+  root: string,
+  { own: _own, ...task }: Task,
+  folder: string,
+  mistake?: string,
+): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
     return {
@@ -48,17 +57,21 @@ export async function buildVariants(root: string, { own: _own, ...task }: Task, 
       problems: [`${solutionFolder(task.id)} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
-  const starter = join(folder, `${task.id}-starter.ts`);
-  await writeFile(starter, (await loadStarter(root, task)) ?? '');
-  const mutants = await buildMutantVariants(root, task, designs, folder);
-  const variants: Variant[] = [
-    { kind: 'starter', design: 'starter', task: { ...task, submission: starter } },
-    ...[...designs].map(([design, submission]): Variant => {
-      return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
-    }),
-    ...mutants.variants,
-  ];
-  return { variants, problems: mutants.problems };
+  const mutants = await buildMutantVariants(root, task, designs, folder, mistake);
+  const correct = [...designs].map(([design, submission]): Variant => {
+    return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
+  });
+  const others =
+    mistake === undefined
+      ? [await buildStarterVariant(root, task, folder), ...correct]
+      : correct.filter(({ kind }) => kind === 'reference');
+  return { variants: [...others, ...mutants.variants], problems: mutants.problems };
+}
+
+async function buildStarterVariant(root: string, task: Task, folder: string): Promise<Variant> {
+  const submission = join(folder, `${task.id}-starter.ts`);
+  await writeFile(submission, (await loadStarter(root, task)) ?? '');
+  return { kind: 'starter', design: 'starter', task: { ...task, submission } };
 }
 
 async function buildMutantVariants(
@@ -66,55 +79,33 @@ async function buildMutantVariants(
   task: Task,
   designs: ReadonlyMap<string, string>,
   folder: string,
+  mistake: string | undefined,
 ): Promise<Variants> {
-  const definitions = await readAllMutants(root, task.id);
-  if (definitions === null)
+  const files = await readMutantFiles(root, task.id);
+  if (files.length === 0)
     return {
       variants: [],
       problems: [`${solutionFolder(task.id)}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
     };
-  const problems: string[] = [];
+  const selected = files
+    .flatMap(({ file, mutants }) => mutants.map((mutant) => ({ file, mutant })))
+    .filter(({ mutant }) => mistake === undefined || ('mistake' in mutant && mutant.mistake === mistake));
   const built = await Promise.all(
-    definitions.map(async (mutant, i): Promise<Variant[]> => {
-      const { design = 'reference' } = mutant;
-      const file = designs.get(design);
-      const mutated =
-        file === undefined
-          ? { problem: `${mutantName(mutant)}: there is no design ${design}` }
-          : await mutateDesign(root, file, mutant);
-      if ('problem' in mutated) {
-        problems.push(`${solutionFolder(task.id)}/mutants.ts: ${mutated.problem}.`);
-        return [];
-      }
+    selected.map(async ({ file, mutant }, i): Promise<Variant | string> => {
+      const { design = REFERENCE } = mutant;
+      const source = designs.get(design);
+      if (source === undefined) return `${file}: ${mutantName(mutant)}: there is no design ${design}.`;
+      const mutated = await mutateDesign(root, source, mutant);
+      if ('problem' in mutated) return `${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`;
       const submission = join(folder, `${task.id}-mutant-${i + 1}.ts`);
       await writeFile(submission, mutated.code);
       const variant = { design, task: { ...task, submission } };
-      if ('about' in mutant) return [{ ...variant, kind: 'slip', about: mutant.about }];
-      return [{ ...variant, kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } }];
+      if ('about' in mutant) return { ...variant, kind: 'slip', about: mutant.about };
+      return { ...variant, kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
     }),
   );
-  return { variants: built.flat(), problems };
-}
-
-/** Reads a task's mutants, omitting unnamed ones. Returns null if it has no mutant file. */
-export async function readMutants(root: string, task: string): Promise<readonly Mutant[] | null> {
-  const definitions = await readAllMutants(root, task);
-  return definitions?.filter((mutant) => 'mistake' in mutant) ?? null;
-}
-
-/** Reads `mutants.ts` and every `<name>.mutants.ts` of a task. Returns null if none exists. */
-export async function readAllMutants(root: string, task: string): Promise<readonly (Mutant | UnnamedMutant)[] | null> {
-  const files = globWorkbook(root, `${solutionFolder(task)}/*mutants.ts`);
-  const lists = await Promise.all(files.map((file) => importMutantFile(join(root, file))));
-  return files.length === 0 ? null : lists.flat();
-}
-
-/** A mutant file has no runtime imports, so it needs no bundling. */
-async function importMutantFile(file: string): Promise<readonly (Mutant | UnnamedMutant)[]> {
-  const { transform } = await import('esbuild');
-  const { code } = await transform(await readFile(file, 'utf8'), { loader: 'ts' });
-  const module = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
-    mutants?: readonly (Mutant | UnnamedMutant)[];
+  return {
+    variants: built.filter((one) => typeof one !== 'string'),
+    problems: [...files.flatMap(({ problem }) => problem ?? []), ...built.filter((one) => typeof one === 'string')],
   };
-  return module.mutants ?? [];
 }

@@ -4,7 +4,7 @@ import glob from 'fast-glob';
 import { ts } from 'ts-morph';
 import { expect, test } from 'vitest';
 import { applyMutant } from '../authoring/mutant.ts';
-import { readMutants } from '../authoring/variants.ts';
+import { readMutants } from '../authoring/mutant-files.ts';
 import type { RunResult } from '../results/model.ts';
 import { runVariants, type Variant } from '../testing/harness/variants.ts';
 import { discover } from '../workbook/discover.ts';
@@ -86,7 +86,7 @@ function reword(run: RunResult): RunResult {
 
 async function firstMutantOf(id: string): Promise<Variant> {
   const task = mistakes.find((mistake) => mistake.id === id)?.task ?? '';
-  const mutant = (await readMutants(root, task))?.find(({ mistake, design }) => mistake === id && design === undefined);
+  const mutant = (await readMutants(root, task)).find(({ mistake, design }) => mistake === id && design === undefined);
   const mutated = mutant && (await applyMutant(readFileSync(referenceIn(root, task) ?? '', 'utf8'), mutant));
   if (!mutated || 'problem' in mutated) throw new Error(`${id} has no mutant of the reference.`);
   return { name: id, task, code: mutated.code };

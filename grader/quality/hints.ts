@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { applyMutant, type Mutant } from '../authoring/mutant.ts';
 import { mutateDesign } from '../authoring/mutate-design.ts';
-import { readMutants } from '../authoring/variants.ts';
+import { readMutants } from '../authoring/mutant-files.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { diagnosisInputs } from './cache.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
@@ -21,7 +21,7 @@ interface FaultyProgram {
 /** Measures how often the first diagnosis of a catalogued mutant is its mistake. */
 export async function measureMistakes(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
   const { root, task, isSample } = context;
-  const mutants = (await readMutants(root, task.id)) ?? [];
+  const mutants = await readMutants(root, task.id);
   const programs: FaultyProgram[] = [];
   for (const mutant of drawSample(mutants, isSample ? MISTAKE_SAMPLE.single : Infinity, `mistakes ${task.id}`)) {
     const mutated = await mutateDesign(root, fileOf(context, mutant), mutant);
@@ -34,7 +34,7 @@ export async function measureMistakes(context: MeasurementContext): Promise<Tall
 /** Injects two catalogued mistakes into one design, and measures how often the first diagnosis is one of them. */
 export async function measureMistakePairs(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
   const { root, task, isSample } = context;
-  const mutants = (await readMutants(root, task.id)) ?? [];
+  const mutants = await readMutants(root, task.id);
   const pairs = mutants
     .flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
     .filter(([one, other]) => designOf(one) === designOf(other) && one.mistake !== other.mistake);

@@ -13,11 +13,19 @@ export async function runWithStatus(
   { root, toolkit, terminal }: Session,
   tasks: readonly Task[],
   options: SuiteOptions,
-  request: Pick<RunRequest, 'host' | 'wanted'> = {},
+  request: Pick<RunRequest, 'host' | 'wanted' | 'children' | 'onTest'> = {},
 ): Promise<RunResult> {
-  const { onTest } = createRunStatus(terminal, tasks, { wanted: request.wanted, showsFailure: false });
+  const status = createRunStatus(terminal, tasks, {
+    wanted: request.wanted,
+    showsFailure: false,
+    untilFailure: options.untilFailure,
+  });
+  const onTest: RunRequest['onTest'] = (task, line) => {
+    status.onTest(task, line);
+    request.onTest?.(task, line);
+  };
   try {
-    return await interruptible((signal) => run({ root, tasks, options, toolkit, signal, onTest, ...request }));
+    return await interruptible((signal) => run({ root, tasks, options, toolkit, signal, ...request, onTest }));
   } finally {
     terminal.status(null);
   }

@@ -19,13 +19,15 @@ interface StatusOptions {
   /** Selects the tests that will run. Defaults to all. */
   readonly wanted?: ((test: string) => boolean) | undefined;
   readonly showsFailure?: boolean;
+  /** Whether a task's first failure ends its tests. */
+  readonly untilFailure?: true | undefined;
 }
 
 /** Shows a run's progress, below its first failure as soon as there is one. The caller erases the status afterwards. */
 export function createRunStatus(
   terminal: Terminal,
   tasks: readonly Task[],
-  { wanted = () => true, showsFailure = true }: StatusOptions = {},
+  { wanted = () => true, showsFailure = true, untilFailure }: StatusOptions = {},
 ): StatusListener & { readonly redraw: () => void } {
   const tests = tasks.flatMap(({ manifest }) => manifest.tests).filter(({ name }) => wanted(name)).length;
   let firstFailure: readonly string[] = [];
@@ -33,6 +35,7 @@ export function createRunStatus(
   let writtenAt = 0;
   let done = 0;
   let failed = 0;
+  const endedByTask = new Map<Task, number>();
   const redraw = (): void => {
     writtenAt = Date.now();
     terminal.status(`${progressBar(done, tests)}  ${escapeText(activity)}`, firstFailure);
@@ -49,7 +52,9 @@ export function createRunStatus(
     onTest: (task, line) => {
       showFirstFailure(task, line);
       if (line.kind === 'end') {
-        done += 1;
+        const before = endedByTask.get(task) ?? 0;
+        endedByTask.set(task, before + 1);
+        done += untilFailure && line.verdict !== 'pass' ? task.manifest.tests.length - before : 1;
         if (line.verdict !== 'pass' && !isNotWritten(line)) failed += 1;
         return;
       }

@@ -51,7 +51,7 @@ export function checkLines(report: CheckReport, options: ReportOptions): readonl
     ]),
     ...problems.flatMap((text) => problemLines(text, options)),
     ...(problems.length > 0 ? [''] : []),
-    ...totalLines(report),
+    ...(report.variants > 0 ? totalLines(report) : []),
   ];
 }
 
@@ -63,8 +63,6 @@ export function checkJson(report: CheckReport, exitCode: ExitCode): string {
 
 function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly string[] {
   const passing = task.designs.filter(({ points, maxPoints }) => points === maxPoints);
-  // `slips` are the unnamed mutants, whose bugs match no catalogued mistake.
-  const killedUnnamed = task.slips.filter(({ killedBy }) => killedBy.length > 0);
   const reached = Object.entries(task.reached).map(([name, times]) => `${name} ${times}`);
   return [
     // `holder` is where the code ran; `realm` means in the test process.
@@ -76,14 +74,18 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
     ...(reached.length > 0
       ? wrap(`Situations covered by the reference: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
       : []),
-    ...(task.slips.length > 0
-      ? [`  ${killedUnnamed.length} of ${plural(task.slips.length, 'unnamed mutant')} killed`]
-      : []),
+    ...killedLines(task.slips, 'unnamed mutant'),
+    ...killedLines(task.undiagnosed, 'further named mutant'),
     ...(task.mixes > 0
       ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks’ designs`]
       : []),
     ...mutantTable(task.mutants, paint),
   ];
+}
+
+function killedLines(mutants: readonly Pick<MutantCheck, 'killedBy'>[], noun: string): readonly string[] {
+  const killed = mutants.filter(({ killedBy }) => killedBy.length > 0);
+  return mutants.length > 0 ? [`  ${killed.length} of ${plural(mutants.length, noun)} killed`] : [];
 }
 
 function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['paint']): readonly string[] {
@@ -123,13 +125,13 @@ function isKilledAndDiagnosed({ mistake, killedBy, alone, withCode }: MutantChec
   return killedBy.length > 0 && alone === mistake && withCode === mistake;
 }
 
-function problemLines(text: string, { paint, width }: ReportOptions): readonly string[] {
+export function problemLines(text: string, { paint, width }: ReportOptions): readonly string[] {
   return wrap(escapeText(text), width - 2).map((line, i) => `${i === 0 ? paint.bad('✗') : ' '} ${line}`);
 }
 
 function totalLines(report: CheckReport): readonly string[] {
   const { mutants, killed, named, second, designs, rejected } = totalsOf(report.tasks);
-  const perVariant = report.variants === 0 ? 0 : report.wallMs / report.variants;
+  const perVariant = report.wallMs / report.variants;
   return [
     `${plural(mutants, 'mutant')}: ${killed} killed, ${named} diagnosed correctly (${second.named} of ${plural(second.mutants, 'second mutant')}).`,
     `${plural(designs, 'correct design')}: ${rejected} rejected.`,

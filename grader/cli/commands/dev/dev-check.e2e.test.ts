@@ -16,9 +16,10 @@ const edit = (path: string, find: string, replace: string): void => {
   book.write(path, read(path).replace(find, replace));
 };
 
-test('prints a table and totals for a valid task', async () => {
+test('prints its progress into a pipe, then a table and totals for a valid task', async () => {
   const { code, out, err } = await grade('dev', 'check', 'one');
-  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(code).toBe(0);
+  expect(err).toMatch(/^(\[[1-4]\/4\] task-41-one: .+\n){4}$/);
   expect(out.replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
     "task-41 One
       1 of 1 correct design has full points: reference
@@ -38,6 +39,71 @@ test('--signals lists the signals of each diagnosis, as `signs` in JSON', async 
   expect(out).toContain('task-41: L41-HALF in reference (second mutant)\n  L41-HALF\n    [test] ');
   const json = await grade('dev', 'check', 'one', '--signals', '--brief', '--json');
   expect(JSON.parse(json.out)).toHaveProperty('diagnosed.0.diagnoses.0.signs.0.kind', 'test');
+});
+
+/** Writes a file for the current test only. */
+function writeTemporarily(path: string, text: string) {
+  book.write(path, text);
+  onTestFinished(() => rmSync(join(book.root, path), { force: true }));
+}
+
+const unwrapped = (text: string) => text.replaceAll(/\s+/g, ' ');
+const OUR_MUTANTS = `${solution}/ours.mutants.ts`;
+const SURVIVING = "edits: [{ find: 'Math.floor(', replace: 'Math.trunc(' }]";
+
+test('--brief diagnoses one mutant per mistake, and still requires all others to fail', async () => {
+  writeTemporarily(
+    OUR_MUTANTS,
+    `export const mutants = [{ mistake: 'L41-HALF', ${SURVIVING} }, { about: 'the same', ${SURVIVING} }];`,
+  );
+  const { code, out } = await grade('dev', 'check', 'one', '--brief');
+  expect(out).toContain('0 of 1 unnamed mutant killed\n  1 of 2 further named mutants killed');
+  expect(out).toContain('1 mutant: 1 killed, 1 diagnosed correctly');
+  expect(out.match(/survives/g)).toHaveLength(2);
+  expect(code).toBe(1);
+});
+
+test('--mistake grades only the reference and that mistake’s mutants', async () => {
+  writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
+  const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');
+  expect(out).toMatch(/2 mutants: 2 killed, 2 diagnosed correctly[^]*\n3 variants/);
+  expect(code).toBe(0);
+  expect(await grade('dev', 'check', '--mistake', 'L41-HALT')).toMatchObject({
+    code: 2,
+    err: 'There is no mistake `L41-HALT`. Did you mean `L41-HALF`?\n',
+  });
+});
+
+test.each([
+  [
+    "export const mutants = [{ mistake: 'L41-HALF', edits: [{ find: 'not there', replace: '' }] }];",
+    `${OUR_MUTANTS}, in its edit of ${solution}/one.ts: L41-HALF: the snippet must occur once`,
+  ],
+  ['\nexport const mutants = [{;', `${OUR_MUTANTS}:2 does not compile`],
+])('names the file of a bad mutant before any test has run: %s', async (text, message) => {
+  writeTemporarily(OUR_MUTANTS, text);
+  const { code, out, err } = await grade('dev', 'check', '--mistake', 'L41-HALF');
+  expect(unwrapped(err.slice(0, err.indexOf('[1/')))).toContain(message);
+  expect(unwrapped(out)).toContain(message);
+  expect(code).toBe(1);
+});
+
+test.each([
+  ['check: () => (null as any).x', 'in the row “ours”: TypeError'],
+  ["returns: JSON.parse('{')", 'failed to load: SyntaxError'],
+])('gives the line of a row that throws, once: %s', async (field, message) => {
+  writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
+  writeTemporarily(
+    `${task}/hidden/extra.test.ts`,
+    `import { raftRules, table, test } from '#harness/suite';
+    const row = { name: 'ours', calls: [{ call: 'majority', with: ['S1'] }], because: 'Why.',
+      ${field} };
+    test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
+  );
+  const { code, out } = await grade('dev', 'check', '--mistake', 'L41-HALF');
+  expect(unwrapped(out)).toContain(message);
+  expect(out.match(/^ +at .*/gm)?.map((line) => line.trim())).toEqual([`at ${task}/hidden/extra.test.ts:3`]);
+  expect(code).toBe(1);
 });
 
 test('a malformed added test is reported once, with its file and name', async () => {

@@ -1,5 +1,5 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   checkTask,
@@ -12,10 +12,12 @@ import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-che
 import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
-import type { Task } from '../../../results/model.ts';
+import type { RunResult, Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
+import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
-import { checkJson, checkLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
+import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
+import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import { runOptions, suiteOptions, type RunArguments } from '../../options.ts';
 import { runWithStatus } from '../../actions/run-with-status.ts';
@@ -51,7 +53,13 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
         .option('brief', {
           type: 'boolean',
           default: false,
-          describe: 'Check one mutant per mistake, and fewer design combinations per capstone',
+          describe:
+            'Diagnose one mutant per mistake, stop the others at their first failure, and try fewer combinations',
+        })
+        .option('mistake', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Check only this mistake: its file and its mutants',
         })
         .option('signals', {
           type: 'boolean',
@@ -60,6 +68,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
         })
         .example([
           ['$0 dev check', 'All tasks'],
+          ['$0 dev check --mistake L3-HALF', 'One mistake, while you tune its signals'],
           ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
           ['$0 dev check --host both', 'Check that isolation does not change the results'],
         ]),
@@ -76,7 +85,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
 const BRIEF_MIXES = 2;
 
-/** Keeps only the first mutant for each injected (`planted`) mistake, and the first few mixes. */
+/** Keeps the first few mixes. Only the first mutant of each injected (`planted`) mistake is graded in full. */
 function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
   const isFirst = (mistake: string, index: number): boolean =>
     variants.findIndex(({ planted }) => planted?.mistake === mistake) === index;
@@ -84,7 +93,12 @@ function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
   return {
     task,
     variants: [
-      ...variants.filter(({ kind, planted }, i) => kind !== 'mix' && (!planted || isFirst(planted.mistake, i))),
+      ...variants.flatMap((variant, i) => {
+        const { kind, planted } = variant;
+        if (kind === 'mix') return [];
+        const isKillOnly = kind === 'slip' || (planted && !isFirst(planted.mistake, i));
+        return isKillOnly ? { ...variant, isKillOnly } : variant;
+      }),
       ...mixes,
     ],
   };
@@ -96,16 +110,18 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   /** The value of `--host`: where the graded code runs. */
   readonly host: CodeHostKind | 'both';
   readonly brief: boolean;
+  readonly mistake?: unknown;
   readonly signals: boolean;
 }
 
 async function check(
   session: Session,
   selectors: readonly string[],
-  { host, brief, signals, ...args }: CheckArguments,
+  { host, brief, mistake, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
+  if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
   const startedAt = performance.now();
   // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
   const options: SuiteOptions = {
@@ -117,13 +133,22 @@ async function check(
   const tasks = await resolveTasksOrEverything(session, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Imported on demand because it loads the compiler and parsers.
-  const { prepareCheck } = await import('../../../authoring/prepare-check.ts');
-  const all = await prepareCheck(root, tasks, folder, options.firstSeed);
+  const { prepareCheck, prepareMistakeCheck } = await import('../../../authoring/prepare-check.ts');
+  const all = await (mistake === undefined
+    ? prepareCheck(root, tasks, folder, options.firstSeed)
+    : prepareMistakeCheck(root, tasks, folder, mistake));
   const prepared = brief ? { ...all, tasks: all.tasks.map(selectBriefVariants) } : all;
+  const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
+  // The report repeats these problems, but it may be minutes away.
+  if (variantCount > 0 && !args.json)
+    for (const problem of prepared.problems)
+      terminal.note(problemLines(problem, reportOptions(root, terminal)).join('\n'));
   const hosts = new Map<CodeHostKind, HostCommand | undefined>();
   if (host !== 'isolated') hosts.set('realm', undefined);
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
-  const { diagnosed = [], ...findings } = await checkVariants(session, prepared, options, hosts);
+  const progress =
+    args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
+  const { diagnosed = [], ...findings } = await checkVariants({ session, prepared, options, progress }, hosts);
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
@@ -131,22 +156,25 @@ async function check(
   return code;
 }
 
-/**
- * Checks all variants of all tasks in one run per host (in-process or isolated), so that they share processes and
- * compiled code. Also reports results that differ between hosts.
- */
+interface CheckContext {
+  readonly session: Session;
+  readonly prepared: PreparedCheck;
+  readonly options: SuiteOptions;
+  readonly progress: CheckProgress | undefined;
+}
+
+/** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
 async function checkVariants(
-  session: Session,
-  prepared: PreparedCheck,
-  options: SuiteOptions,
+  context: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
+  const { prepared } = context;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
   let first: readonly GradedVariant[] | undefined;
   for (const [kind, isolation] of hosts) {
-    const { graded, ...outcome } = await gradeVariants(session, prepared, variants, options, isolation);
+    const { graded, ...outcome } = await gradeVariants(context, variants, isolation);
     if (!graded) return { tasks, problems, variants: variants.length, ...outcome };
     tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, kind, graded)));
     if (first) problems.push(...findHostDifferences(first, graded));
@@ -162,33 +190,55 @@ async function checkVariants(
 }
 
 function listDiagnoses(graded: readonly GradedVariant[]): readonly DiagnosedMutant[] {
-  return graded.flatMap(({ variant: { task, design, planted }, result: { diagnoses = [] } }) =>
-    planted ? [{ task: task.id, design, ...planted, diagnoses }] : [],
+  return graded.flatMap(({ variant: { task, design, planted, isKillOnly }, result: { diagnoses = [] } }) =>
+    planted && !isKillOnly ? [{ task: task.id, design, ...planted, diagnoses }] : [],
   );
 }
 
 /** `graded` is absent after an interruption or a grader error. */
 type GradingOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly graded?: readonly GradedVariant[] };
 
+/** Grades the variants of all tasks together, so that they share processes and compiled code. */
 async function gradeVariants(
-  session: Session,
-  { mistakes }: PreparedCheck,
+  context: CheckContext,
+  variants: readonly Variant[],
+  host: HostCommand | undefined,
+): Promise<GradingOutcome> {
+  const { session, prepared, options } = context;
+  const graded: GradedVariant[] = [];
+  for (const isKillOnly of [undefined, true] as const) {
+    const group = variants.filter((variant) => variant.isKillOnly === isKillOnly);
+    if (group.length === 0) continue;
+    const run = await runVariants(context, group, isKillOnly ? { ...options, untilFailure: true } : options, host);
+    if (run.interrupted) return { interrupted: true };
+    if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
+    const { diagnoseVariants, pairVariants } = await import('../../../authoring/diagnose-variants.ts');
+    graded.push(
+      ...(isKillOnly ? pairVariants(group, run) : await diagnoseVariants(session.root, group, run, prepared.mistakes)),
+    );
+  }
+  return { interrupted: false, graded };
+}
+
+function runVariants(
+  { session, progress }: CheckContext,
   variants: readonly Variant[],
   options: SuiteOptions,
   host: HostCommand | undefined,
-): Promise<GradingOutcome> {
+): Promise<RunResult> {
   // The suites check their own definitions while they run on these files.
   const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
-  const run = await runWithStatus(
+  return runWithStatus(
     session,
     variants.map(({ task }) => task),
     { ...options, validateWith },
-    { ...(host && { host }) },
+    {
+      ...(host && { host }),
+      ...(progress && { onTest: progress(variants, options) }),
+      // A variant that is graded in full takes longer than the start of a process.
+      ...(!options.untilFailure && { children: Math.min(availableParallelism(), variants.length) }),
+    },
   );
-  if (run.interrupted) return { interrupted: true };
-  if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
-  const { diagnoseVariants } = await import('../../../authoring/diagnose-variants.ts');
-  return { interrupted: false, graded: await diagnoseVariants(session.root, variants, run, mistakes) };
 }
 
 function checkOf({ id, manifest }: Task, host: CodeHostKind, graded: readonly GradedVariant[]): TaskCheck {

@@ -6,7 +6,7 @@ import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';
 import { applyMutant, mutantName } from './mutant.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { readAllMutants } from './variants.ts';
+import { readAllMutants } from './mutant-files.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { tasks } = await discover(root);
@@ -16,7 +16,7 @@ test.each(tasks.map(({ id }) => id))(
   async (task) => {
     const designs = designsIn(root, task);
     const problems: string[] = [];
-    for (const mutant of (await readAllMutants(root, task)) ?? []) {
+    for (const mutant of await readAllMutants(root, task)) {
       const file = designs?.get(mutant.design ?? REFERENCE) ?? '';
       const source = readFileSync(file, 'utf8');
       const reworded = await applyMutant(maskComments(source).replace(/\v+/g, '/* Reworded. */'), mutant);
