@@ -1,3 +1,6 @@
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import glob from 'fast-glob';
 import { defineConfig } from 'oxlint';
 
 /** What typescript-eslint calls its strict rules with types. */
@@ -94,7 +97,7 @@ const layers = [
   ['study'],
   ['report'],
   ['play'],
-  ['authoring', 'class', 'maelstrom', 'web'],
+  ['authoring', 'class', 'maelstrom', 'vitest', 'web'],
   ['site'],
   ['cli'],
   ['bench', 'quality', 'testing'],
@@ -119,6 +122,13 @@ function layerRules(layer, index) {
 
 /** These files may import from any layer. */
 const testFiles = ['grader/**/*.test.ts', 'grader/{bench,quality}/**', 'grader/**/testing/**'];
+
+/** The files that learners edit. Any other file under `tasks/` may be a helper of a suite. */
+const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname }).flatMap((path) => {
+  // A task.json that doesn't parse is reported by the grader.
+  const [, file] = /"file"\s*:\s*"([^"]+)"/.exec(readFileSync(new URL(path, import.meta.url), 'utf8')) ?? [];
+  return file === undefined ? [] : [posix.join(posix.dirname(path), file)];
+});
 
 /** Restricts a harness module's imports to itself and the allowed modules. */
 function moduleRules([module, allowed]) {
@@ -194,7 +204,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['tasks/*/*.ts', 'tasks/electives/*/*.ts', 'solutions/**/*.ts'],
+      files: [...learnerFiles, 'tasks/**/contract.ts', 'solutions/**/*.ts'],
       rules: {
         ...noImport('^([^#]|#harness/|#mistake$)', 'A part imports its contract and #harness, nothing else.'),
         // A starter's bodies are not written yet, and async parts may await nothing.
@@ -227,9 +237,11 @@ export default defineConfig({
     {
       files: ['tasks/**/hidden/*.ts'],
       rules: noImport(
-        '^([^#.]|[.][.]|#harness$|#mistake$)',
-        'A hidden suite imports #harness/suite, its contract and the files beside it, nothing else.',
+        '^([^#.]|#harness$|#mistake$|([.][.]/)+(grader|solutions)/)',
+        'A hidden suite imports #harness/suite, its contract and its own helper files, nothing else.',
       ),
     },
+    // Deprecated names still work, and a course's suites and mistakes may use them.
+    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': 'warn' } },
   ],
 });

@@ -17,6 +17,9 @@ export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: Re
   const folder = taskFolder(id);
   const read = (path: string): string => readFileSync(join(repository, path), 'utf8');
   cpSync(join(repository, folder), join(root, folder), { recursive: true });
+  // Tests of the grader expect the shipped points, so leave out the suites that a course has added.
+  for (const list of globWorkbook(root, `${folder}/hidden/*.json`))
+    for (const path of [list, list.replace(/\.json$/, '.test.ts')]) rmSync(join(root, path), { force: true });
   // Lessons link to these.
   for (const path of ['README.md', 'ctx.md', 'glossary.md', 'figures'])
     cpSync(join(repository, 'tasks', path), join(root, 'tasks', path), { recursive: true });

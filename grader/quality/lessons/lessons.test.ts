@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readPuzzleSolutions } from '../../authoring/puzzles.ts';
 import { inlineText } from '../../support/inline-text.ts';
 import { linkTargets, parseMarkdown } from '../../support/markdown.ts';
@@ -9,7 +10,9 @@ import { FIGURES_FOLDER } from './figures/expect-figure.ts';
 import { LessonTypes } from './lesson-types.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const { tasks } = await discover(root);
+// These are the house rules for the shipped lessons. A course's own tasks and tests need only pass `grade dev check`.
+const released = parse(readFileSync(join(root, 'grader/api/released-names.yaml'), 'utf8')) as { tasks: object };
+const tasks = (await discover(root)).tasks.filter(({ id }) => id in released.tasks);
 const types = new LessonTypes(root, tasks);
 const puzzles = (await Promise.all(tasks.map(({ id }) => readPuzzleSolutions(root, id)))).flatMap(Object.keys);
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -37,8 +40,9 @@ function deadLinksIn(page: string) {
   });
 }
 
-describe.each(tasks.filter(({ manifest }) => manifest.steps))('the lesson of $id', (task) => {
-  const { steps = [], tests } = task.manifest;
+describe.each(tasks)('the lesson of $id', (task) => {
+  const { steps = [] } = task.manifest;
+  const tests = task.manifest.tests.filter(({ added }) => !added);
   const lesson = read(join(task.folder, 'README.md'));
   const codeBlocks = parseMarkdown(lesson).blocks.flatMap(({ token }) => (token.info === 'ts' ? [token.content] : []));
 
@@ -78,8 +82,8 @@ describe.each(tasks.filter(({ manifest }) => manifest.steps))('the lesson of $id
   });
 });
 
-test('the twenty tasks and five electives all have steps', () => {
-  expect(tasks.filter(({ manifest }) => manifest.steps).length).toBeGreaterThanOrEqual(25);
+test('the twenty tasks and five electives are all checked', () => {
+  expect(tasks.length).toBeGreaterThanOrEqual(25);
 });
 
 test('the introduction has no dead links', () => {
