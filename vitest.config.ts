@@ -1,28 +1,54 @@
-import { defineConfig } from 'vitest/config';
+import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { SIMULATION_FLAGS } from './grader/runner/v8-flags.ts';
+import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
+import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 
-const E2E = 'grader/**/*.e2e.test.ts';
-const SUITES = 'grader/**/*.suites.test.ts';
+const SLOW_TESTS = ['grader/**/*.e2e.test.ts', 'grader/**/*.suites.test.ts'];
+const PROOF = 'grader/quality/proof.suites.test.ts';
 
-const firstTier = [
-  { name: 'unit', include: ['grader/**/*.test.ts'], exclude: [E2E, SUITES] },
-  { name: 'e2e', include: [E2E] },
+/** A selection of the grader's own tests. */
+function graderTests(
+  name: string,
+  include: readonly string[],
+  exclude: readonly string[] = [],
+): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: {
+      name,
+      include: [...include],
+      exclude: [...exclude],
+      // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
+      isolate: false,
+      setupFiles: ['grader/testing/setup.ts'],
+      unstubEnvs: true,
+      execArgv: [...SIMULATION_FLAGS],
+      expect: { poll: { timeout: 50_000 } },
+    },
+  };
+}
+
+const firstTier = [graderTests('unit', ['grader/**/*.test.ts'], SLOW_TESTS), graderTests('e2e', MAIN_PATH_TESTS)];
+const secondTier = [
+  graderTests('suites', SLOW_TESTS, [...MAIN_PATH_TESTS, PROOF]),
+  // The proof keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
+  mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: 1 } } }),
 ];
-const secondTier = [{ name: 'suites', include: [SUITES] }];
+/** The hidden suites, on the learner's files. `npm test` leaves them out. */
+const tasks: TestProjectInlineConfiguration = {
+  extends: true,
+  plugins: [hiddenSuitesPlugin()],
+  test: { name: 'tasks', include: [HIDDEN_SUITES] },
+};
 
-/** Selects the grader's own tests. The hidden suites under `tasks/` only run through `grade`. */
 export default defineConfig(({ mode }) => ({
   test: {
-    projects: (mode === 'suites' ? secondTier : firstTier).map((test) => ({ extends: true as const, test })),
+    projects: mode === 'suites' ? secondTier : [...firstTier, tasks],
     maxWorkers: '100%',
-    // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
-    isolate: false,
-    setupFiles: ['grader/testing/setup.ts'],
-    unstubEnvs: true,
-    execArgv: [...SIMULATION_FLAGS],
+    // Concurrent tests start their own processes, so two are enough to keep the cores busy.
+    maxConcurrency: 2,
     // No test measures time: these limits only end a test that hangs.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    expect: { poll: { timeout: 50_000 } },
   },
 }));

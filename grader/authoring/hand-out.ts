@@ -18,7 +18,11 @@ import { buildArchive } from './build-archive.ts';
 import { TASK_FOLDERS, taskFolder } from '../workbook/task-folders.ts';
 import { withoutElectives } from '../workbook/task-id.ts';
 
-const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
+const MAINTAINER_FILES = [
+  'grader/{bench,quality,testing}/**',
+  'grader/vitest/plugin.ts',
+  'templates/{new-task,hand-out}/**',
+];
 
 /** The sources of `grade site`, which need packages that a hand-out doesn't install. */
 const SITE_FILES = ['grader/site/**', 'grader/web/site/**', 'grader/web/shims/node-path.ts', 'templates/site/**'];

@@ -94,6 +94,7 @@ async function build(grader, cache, folder) {
         compiler: join(grader, 'runner/compile/compile-child.ts'),
         node: join(grader, 'maelstrom/node-main.ts'),
         diagnosis: join(grader, 'diagnosis/thread.ts'),
+        vitest: join(grader, 'vitest/binding.ts'),
         harness: join(grader, 'api/harness.ts'),
         suite: join(grader, 'api/suite.ts'),
       },

@@ -1,38 +1,34 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
-import { checkInputs, isCached, openMeasurementCache } from './cache.ts';
-import { emptyWorkbook } from '../testing/workbook.ts';
+import { beforeAll, expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
+import { checkInputs, isCached, openMeasurementCache } from './cache.ts';
 
-const TIMEOUT_MS = 90 * 60 * 1000;
+const TIMEOUT_MS = 30 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const discovery = await discover(root);
-const tasks = [...discovery.tasks, ...discovery.broken].map(({ id }) => id);
-
-/** Tasks whose inputs are unchanged since their last proof on this machine are skipped, except under CI. */
+const { tasks, broken } = await discover(root);
+const book = emptyWorkbook();
+const { grade } = gradeIn(book);
 const record = openMeasurementCache(root);
 
-test('in every task, correct designs pass and mutants are killed and diagnosed', { timeout: TIMEOUT_MS }, async () => {
-  const pending: { readonly task: string; readonly inputs: string }[] = [];
-  for (const task of tasks) {
-    const inputs = await checkInputs(root, task);
-    const isProven = process.env['CI'] === undefined && isCached(root, task, inputs);
-    if (!isProven) pending.push({ task, inputs });
-  }
-  if (pending.length === 0) return;
-
-  const book = emptyWorkbook();
-  const { spawnGrade } = gradeIn(book);
+beforeAll(async () => {
   cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
   // Replace any learner code with the starters.
-  expect((await spawnGrade('dev', 'starters')).code).toBe(0);
-  // Without --brief, the check runs every mutant of each mistake and takes four times as long.
-  const { code, out } = await spawnGrade('dev', 'check', ...pending.map(({ task }) => task), '--brief');
-  expect(out).not.toContain('✗');
-  expect(code).toBe(0);
-  for (const { task, inputs } of pending) await record(task, inputs, () => Promise.resolve(true));
+  expect(await grade('dev', 'starters')).toMatchObject({ code: 0 });
 });
+
+test.concurrent.for([...tasks, ...broken].map(({ id }) => id))(
+  '%s: correct designs pass, every mutant is killed, and one per mistake is diagnosed',
+  { timeout: TIMEOUT_MS },
+  async (task, { skip }) => {
+    const inputs = await checkInputs(root, task);
+    skip(process.env['CI'] === undefined && isCached(root, task, inputs), 'unchanged since it last passed');
+    const { code, out, err } = await grade('dev', 'check', task, '--brief');
+    expect(code, out || err).toBe(0);
+    await record(task, inputs, () => Promise.resolve(true));
+  },
+);
