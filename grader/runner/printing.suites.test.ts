@@ -25,12 +25,13 @@ const outcomesOf = ({ tests }: TaskResult) => tests.map(({ name, verdict, hash }
 let quietGrading: ReturnType<typeof gradeCode> | undefined;
 
 const modes = [
-  { mode: 'a local run', request: {}, stride: 1 },
-  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox }, stride: 4 }] : []),
+  { mode: 'a local run', request: {}, printingTasks: tasks },
+  // Both modes use the same console, so one task covers the way that prints leave the sandbox.
+  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox }, printingTasks: tasks.slice(0, 1) }] : []),
 ];
 
-describe.each(modes)('in $mode', ({ request, stride }) => {
-  const ids = tasks.filter((_, i) => i % stride === 0).map(({ id }) => id);
+describe.each(modes)('in $mode', ({ request, printingTasks }) => {
+  const ids = printingTasks.map(({ id }) => id);
 
   test.each(sample(ids))('%s passes if every function prints its arguments', async (id) => {
     const { result } = await gradeCode(id, withPrints(referenceOf(id)), { ...everyTest, ...request });
