@@ -1,4 +1,4 @@
-import { REFERENCES_NOTICE } from '../views/view.ts';
+import { REFERENCES_NOTICE } from '../../results/grades-references.ts';
 import type { CardTask, ReportCard } from './report-card.ts';
 
 type Command = 'error' | 'warning' | 'notice';

@@ -1,6 +1,6 @@
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
-import { gradesReferences } from '../../results/grades-references.ts';
+import { gradesReferences, REFERENCES_NOTICE } from '../../results/grades-references.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -126,8 +126,6 @@ const notes: Readonly<Record<Verdict, string>> = {
   'not-run': 'not run',
   'grader-error': 'grader error',
 };
-
-export const REFERENCES_NOTICE = 'Graded the reference solutions. Your files and points are unchanged.';
 
 export function runView(result: Results, root: string): RunView {
   const { tasks, interrupted, graderError } = result;
