@@ -39,7 +39,7 @@ export interface TaskCheck {
   readonly designs: readonly DesignCheck[];
   readonly mutants: readonly MutantCheck[];
   /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
-  readonly undiagnosed: readonly KilledMutant[];
+  readonly undiagnosed: readonly MutantOutcome[];
   /** Results of the mutants that correspond to no catalogued mistake. */
   readonly slips: readonly UnnamedMutantCheck[];
   /** For a task that builds on earlier ones: how many combinations of their solutions its reference was run with. */
@@ -57,7 +57,7 @@ export interface DesignCheck {
   readonly maxPoints: number;
 }
 
-export interface KilledMutant {
+export interface MutantOutcome {
   readonly mistake: string;
   readonly design: string;
   /** Marks a second mutant: the same mistake, written in another way. */
@@ -66,7 +66,7 @@ export interface KilledMutant {
   readonly killedBy: readonly string[];
 }
 
-export interface MutantCheck extends KilledMutant {
+export interface MutantCheck extends MutantOutcome {
   readonly alone: string | null;
   readonly withCode: string | null;
 }

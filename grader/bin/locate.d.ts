@@ -2,4 +2,4 @@ export function isInstalledPackage(root: string): boolean;
 export function findEnclosingWorkbook(folder: string): string | null;
 export function installCommand(root: string): string;
 export function ignoresEnclosingWorkbook(argv: readonly string[]): boolean;
-export function isMissingFromEdition(argv: readonly string[], workbook: string): boolean;
+export function editionLacksCommand(argv: readonly string[], workbook: string): boolean;

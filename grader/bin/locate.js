@@ -18,8 +18,8 @@ export function ignoresEnclosingWorkbook(argv) {
   return argv[0] === 'init' || (argv[0] === 'site' && argv.some((word) => /^--from(=|$)/.test(word)));
 }
 
-/** Whether the command is for instructors, and `workbook` is an edition for learners, which lacks it. */
-export function isMissingFromEdition(argv, workbook) {
+/** Whether the command is `class` or `handout`, and `workbook` is an edition for learners, which has neither. */
+export function editionLacksCommand(argv, workbook) {
   return ['class', 'handout'].includes(argv[0]) && existsSync(join(workbook, 'solutions/sealed'));
 }
 

@@ -7,7 +7,7 @@ import {
   ignoresEnclosingWorkbook,
   installCommand,
   isInstalledPackage,
-  isMissingFromEdition,
+  editionLacksCommand,
 } from './locate.js';
 
 /** Locates the workbook, builds the grader if necessary and runs the CLI. */
@@ -16,7 +16,7 @@ export async function start() {
   const argv = process.argv.slice(2);
   const isPackage = isInstalledPackage(root);
   const workbook = isPackage && canDelegate(argv) ? findEnclosingWorkbook(process.cwd()) : null;
-  if (workbook !== null && !isMissingFromEdition(argv, workbook)) {
+  if (workbook !== null && !editionLacksCommand(argv, workbook)) {
     // A workbook's tests need the version of the grader that came with them.
     await import(pathToFileURL(join(workbook, 'grader/bin/grade.js')).href);
     return;

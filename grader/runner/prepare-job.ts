@@ -14,8 +14,8 @@ export interface Preparation {
   readonly job: Job;
   /** Load problems by unit index. */
   readonly problems: ReadonlyMap<number, LoadProblem>;
-  /** Set if no test can run, because a graded reference doesn't compile. Any task's nodes may include it. */
-  readonly isBlocked?: true;
+  /** Set if a graded reference doesn't compile. No test can run then, because any task's nodes may include it. */
+  readonly hasBrokenReference?: true;
   /** Warnings about features that are unavailable in isolation or on the oldest supported Node.js, by unit index. */
   readonly remarks: ReadonlyMap<number, string>;
   /**

@@ -52,7 +52,7 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
     const job = { folder, options, ...(isolation && { isolation }), units };
     // A graded reference's error is reported as its own problem. Any other reference's is a grader error.
     if (!references && [...findings.problems.keys()].some((unit) => tasks[unit]?.isReference))
-      return { job: { ...job, references: {} }, ...findings, isBlocked: true };
+      return { job: { ...job, references: {} }, ...findings, hasBrokenReference: true };
     return { job: { ...job, references: await compiledReferences }, ...findings };
   };
 }

@@ -119,7 +119,7 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
       const skipUnloadable = (units: Round['units']): void => {
         for (const { index, ledger } of units) if (problems.has(index)) ledger.giveUp('not-run');
       };
-      if (problems.size === tasks.length || prepared.isBlocked) {
+      if (problems.size === tasks.length || prepared.hasBrokenReference) {
         // Nothing can run, so keep the idle processes for next time.
         const units = newUnits();
         skipUnloadable(units);

@@ -1,5 +1,5 @@
 const FRAME = /^\s+at /;
-/** The place in a stack frame that a source map has translated. */
+/** Captures the TypeScript file and line of a source-mapped stack frame. */
 const SOURCE_PLACE = /^\s+at (?:async )?(?:.*? \()?(.+\.ts:\d+):\d+\)?$/;
 
 /**

@@ -1,3 +1,3 @@
-// The entry point of the compiled grader for Vitest: `plugin.ts` calls the first function, and its modules the second.
+// The compiled grader's entry point for Vitest. The plugin generates test modules, and those call `bindSuiteFile`.
 export { generateTestModule } from './test-module.ts';
 export { bindSuiteFile } from './suite-file.ts';

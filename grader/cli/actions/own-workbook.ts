@@ -4,7 +4,7 @@ import {
   ignoresEnclosingWorkbook,
   installCommand,
   isInstalledPackage,
-  isMissingFromEdition,
+  editionLacksCommand,
 } from '../../bin/locate.js';
 import { UsageError } from '../../support/usage-error.ts';
 import { isCommand } from '../../workbook/command-words.ts';
@@ -18,7 +18,7 @@ export function requireMatchingWorkbook(environment: Environment, argv: readonly
   if (argv.some((word) => ['--help', '-h', '--version'].includes(word))) return;
   const current = findEnclosingWorkbook(cwd);
   if (current === null) return requirePackageCommand(cwd, argv);
-  if (!isMissingFromEdition(argv, current))
+  if (!editionLacksCommand(argv, current))
     throw new UsageError(
       `This command would run the grader in ${current} without a sandbox. If you trust that copy, use \`npx grade\` there.`,
     );

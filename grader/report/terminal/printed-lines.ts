@@ -4,13 +4,16 @@ import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
 /** Formats the code's console output. A report that lists no tests gets only the command that shows it. */
-export function printedLines({ selector, printed, results }: TaskView, { width }: ReportOptions): readonly string[] {
+export function printedLines(
+  { rerunArguments, printed, results }: TaskView,
+  { width }: ReportOptions,
+): readonly string[] {
   if (printed.length === 0) return [];
   const indented = (text: string, indent: string): readonly string[] =>
     wrap(text, width - indent.length).map((line) => indent + line);
   if (results.length === 0)
     return indented(
-      `Your code printed in ${plural(printed.length, 'test')}. To see it: npx grade ${selector} --details`,
+      `Your code printed in ${plural(printed.length, 'test')}. To see it: npx grade ${rerunArguments} --details`,
       '  ',
     );
   return printed.flatMap(({ heading, lines }) => [

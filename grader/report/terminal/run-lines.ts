@@ -20,12 +20,12 @@ export function runLines(
 
 /** Formats the total of several tasks, and the reason if the results are incomplete. */
 export function runFooterLines(
-  { title, hasManyTasks, tasks, interrupted, graderError, references }: RunView,
+  { title, hasManyTasks, tasks, interrupted, graderError, referencesNotice }: RunView,
   { paint, width }: ReportOptions,
 ): readonly string[] {
   return [
     ...(hasManyTasks ? ['', paint.strong(`${title} in ${plural(tasks.length, 'task')}.`)] : []),
-    ...(references ? wrap(references, width) : []),
+    ...(referencesNotice ? wrap(referencesNotice, width) : []),
     ...(interrupted ? ['', paint.warn(interrupted)] : []),
     ...(graderError ? ['', ...wrap(graderError, width).map(paint.bad)] : []),
   ];

@@ -69,7 +69,7 @@ function hasNoFailure({ results }: TaskView): boolean {
   return results.length > 0 && results.every(({ tone, status }) => tone === 'good' || status === 'not written yet');
 }
 
-function followUpCommands({ id, selector, isReference, results }: TaskView, shown: TestView): NextView {
+function followUpCommands({ id, rerunArguments, isReference, results }: TaskView, shown: TestView): NextView {
   const failing = results.filter(({ tone }) => tone === 'bad').length;
   const run = [shown, ...results].find(({ replay }) => replay !== '');
   const does = run === shown ? 'this run, event by event' : 'a cluster run that also fails';
@@ -78,9 +78,9 @@ function followUpCommands({ id, selector, isReference, results }: TaskView, show
     commands: [
       ...(isReference ? [] : [{ command: `npx grade hint ${id}`, does: 'a hint, one step at a time' }]),
       ...(run
-        ? [{ command: `npx grade replay ${selector}${run.seed === null ? '' : ` --seed ${run.seed}`}`, does }]
+        ? [{ command: `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`, does }]
         : []),
-      { command: `npx grade ${selector} --details`, does: `${plural(failing, 'failing test')} in full` },
+      { command: `npx grade ${rerunArguments} --details`, does: `${plural(failing, 'failing test')} in full` },
     ],
   };
 }

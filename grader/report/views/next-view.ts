@@ -6,7 +6,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
-import { selectorOf } from './selector.ts';
+import { rerunArgumentsOf } from './rerun-arguments.ts';
 import '../../protocols/index.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
@@ -28,7 +28,7 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   const located = failed.find(({ failure }) => failure?.location)?.failure?.location;
   const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
-  const replay = { command: `npx grade replay ${selectorOf(result)} --seed ${seed}`, does: 'the same run again' };
+  const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'play it by hand, or another way' };
   const canPlay =
     playableTasks().includes(task) && failed.some(({ suite, failure }) => suite !== 'unit' && !failure?.rows);

@@ -12,7 +12,7 @@ import { nextView, type NextView } from './next-view.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
-import { selectorOf } from './selector.ts';
+import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
@@ -36,14 +36,14 @@ export interface RunView {
   readonly interrupted: string;
   readonly graderError: string;
   /** A notice that references were graded, or empty. */
-  readonly references: string;
+  readonly referencesNotice: string;
 }
 
 export interface TaskView {
   /** The short id, such as `task-03`. Also the task's anchor in a page. */
   readonly id: string;
   /** The arguments that grade the same code again. */
-  readonly selector: string;
+  readonly rerunArguments: string;
   readonly title: string;
   readonly file: string;
   readonly tests: string;
@@ -138,7 +138,7 @@ export function runView(result: Results, root: string): RunView {
     interrupted: interrupted ? 'Interrupted: these results are incomplete.' : '',
     graderError:
       graderError === undefined ? '' : `Internal grader error, not a problem in your code. ${escapeText(graderError)}`,
-    references: gradesReferences(result) ? describeReferences(tests) : '',
+    referencesNotice: gradesReferences(result) ? describeReferences(tests) : '',
   };
 }
 
@@ -155,7 +155,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
   const hasResults = !problem && !notRun;
   return {
     id: shortId(task.task),
-    selector: selectorOf(task),
+    rerunArguments: rerunArgumentsOf(task),
     title: titleOfTask(task),
     file: escapeText(task.file),
     tests: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')}`,
@@ -271,7 +271,7 @@ function replayCommandFor(result: TaskResult, test: TestResult): string {
     .map((_, i, words) => words.slice(0, i + 1).join(' '));
   const prefix = prefixes.find(selectsOnlyThis) ?? titleOf(test);
   const seed = test.failure?.seed === undefined ? '' : ` --seed ${test.failure.seed}`;
-  return escapeText(`npx grade replay ${selectorOf(result)}${seed} --test "${prefix}"`);
+  return escapeText(`npx grade replay ${rerunArgumentsOf(result)}${seed} --test "${prefix}"`);
 }
 
 /** Returns a test's element id, given its index in the task. */
