@@ -81,12 +81,10 @@ export interface UnnamedMutantCheck extends Pick<MutantCheck, 'design' | 'killed
  * that was injected (`planted`).
  */
 export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput): TaskCheck {
-  const reached = countReached(
-    graded.find(({ variant }) => variant.kind === 'reference'),
-    reaches,
-  );
+  const reference = graded.find(({ variant }) => variant.kind === 'reference');
+  const reached = countReached(reference, reaches);
   const unreached = reaches.filter((name) => reached[name] === 0);
-  const suiteProblems = [...suiteProblemsIn(graded), ...suiteErrorsIn(graded)];
+  const suiteProblems = [...suiteProblemsIn(graded), ...suiteErrorsIn(reference)];
   return {
     task,
     title,
@@ -158,8 +156,7 @@ function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
 }
 
 /** Lists the errors of the suites themselves in the reference's run. Tests that share an error report it once. */
-function suiteErrorsIn(graded: readonly GradedVariant[]): readonly string[] {
-  const reference = graded.find(({ variant }) => variant.kind === 'reference');
+function suiteErrorsIn(reference: GradedVariant | undefined): readonly string[] {
   if (!reference) return [];
   const errored = reference.result.tests.filter((test) => isGraderError(test) && !test.suiteProblems);
   return errored

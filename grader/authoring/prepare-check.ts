@@ -3,6 +3,7 @@ import { basename, dirname, relative } from 'node:path';
 import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
 import type { Task } from '../results/model.ts';
+import { messageOf } from '../support/message-of.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { globWorkbook } from '../workbook/archive.ts';
 import {
@@ -51,7 +52,7 @@ export async function prepareCheck(
   const prepared = await Promise.all(tasks.map((task) => prepareTask(root, task, folder, mistakes, seed)));
   problems.push(...prepared.flatMap((task) => task.problems));
   const shared = mistakes.filter(({ task }) => task === null);
-  if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root, null)));
+  if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root)));
   problems.push(...(await comparisonProblems(root)));
   return { tasks: prepared, mistakes, problems };
 }
@@ -63,16 +64,20 @@ export async function prepareMistakeCheck(
   folder: string,
   id: string,
 ): Promise<PreparedCheck> {
-  const mistakes = await loadMistakes(root).catch((error: unknown) => (error as Error).message);
+  const mistakes = await loadMistakes(root).catch(messageOf);
   if (typeof mistakes === 'string') return { tasks: [], mistakes: [], problems: [mistakes] };
   const mistake = findMistake(mistakes, id);
   const candidates = tasks.filter((task) => mistake.task === null || mistake.task === task.id);
   if (candidates.length === 0)
     throw new UsageError(`${mistake.id} belongs to ${mistake.task ?? ''}. Name that task, or none.`);
   const built = await Promise.all(
-    candidates.map(async (task) => ({ task, ...(await buildVariants(root, task, folder, mistake.id)) })),
+    candidates.map(async (task) => {
+      const files = await readMutantFiles(root, task.id);
+      return { task, files, ...(await buildVariants(root, task, files, folder, mistake.id)) };
+    }),
   );
-  const labels = await readAllMutantLabels(root, mistake.task);
+  const labels =
+    mistake.task === null ? await readAllMutantLabels(root) : built.flatMap(({ files }) => files.flatMap(labelsOf));
   const problems = [
     ...built.flatMap((one) => one.problems),
     ...missingMutantProblems([mistake], labels),
@@ -105,9 +110,9 @@ async function prepareTask(
   mistakes: readonly LoadedMistake[],
   seed: number,
 ): Promise<PreparedTask & { readonly problems: readonly string[] }> {
-  const [built, files, contents, starterDrift] = await Promise.all([
-    buildVariants(root, task, folder),
-    readMutantFiles(root, task.id),
+  const files = await readMutantFiles(root, task.id);
+  const [built, contents, starterDrift] = await Promise.all([
+    buildVariants(root, task, files, folder),
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
@@ -133,13 +138,10 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
   ];
 }
 
-/** Reads the mutants of a mistake's task. A shared mistake has none (null), and may have its mutants in any task. */
-async function readAllMutantLabels(root: string, task: string | null): Promise<readonly MutantLabel[]> {
-  const tasks =
-    task === null
-      ? globWorkbook(root, `${SOLUTION_FOLDERS}/*mutants.ts`).map((file) => basename(dirname(file)))
-      : [task];
-  const files = await Promise.all([...new Set(tasks)].map((id) => readMutantFiles(root, id)));
+/** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */
+async function readAllMutantLabels(root: string): Promise<readonly MutantLabel[]> {
+  const tasks = new Set(globWorkbook(root, `${SOLUTION_FOLDERS}/*mutants.ts`).map((file) => basename(dirname(file))));
+  const files = await Promise.all([...tasks].map((task) => readMutantFiles(root, task)));
   return files.flat().flatMap(labelsOf);
 }
 

@@ -4,7 +4,7 @@ import type { Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { pathIn } from '../support/path-in.ts';
 import { mutantName } from './mutant.ts';
-import { readMutantFiles } from './mutant-files.ts';
+import type { MutantFile } from './mutant-files.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { loadStarter } from './starter-of.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
@@ -47,6 +47,7 @@ export interface Variants {
 export async function buildVariants(
   root: string,
   { own: _own, ...task }: Task,
+  files: readonly MutantFile[],
   folder: string,
   mistake?: string,
 ): Promise<Variants> {
@@ -57,7 +58,7 @@ export async function buildVariants(
       problems: [`${solutionFolder(task.id)} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
-  const mutants = await buildMutantVariants(root, task, designs, folder, mistake);
+  const mutants = await buildMutantVariants(root, task, designs, files, folder, mistake);
   const correct = [...designs].map(([design, submission]): Variant => {
     return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
   });
@@ -78,10 +79,10 @@ async function buildMutantVariants(
   root: string,
   task: Task,
   designs: ReadonlyMap<string, string>,
+  files: readonly MutantFile[],
   folder: string,
   mistake: string | undefined,
 ): Promise<Variants> {
-  const files = await readMutantFiles(root, task.id);
   if (files.length === 0)
     return {
       variants: [],

@@ -38,7 +38,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
       await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
-    const hashes = await hashSubmissions(tasks);
+    const hashes = args.reference ? undefined : await hashSubmissions(tasks);
     const startedAt = performance.now();
     const grade: Grade = (selected, listener) =>
       runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) });
@@ -54,9 +54,9 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
         ...(args.reference ? [] : await reportFooter(session, result)),
       ]);
     }
-    const hasDiskSpace = args.reference || (await saveResult(session, result, hashes));
+    const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
     const areWritten = await writeDocuments(session, documents, { result, seconds });
-    const code = hasDiskSpace ? exitCodeOf(result) : exitCodes.graderError;
+    const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
     // A failing reference is not a grade to record, so it fails the command in every format.
     return args.reference && code === exitCodes.failed ? code : exitCodeForDocuments(documents, areWritten, code);
   });

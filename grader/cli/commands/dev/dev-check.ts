@@ -206,8 +206,9 @@ async function gradeVariants(
 ): Promise<GradingOutcome> {
   const { session, prepared, options } = context;
   const graded: GradedVariant[] = [];
-  for (const isKillOnly of [undefined, true] as const) {
-    const group = variants.filter((variant) => variant.isKillOnly === isKillOnly);
+  // `untilFailure` applies to a whole run, so the mutants that only have to fail get a run of their own.
+  for (const isKillOnly of [false, true]) {
+    const group = variants.filter((variant) => Boolean(variant.isKillOnly) === isKillOnly);
     if (group.length === 0) continue;
     const run = await runVariants(context, group, isKillOnly ? { ...options, untilFailure: true } : options, host);
     if (run.interrupted) return { interrupted: true };
