@@ -19,7 +19,7 @@ export function shuffled<T>(items: readonly T[], random: Random): T[] {
 }
 
 /** 32-bit FNV-1a, so that similar purpose names give unrelated streams. */
-function hashString(text: string): number {
+export function hashString(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) {
     hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

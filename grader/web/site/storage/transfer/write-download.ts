@@ -1,5 +1,10 @@
 import { strToU8, zipSync } from 'fflate';
-import { DOWNLOAD_FORMAT, DOWNLOAD_INDEX } from '../../../../progress/download-layout.ts';
+import {
+  checksumOf,
+  DOWNLOAD_FORMAT,
+  DOWNLOAD_INDEX,
+  type DownloadStamp,
+} from '../../../../progress/download-layout.ts';
 import { formatTaskRecords } from '../../../../progress/task-records.ts';
 import { taskFolder } from '../../../../workbook/task-folders.ts';
 import { RECORD_NAMES, type Version, type Work } from '../work.ts';
@@ -13,7 +18,10 @@ const README = `# Your work on The Consensus
 `;
 
 /** Zips the work in the layout of a workbook. Versions become its backups. Blank texts are left out. */
-export function writeDownload({ files, versions, records, damaged = [] }: Work): Uint8Array<ArrayBuffer> {
+export function writeDownload(
+  { files, versions, records, damaged = [] }: Work,
+  now = new Date(),
+): Uint8Array<ArrayBuffer> {
   const texts = new Map([['README.md', README]]);
   for (const { task, file, text } of files.filter(hasText)) texts.set(`${taskFolder(task)}/${file}`, text);
   for (const name of RECORD_NAMES.filter((one) => Object.keys(records[one]).length > 0))
@@ -28,7 +36,8 @@ export function writeDownload({ files, versions, records, damaged = [] }: Work):
     texts.set(path, text);
     backups[path] = details;
   }
-  texts.set(DOWNLOAD_INDEX, JSON.stringify({ version: DOWNLOAD_FORMAT, backups }));
+  const stamp: DownloadStamp = { savedAt: now.toISOString(), checksums: files.map(({ text }) => checksumOf(text)) };
+  texts.set(DOWNLOAD_INDEX, JSON.stringify({ version: DOWNLOAD_FORMAT, ...stamp, backups }));
   for (const [i, text] of damaged.entries()) texts.set(`.grade/damaged/${i + 1}.txt`, text);
   return zipSync(Object.fromEntries([...texts].map(([path, text]) => [path, strToU8(text)])));
 }
