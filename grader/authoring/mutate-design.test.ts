@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { RELEASED_DESIGNS_PATH } from './released-designs.ts';
+import { RELEASED_DESIGNS_PATH } from '../workbook/released-designs.ts';
 
 const today = 'export function f(a) { const limit = Math.abs(a); return a < limit; }';
 const newer = 'export function f(a) { const most = Math.abs(a); return a < most; }';

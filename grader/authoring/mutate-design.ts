@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { parse } from 'acorn';
 import { full } from 'acorn-walk';
 import { applyMutant, type Mutant, type Mutated, type UnnamedMutant } from './mutant.ts';
-import { releasedVersionsOf } from './released-designs.ts';
+import { releasedVersionsOf } from '../workbook/released-designs.ts';
 
 const UNDECLARED_MARKER = '__undeclared__';
 

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { RELEASED_DESIGNS_PATH } from '../../../authoring/released-designs.ts';
+import { RELEASED_DESIGNS_PATH } from '../../../workbook/released-designs.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
 

@@ -1,5 +1,5 @@
 import { readCommittedDesigns } from '../../../authoring/committed-designs.ts';
-import { RELEASED_DESIGNS_PATH, storeReleasedDesigns } from '../../../authoring/released-designs.ts';
+import { RELEASED_DESIGNS_PATH, storeReleasedDesigns } from '../../../workbook/released-designs.ts';
 import { exitCodes } from '../../../results/exit-code.ts';
 import { plural } from '../../../support/plural.ts';
 import type { AddCommand } from '../../session.ts';

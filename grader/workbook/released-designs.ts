@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { replaceFile } from '../support/replace-file.ts';
-import { archiveKey } from '../workbook/archive.ts';
+import { archiveKey } from './archive.ts';
 
 /** The text of every released solution: a JSON object from a file's path to its distinct versions, newest first. */
 export const RELEASED_DESIGNS_PATH = 'solutions/released.json.gz';
@@ -13,9 +13,18 @@ const cache = new Map<string, Promise<ReleasedDesigns>>();
 
 /** Returns the released versions of a solution file, newest first. A course's own solution has none. */
 export async function releasedVersionsOf(root: string, file: string): Promise<readonly string[]> {
+  return (await loadReleasedDesigns(root))[archiveKey(root, file)] ?? [];
+}
+
+/** Returns the path and the versions of each released solution in a folder, which is relative to the workbook. */
+export async function releasedDesignsIn(root: string, folder: string): Promise<readonly [string, readonly string[]][]> {
+  return Object.entries(await loadReleasedDesigns(root)).filter(([path]) => path.startsWith(`${folder}/`));
+}
+
+function loadReleasedDesigns(root: string): Promise<ReleasedDesigns> {
   const designs = cache.get(root) ?? readReleasedDesigns(root);
   cache.set(root, designs);
-  return (await designs)[archiveKey(root, file)] ?? [];
+  return designs;
 }
 
 /** Adds a release's solutions, given by path, as the newest versions. Returns how many were not stored yet. */
