@@ -121,6 +121,20 @@ test.each<[string, string, Files, string, RegExp?]>([
     /It is unclear who handed in Green_1/,
   ],
   ['a row of totals', 'Name,Week 2\nAda,4\nTotal,4', { 'ada/one.ts': 5 }, 'Ada=5', /"Total", is not a student/],
+  [
+    'a name among other words',
+    'Name\nAda King\nBen Ng\nCem Öz\nDee Roy',
+    { 'w-20 - Ada King/one.ts': 5, 'w-19 - BenNg v2/one.ts': 6, 'Öz_Cem_hw3/one.ts': 7, 'one - Dee Roy.ts': 8 },
+    'Ada King=5 Ben Ng=6 Cem Öz=7 Dee Roy=8',
+    /Matched to Ben Ng by the full name within its name only/,
+  ],
+  [
+    'two names among other words',
+    'Name\nAda King\nBen Ng',
+    { 'Ada King with Ben Ng v2/one.ts': 5 },
+    'Ada King= Ben Ng= [Ada King with Ben Ng v2]=5',
+    /fits several people/,
+  ],
   ['one member of a group', worksheet, { 'ada/one.ts': 5 }, 'Ada=5 Ben= Cem='],
 ])('assigns marks with %s', async (_, people, files, expected, warning = /^$/) => {
   const { marks, warnings, held } = await runClass(files, { people });

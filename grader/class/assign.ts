@@ -1,11 +1,11 @@
-import { stemOf, type Download, type RefusedEntry } from './download.ts';
-import { sortAndTruncate } from './find-files.ts';
+import { mayContainWork, stemOf, type Download, type RefusedEntry } from './download.ts';
+import { extendsName } from './file-name-key.ts';
+import { sortAndTruncate } from './list-names.ts';
 import { holds, type Hold } from './holds.ts';
-import { createIdentifier, isAnonymous, type Identification } from './identify.ts';
+import { createIdentifier, findMentioned, isAnonymous, type Identification } from './identify.ts';
 import { indexPeople, type PeopleIndex } from './people-index.ts';
 import type { Person } from './people.ts';
 import type { CourseSystem } from './system-names.ts';
-import { extendsName, mayContainWork } from './unread-files.ts';
 
 /** A person's submission, or the reason why there is none. */
 export type Outcome = ({ readonly submission: string } | { readonly submission: null; readonly why: string }) & {
@@ -90,10 +90,17 @@ export function assignSubmissions(
   const unknown = [
     ...new Set(found.filter(({ kind, hasId }) => kind === 'unknown' && !hasId).map((one) => one.submission)),
   ];
+  const mentions = entrants
+    .filter(({ id, senders }) => unknown.includes(id) && senders.every((sender) => sender.system === null))
+    .map(({ id, attempts }) => ({
+      id,
+      people: [id, ...attempts.flatMap(({ entries = [] }) => entries)].flatMap((label) => findMentioned(index, label)),
+    }));
   const isAnonymousClass = entrants.some(({ senders }) => senders.some(isAnonymous));
   const outcomes = [...claims].map(([person, personClaims]) => {
     const files = refusals.filter((one) => one.person === person).map(({ file }) => file);
-    return { person, ...outcomeOf(person, personClaims, { refusals: files, unknown, isAnonymousClass }) };
+    const mentioning = mentions.filter((one) => one.people.includes(person)).map(({ id }) => id);
+    return { person, ...outcomeOf(person, personClaims, { refusals: files, unknown, mentioning, isAnonymousClass }) };
   });
   const teammates = new Map(found.flatMap(({ submission, team }) => (team ? [[submission, index.byGroup(team)]] : [])));
   const isMentioned = (file: RefusedEntry): boolean =>
@@ -129,13 +136,15 @@ interface Unassigned {
   readonly refusals: readonly RefusedEntry[];
   /** The submissions without a known name or any id. */
   readonly unknown: readonly string[];
+  /** Those of them that mention the person in their name, or in the name of something directly inside. */
+  readonly mentioning: readonly string[];
   readonly isAnonymousClass: boolean;
 }
 
 function outcomeOf(person: Person, claims: readonly Claim[], unassigned: Unassigned): Outcome {
-  const { refusals, unknown } = unassigned;
+  const { refusals, unknown, mentioning } = unassigned;
   const { claim, doubts } = chooseClaim(claims);
-  const similar = claim ? unknown.filter((name) => extendsName(name, claim.submission)) : [];
+  const similar = claim ? unknown.filter((name) => mayRepeat(name, claim.submission, mentioning.includes(name))) : [];
   const all = [
     ...doubts,
     ...refusals.filter(({ name }) => mayContainWork(name)).map(({ name, why }) => holds.refusedEntry(name, why)),
@@ -148,6 +157,14 @@ function outcomeOf(person: Person, claims: readonly Claim[], unassigned: Unassig
   const [refusal] = refusals;
   const why = reasons[0]?.why ?? (refusal ? `${refusal.name} ${refusal.why}` : NOTHING_SUBMITTED);
   return { submission: null, why, ...(reasons.length > 0 && { holds: reasons }) };
+}
+
+/** Whether the unidentified submission `name` may be by the author of `own`. */
+function mayRepeat(name: string, own: string, mentionsAuthor: boolean): boolean {
+  const titleOf = (label: string): string | undefined => /^[^_-]+-\d*/.exec(label)?.[0];
+  // GitHub follows the assignment's title with a whole login: week-3-mary-ann is not by ann.
+  const isOtherLogin = titleOf(own) !== undefined && titleOf(name) === titleOf(own);
+  return extendsName(name, own) || (mentionsAuthor && !isOtherLogin);
 }
 
 /** Doubts that a person without a submission has really submitted nothing. */

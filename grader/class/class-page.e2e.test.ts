@@ -93,9 +93,9 @@ const settings = {
     },
   ],
 };
-const results = classResults(settings, submissions, tasks, root);
+const results = await classResults(settings, submissions, tasks, root);
 
-test('the scores table has a row for everyone and escapes formulas', () => {
+test('the scores table has a row for everyone and escapes formulas', async () => {
   const firstColumns = scoresTable(results)
     .split('\r\n')
     .map((row) => row.replace(/(?:,(?:"[^"]*"|[^,"]*)){14}$/, ''));
@@ -106,11 +106,11 @@ test('the scores table has a row for everyone and escapes formulas', () => {
     // A starter counts as not submitted.
     '"ben",0,0,"","task-01: 1 test had to be stopped (timeout)."',
     '"<img src=x onerror=alert(1)>\\u{202e}","","","","Held: <img src=x onerror=alert(1)>\\u{202e} has a name that isn’t a valid file name on every system: rename it. Correct or remove it."',
-    '"cem","","","","Not graded: It has no folder `tasks`. It is empty."',
+    '"cem","","","","Not graded: It has no folder `tasks`. It is empty. Something was handed in, but no code that can be graded. Look at it before you enter a zero."',
     '"dan","","","","Not graded yet. Run the command for the whole class to grade the remaining submissions."',
     '',
   ]);
-  const onlyStarters = classResults(
+  const onlyStarters = await classResults(
     settings,
     [submissions[1], stored('eve', [result('task-01-one', 'fail', undefined, 'NOT-WRITTEN')])].filter(
       (one) => one !== undefined,

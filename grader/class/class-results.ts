@@ -1,10 +1,12 @@
 import type { Mistake } from '../diagnosis/mistake.ts';
 import type { Results, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
+import type { Warning } from './assign.ts';
 import { classRows, type ClassRow } from './class-rows.ts';
 import { compareTexts } from './compare-texts.ts';
 import { hasTaskSelection } from './describe-settings.ts';
 import { findMarkColumn, readCell, type GradebookProblem, type MarkColumn } from './gradebook-column.ts';
+import { collectWarnings } from './notices.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings, Member } from './settings.ts';
 import { selectShard } from './shard.ts';
@@ -25,6 +27,7 @@ export interface ClassResults {
   readonly gradebook: ScaledColumn | GradebookProblem | null;
   /** The decision for each student. */
   readonly rows: readonly ClassRow[];
+  readonly warnings: readonly Warning[];
 }
 
 /** `total` is the number of points that earn the column's maximum. */
@@ -39,27 +42,29 @@ export interface MistakeGroup {
 
 const CRASH_OR_LIMIT_VERDICTS: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
 
-export function classResults(
+export async function classResults(
   settings: ClassSettings,
   submissions: readonly StoredSubmission[],
   workbookTasks: readonly Task[],
   root: string,
-): ClassResults {
+): Promise<ClassResults> {
   const tasks = workbookTasks.filter(({ id }) => submissions.some((one) => resultOf(one, id)));
   const graded = new Set(submissions.map(({ id }) => id));
   const pendingIds = selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id));
   const gradebook = findScaledColumn(settings, tasks, workbookTasks);
   const cellOf =
     gradebook && 'total' in gradebook ? (member: Member) => readCell(gradebook, gradebook.total, member) : undefined;
+  const rows = classRows(settings, submissions, pendingIds, cellOf);
   return {
     settings,
     submissions,
     pendingIds,
     tasks,
     workbookTasks,
-    sameCode: findSameCode(root, tasks, submissions),
+    sameCode: await findSameCode(root, tasks, submissions),
     gradebook,
-    rows: classRows(settings, submissions, pendingIds, cellOf),
+    rows,
+    warnings: collectWarnings(settings, rows),
   };
 }
 

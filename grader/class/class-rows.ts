@@ -1,10 +1,10 @@
 import { compareTexts } from './compare-texts.ts';
 import { decide, type Decision, type GradebookCell, type StudentFacts } from './decision.ts';
+import { mayContainWork } from './download.ts';
 import { groupBy } from './group-by.ts';
 import { holds } from './holds.ts';
 import type { ClassSettings, Member } from './settings.ts';
 import type { StoredSubmission } from './stored.ts';
-import { mayContainWork } from './unread-files.ts';
 
 /** A person on the roster, or a submission or file that belongs to nobody on it. */
 export interface ClassRow {

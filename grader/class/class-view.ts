@@ -45,7 +45,7 @@ interface ClassView {
   readonly stopped: readonly { readonly student: Link; readonly what: string }[];
   /** Remarks on submissions, such as lateness. `says` is the text. */
   readonly notes: readonly { readonly student: Link; readonly says: string }[];
-  /** Unexpected files and folders in submissions, which were not read. */
+  /** Files that belong neither to a graded task nor to the workbook. */
   readonly ignored: readonly { readonly student: Link; readonly names: string }[];
   /** The command-line options that reproduce a submission's mark. */
   readonly again: string;
@@ -124,7 +124,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
       remedy: escapeText(hold.remedy),
     })),
     gradebook: escapeText(fillGradebook(results)?.summary ?? ''),
-    warnings: groupWarnings(settings.warnings ?? []).map(({ submissions: ids, text }) => ({
+    warnings: groupWarnings(results.warnings).map(({ submissions: ids, text }) => ({
       submission: escapeText(ids.join(', ') || 'Class'),
       text: escapeText(text),
     })),

@@ -75,11 +75,13 @@ test('timestamp.txt counts only in nbgrader’s layout', async () => {
 });
 
 test.each([
-  ['a stub in a comment', "const a = () => 1; // return notWritten('a');", 'ada=20'],
-  ['one function of two', "const a = () => 1, b = () => notWritten('b');", 'ada=20'],
+  ['a stub in a comment', "const a = () => 20; // return notWritten('a');", 'ada=20'],
+  ['one function of two', "const a = () => 20, b = () => notWritten('b');", 'ada=20'],
   ['only stubs', "const a = () => notWritten('a');", 'ada=5'],
 ])('a second attempt with %s', async (_, source, mark) => {
-  expect((await runClass({ 'ada_1_8_one.ts': 5, 'ada_1_9_one.ts': source })).marks).toEqual([mark]);
+  expect(
+    (await runClass({ [attempt('ada', '19-10-00-00')]: 5, [attempt('ada', '20-10-00-00')]: source })).marks,
+  ).toEqual([mark]);
 });
 
 test.each([
@@ -124,7 +126,10 @@ test('going back to an earlier version after the deadline is late', async () => 
     [attempt('ada', '20-10-00-00')]: 5,
     [attempt('ada', '21-10-00-00')]: 10,
   };
-  expect((await runClass(files, { due, latePenalty: '10' })).marks).toEqual(['ada=9']);
+  expect(await runClass(files, { due, latePenalty: '10' })).toMatchObject({
+    marks: ['ada=9'],
+    warnings: expect.stringMatching(/\(9 points\) counts, not .*\(10 points\)/) as string,
+  });
 });
 
 test('a late day is a calendar day, also when the clocks go back', async () => {

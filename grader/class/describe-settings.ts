@@ -5,9 +5,20 @@ import { describeDeadline } from './deadline.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from './settings.ts';
 
-/** Sentences that say how the deadline and the roster were understood. */
-export function describeSettings({ deadline, roster, members = [] }: ClassSettings): readonly string[] {
-  return [...(deadline ? describeDeadline(deadline) : []), ...(roster ? [describeRoster(roster, members.length)] : [])];
+/** Sentences that say how the deadline and the roster were understood, and which versions the instructor chose. */
+export function describeSettings({
+  deadline,
+  roster,
+  members = [],
+  takesBest,
+  choices = [],
+}: ClassSettings): readonly string[] {
+  return [
+    ...(deadline ? describeDeadline(deadline) : []),
+    ...(roster ? [describeRoster(roster, members.length)] : []),
+    ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
+    ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
+  ];
 }
 
 function describeRoster({ table: { header }, teams }: Roster, size: number): string {
@@ -32,12 +43,13 @@ export function hasTaskSelection({ tasks }: ClassSettings, workbookTasks: readon
 
 /** Returns the command-line options that reproduce a submission's mark, for regrading after an appeal. */
 export function appealOptions(settings: ClassSettings, workbookTasks: readonly Task[]): string {
-  const { tasks, deadline, roster } = settings;
+  const { tasks, deadline, roster, takesBest, choices } = settings;
   return [
     formatSeedOptions(settings),
     ...(hasTaskSelection(settings, workbookTasks) ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
-    ...(roster || deadline?.extensions.length ? ['--settings <this folder>'] : []),
+    ...(takesBest ? ['--take-best'] : []),
+    ...(roster || choices || deadline?.extensions.length ? ['--settings <this folder>'] : []),
   ].join(' ');
 }

@@ -37,8 +37,8 @@ test.skipIf(process.platform === 'win32')(
     ]);
     expect(refused.map(({ name, why }) => `${name.slice(0, 20)} ${why}`)).toEqual([
       '<img src=x onerror=a has a name that isn’t a valid file name on every system: rename it',
-      'BOB.zip is there twice, as a folder and a zip or in upper and lower case: keep the one that counts',
-      'Bob is there twice, as a folder and a zip or in upper and lower case: keep the one that counts',
+      'BOB.zip is there twice, in upper and lower case: rename or remove one',
+      'Bob is there twice, in upper and lower case: rename or remove one',
       'C:\\x has a name that isn’t a valid file name on every system: rename it',
       'a\\b has a name that isn’t a valid file name on every system: rename it',
       'con has a name that isn’t a valid file name on every system: rename it',

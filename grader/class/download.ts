@@ -1,14 +1,12 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { compareTexts } from './compare-texts.ts';
-import { copyNumber } from './copy-number.ts';
 import { tryParseTime } from './dates.ts';
 import { fileNameKey } from './file-name-key.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
 import type { Sender } from './identify.ts';
 import { feedbackName, parseSystemNames, type RosterMatchScorer, type SystemName } from './system-names.ts';
-import { mayContainWork } from './unread-files.ts';
 import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords, type AssignmentFolder } from './system-records.ts';
 
 /** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
@@ -19,6 +17,8 @@ export interface Attempt {
   readonly kind: 'folder' | 'zip' | 'file';
   /** The name that the student gave the file. */
   readonly file?: string;
+  /** The names directly in it, if it is a folder that was named by hand. */
+  readonly entries?: readonly string[];
   /** The submission time as the course system wrote it; null if it gives none. */
   readonly time: string | null;
   /** It is one of several assignments' folders, so a later one is not a resubmission. */
@@ -60,6 +60,10 @@ export interface Entrant {
   readonly due?: string;
   /** The first attempt's timing, if every attempt was left out for being late. */
   readonly tooLate?: SubmissionTiming;
+  /** The instructor takes the best of the versions that have no known order. */
+  readonly takesBest?: true;
+  /** The files that the instructor has chosen to grade. */
+  readonly chosenPaths?: readonly string[];
 }
 
 /** An entry of the download that is not a submission, and why. */
@@ -77,8 +81,6 @@ export interface Download {
 interface Entry {
   readonly id: string;
   readonly attempt: Attempt;
-  /** Orders copies of a task's file: 0 for the exact name, higher for names such as `commitment (1).ts`. */
-  readonly copy: number;
   /** The parsed file name, if a course system generated it. */
   readonly systemName: SystemName | undefined;
   /** The authors according to the course system's metadata file, if any. */
@@ -136,13 +138,12 @@ export async function readDownload(
       isLate: systemName?.isLate ?? false,
       ...(parsedName?.file != null && { file: parsedName.file }),
       ...(feedbackFile !== undefined && { feedbackFile }),
+      ...(plainFolders.includes(entry) && { entries: await readdir(join(folder, name)).catch(() => []) }),
     };
-    const [copy = 0] = files.flatMap((file) => copyNumber(attempt.file ?? '', file) ?? []);
     if (why === null)
       entries.push({
         id,
         attempt,
-        copy,
         systemName,
         recordedSenders: record?.senders,
         assignments: record?.assignments,
@@ -159,6 +160,11 @@ function kindOf(name: string, isFolder: boolean): Attempt['kind'] {
 /** Returns a file's name without its extension. */
 export function stemOf(name: string): string {
   return name.replace(/(?:\.tar)?\.\w{2,4}$/, '');
+}
+
+/** Whether an entry of the download is anything but a document or picture. */
+export function mayContainWork(name: string): boolean {
+  return !/(?<!\.ts)\.(?:pdf|docx?|odt|txt|md|csv|xlsx?|html?|png|jpe?g|json|ya?ml|log)$/i.test(name);
 }
 
 /** Skips the single folder that some systems and unzip programs put around all submissions. */
@@ -193,24 +199,28 @@ function describeStrayFile(name: string, files: readonly string[]): string {
     : 'is neither a folder nor a zip';
 }
 
-/** Splits a name such as `ada-commitment.ts`, which instructors use when they collect files by hand. */
+/** Finds the sender in `ada-commitment.ts` or `commitment - Ada.ts`, as files that were collected by hand are named. */
 function splitFileName(
   name: string,
   files: readonly string[],
 ): { readonly id: string; readonly file: string } | undefined {
-  const split = [...name.matchAll(/^|[ _-]+/g)]
-    .map((match) => ({ id: name.slice(0, match.index), file: name.slice(match.index + match[0].length) }))
-    .find(({ file }) => files.some((one) => copyNumber(file, one) !== null));
-  return split?.id === '' ? undefined : split;
+  const stems = files.map((file) => stemOf(file).replaceAll(/\W/g, '\\$&')).join('|');
+  const pattern = new RegExp(`^(?:(.*?)[ _-]+)??((?:${stems})(?![a-z])[ _-]*(.*?)\\.[jt]s\\b.*)$`, 'i');
+  const [, before, file, after = ''] = (files.length > 0 && pattern.exec(name)) || [];
+  const id = before ?? after.replace(/ ?\(\d+\)$/, '');
+  return file !== undefined && (before || /\p{L}/u.test(id)) ? { id, file } : undefined;
 }
 
-/** Entries with one id are attempts of one entrant, unless they are plain folders or zips, which have no order. */
+/** Entries with one id are attempts of one entrant. Folders and zips that differ in case may be two people's. */
 function groupAttempts(entries: readonly Entry[], refused: readonly RefusedEntry[]): Download {
   const entrants: Entrant[] = [];
   const duplicates: RefusedEntry[] = [];
-  const why = 'is there twice, as a folder and a zip or in upper and lower case: keep the one that counts';
+  const why = 'is there twice, in upper and lower case: rename or remove one';
   for (const same of groupBy(entries.toSorted(compareEntries), ({ id }) => [fileNameKey(id)]).values()) {
-    if (same.length === 1 || same.every(({ systemName, attempt }) => systemName ?? attempt.file))
+    if (
+      same.every(({ id }) => id === same[0]?.id) ||
+      same.every(({ systemName, attempt }) => systemName ?? attempt.file)
+    )
       entrants.push(toEntrant(same));
     else duplicates.push(...same.map(({ attempt: { name } }) => ({ name, why })));
   }
@@ -224,7 +234,6 @@ function compareEntries(a: Entry, b: Entry): number {
   return (
     compareTimes(a.attempt, b.attempt) ||
     (a.systemName?.order ?? 0) - (b.systemName?.order ?? 0) ||
-    a.copy - b.copy ||
     compareTexts(a.attempt.name, b.attempt.name)
   );
 }

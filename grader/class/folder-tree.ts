@@ -2,6 +2,7 @@ import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readUntrustedFile } from '../runner/read-untrusted-file.ts';
 import type { SubmissionTree } from './tree.ts';
+import { zipTree } from './zip-tree.ts';
 
 /** Gives read-only access to a submitted folder. Listing never follows a symbolic link in any path segment. */
 export function folderTree(root: string): SubmissionTree {
@@ -14,6 +15,8 @@ export function folderTree(root: string): SubmissionTree {
       return readdir(join(root, ...path)).catch(() => null);
     },
     read: (path, displayPath) => readUntrustedFile(join(root, ...path), displayPath),
+    sizeOf: async (path) => (await lstat(join(root, ...path)).catch(() => null))?.size ?? 0,
+    openZip: (path) => zipTree(join(root, ...path)),
     close: () => undefined,
   };
 }

@@ -2,20 +2,17 @@ import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
-import { inspectSource } from '../workbook/inspect-source.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { withDiagrams } from '../report/diagram/with-diagrams.ts';
-import type { SubmittedSource, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
-import { missingFileProblem } from '../runner/read-source.ts';
+import type { RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import type { RunListener } from '../runner/round.ts';
-import { fingerprintEntrant, fingerprintResult } from './fingerprint.ts';
+import { fingerprintResult } from './fingerprint.ts';
 import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
-import type { WorkbookNames } from './find-files.ts';
-import { readSubmission, type Submission, type SubmittedFile } from './read-submission.ts';
+import { createSearchScope, readSubmission } from './read-submission.ts';
+import type { SearchScope } from './find-copies.ts';
+import { settleSubmission } from './settle-submission.ts';
 import type { Entrant } from './download.ts';
 import { Stopwatch } from './stopwatch.ts';
-import { taskFolder } from '../workbook/task-folders.ts';
-import { isElective } from '../workbook/task-id.ts';
 
 export interface ClassRequest {
   /** The workbook's folder. */
@@ -30,8 +27,8 @@ export interface ClassRequest {
   readonly tasks: readonly Task[];
   /** Ids of the tasks to grade. */
   readonly chosen: readonly string[];
-  /** The file and folder names expected in a workbook. Others are reported as ignored. */
-  readonly workbookNames: WorkbookNames;
+  /** The names in a workbook's root folder. Others are reported as ignored. */
+  readonly rootNames: readonly string[];
   /** By task id. */
   readonly suiteFingerprints: ReadonlyMap<string, string>;
   readonly options: SuiteOptions;
@@ -56,16 +53,23 @@ const BATCH_SIZE_MAX = 8;
 /** One distinct file of one task. It is graded once, however many submissions contain it. */
 interface Job {
   readonly task: Task;
-  readonly metadata: Omit<StoredTask, 'result' | 'timing'>;
-  /** The submissions that contain this file. */
-  readonly owners: PendingSubmission[];
-  result?: TaskResult;
+  /** The submissions that wait for its result. */
+  readonly owners: Set<PendingSubmission>;
+  readonly print: string;
+}
+
+/** Both are keyed by `fingerprintResult`. */
+interface Work {
+  readonly jobs: Map<string, Job>;
+  /** From this run or an earlier one. */
+  readonly results: Map<string, TaskResult>;
 }
 
 /** A submission that has been read, and waits for the results of its jobs. */
 interface PendingSubmission {
-  readonly metadata: Omit<StoredSubmission, 'tasks'>;
-  readonly files: readonly (Omit<SubmittedFile, 'source'> & { readonly job: Job })[];
+  readonly id: string;
+  /** Returns its result, or else null after adding the jobs that it needs next. */
+  readonly settle: () => StoredSubmission | null;
 }
 
 /** A submission that has no result because of a grader error. */
@@ -81,18 +85,21 @@ export async function gradeClass(
 ): Promise<readonly GradingFailure[]> {
   const { root, out, entrants } = request;
   const concurrency = request.concurrency ?? availableParallelism();
-  const graderErrors = new Map<string, string>();
+  const failedJobs = new Map<Job, string>();
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
-  const jobs = new Map<string, Job>();
+  const work: Work = { jobs: new Map(), results: new Map() };
+  const isDone = ({ print }: Job): boolean => work.results.has(print);
   const pending = new Set<PendingSubmission>();
-  for (const entrant of entrants) if (!signal.aborted) pending.add(await openSubmission(request, entrant, jobs));
+  const scope = await createSearchScope(root, request.tasks, request.chosen, request.rootNames);
+  for (const entrant of entrants) if (!signal.aborted) pending.add(await openSubmission(request, scope, entrant, work));
 
   const storeComplete = async (submissions: Iterable<PendingSubmission>): Promise<void> => {
     for (const submission of submissions) {
-      const stored = toStored(submission);
-      if (!stored || !pending.delete(submission)) continue;
+      const stored = pending.has(submission) && submission.settle();
+      if (!stored) continue;
+      pending.delete(submission);
       await writeStored(root, out, stored);
       onDone(stored.id);
     }
@@ -103,9 +110,9 @@ export async function gradeClass(
   const gradeBatch = async (batch: readonly Job[]): Promise<void> => {
     const stopwatch = new Stopwatch(out);
     const finish = async (job: Job | undefined, result: TaskResult | undefined): Promise<void> => {
-      if (!job || job.result || !result || !isConclusive(result)) return;
-      job.result = await addExplanations(request, job.task, result);
-      await stopwatch.appendRows(job.owners.map(({ metadata }) => ({ id: metadata.id, task: job.task })));
+      if (!job || isDone(job) || !result || !isConclusive(result)) return;
+      work.results.set(job.print, await addExplanations(request, job.task, result));
+      await stopwatch.appendRows([...job.owners].map(({ id }) => ({ id, task: job.task })));
       await storeComplete(job.owners);
     };
     const finishing: Promise<void>[] = [];
@@ -128,113 +135,72 @@ export async function gradeClass(
     await Promise.all(finishing);
     if (signal.aborted) return;
     for (const [i, job] of batch.entries()) await finish(job, results[i]);
-    for (const job of batch.filter(({ result }) => !result)) {
+    for (const job of batch.filter((one) => !isDone(one))) {
       // Another file of the batch may have caused the failure.
       if (batch.length > 1) await gradeBatch([job]);
-      else for (const { metadata } of job.owners) graderErrors.set(metadata.id, graderError);
+      else failedJobs.set(job, graderError);
     }
   };
 
-  const queue = [...jobs.values()].filter(({ result }) => !result);
-  const runWorker = async (): Promise<void> => {
+  const runWorker = async (queue: Job[]): Promise<void> => {
     // Batches shrink with the queue, so that the workers finish at about the same time.
     while (queue.length > 0 && !signal.aborted)
       await gradeBatch(queue.splice(0, Math.min(BATCH_SIZE_MAX, Math.ceil(queue.length / (2 * concurrency)))));
   };
-  // If one worker fails, for example because it can't store a result, stop the others.
-  const outcomes = await Promise.allSettled(
-    Array.from({ length: concurrency }, () =>
-      runWorker().catch((error: unknown) => {
-        failure.abort();
-        throw error;
-      }),
-    ),
-  );
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  // Results can add jobs: a task that runs earlier ones waits until their versions are compared.
+  while (!signal.aborted) {
+    const queue = [...work.jobs.values()].filter((job) => !isDone(job) && !failedJobs.has(job));
+    if (queue.length === 0) break;
+    // If one worker fails, for example because it can't store a result, stop the others.
+    const outcomes = await Promise.allSettled(
+      Array.from({ length: concurrency }, () =>
+        runWorker(queue).catch((error: unknown) => {
+          failure.abort();
+          throw error;
+        }),
+      ),
+    );
+    for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  }
+  const graderErrors = new Map([...failedJobs].flatMap(([{ owners }, why]) => [...owners].map(({ id }) => [id, why])));
   // A result from an earlier run may be for a file that has since been replaced.
   for (const id of graderErrors.keys()) await removeStored(out, id);
   return [...graderErrors].map(([id, why]) => ({ id, why }));
 }
 
-/** Reads a submission and adds its files to `jobs`, with any results that an earlier run has stored. */
+/** Reads a submission, and the results that an earlier run has stored for it. */
 async function openSubmission(
-  { out, tasks, chosen, workbookNames, suiteFingerprints, options }: ClassRequest,
+  { out, chosen, suiteFingerprints, options }: ClassRequest,
+  scope: SearchScope,
   entrant: Entrant,
-  jobs: Map<string, Job>,
+  { jobs, results }: Work,
 ): Promise<PendingSubmission> {
-  // Unassigned numbered tasks are read too, because an assigned task may run their code.
-  const relevant = tasks.filter(({ id }) => !isElective(id) || chosen.includes(id));
-  const submission = await readSubmission(entrant, relevant, workbookNames, chosen);
-  const stored = await readStored(out, entrant.id);
-  const files = tasks.flatMap((one) => {
-    const file = submission.tasks.get(one.id);
-    if (!file || !chosen.includes(one.id)) return [];
-    const task = withSources(one, submission);
-    const suiteFingerprint = suiteFingerprints.get(task.id) ?? '';
-    const fingerprint = fingerprintResult(task, suiteFingerprint, options);
-    const { source, ...rest } = file;
-    const job = jobs.get(fingerprint) ?? {
-      task,
-      metadata: { suites: suiteFingerprint, print: fingerprint, ...sourceMetadata(source) },
-      owners: [],
-    };
-    jobs.set(fingerprint, job);
-    const earlier = stored?.tasks.find((other) => other.print === fingerprint);
-    if (earlier) job.result ??= earlier.result;
-    return [{ ...rest, job }];
-  });
-  const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
-  const notes = [...entrantNotes, ...submission.notes];
-  const holds = [...entrantHolds, ...submission.holds];
-  const feedbackFile = [...attempts, ...submission.uploads].findLast((one) => one.feedbackFile)?.feedbackFile;
-  const metadata = {
-    ...identity,
-    ...(feedbackFile !== undefined && { feedbackFile }),
-    ...(notes.length > 0 && { notes }),
-    ...(holds.length > 0 && { holds }),
-    uploads: submission.uploads.map(({ name }) => name),
-    ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
-    // Lets a later run detect that the names, attempts or deadline have changed.
-    entrantPrint: fingerprintEntrant(entrant, chosen),
-    problem: submission.problem,
-    ignored: submission.ignored,
+  const submission = await readSubmission(entrant, scope, chosen);
+  const { tasks: earlier = [], compared = [] } = (await readStored(out, entrant.id)) ?? {};
+  for (const { print, result } of earlier) results.set(print, result);
+  const fingerprintsOf = (task: Task): Pick<StoredTask, 'suites' | 'print'> => {
+    const suites = suiteFingerprints.get(task.id) ?? '';
+    return { suites, print: fingerprintResult(task, suites, options) };
   };
-  const pending = { metadata, files };
-  for (const { job } of files) job.owners.push(pending);
+  const resultOf = (task: Task): Pick<StoredTask, 'suites' | 'print' | 'result'> | undefined => {
+    const { suites, print } = fingerprintsOf(task);
+    const result = results.get(print);
+    if (result) return { suites, print, result };
+    const job = jobs.get(print) ?? { task, print, owners: new Set() };
+    jobs.set(print, job);
+    job.owners.add(pending);
+    return undefined;
+  };
+  const pointsOf = (task: Task): { readonly print: string; readonly points: number } | undefined => {
+    const { print } = fingerprintsOf(task);
+    const points = compared.find((other) => other.print === print)?.points ?? resultOf(task)?.result.points;
+    return points === undefined ? undefined : { print, points };
+  };
+  const pending = {
+    id: entrant.id,
+    settle: () => settleSubmission(entrant, submission, chosen, { pointsOf, resultOf }),
+  };
   return pending;
-}
-
-function sourceMetadata(source: SubmittedSource['source']): Pick<StoredTask, 'codeHash' | 'isStarter'> {
-  if (typeof source !== 'string') return {};
-  const { codeHash, isStarter } = inspectSource(source);
-  return { codeHash, isStarter };
-}
-
-/** Attaches the submitted source (`handedIn`) to the task and to the earlier tasks that it builds on (`own`). */
-function withSources(task: Task, { tasks }: Submission): Task {
-  const withSource = (one: Task): Task => {
-    const source =
-      tasks.get(one.id)?.source ??
-      missingFileProblem(`${taskFolder(one.id)}/${one.manifest.file}`, 'was not submitted');
-    return { ...one, handedIn: { source, ignored: [] } };
-  };
-  return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };
-}
-
-/** Returns null until every file has a result. */
-function toStored({ metadata, files }: PendingSubmission): StoredSubmission | null {
-  const tasks: StoredTask[] = [];
-  for (const { job, ignored, timing } of files) {
-    if (!job.result) return null;
-    // The result may come from another submission, which had other files beside the graded one.
-    const { ignored: _, ...result } = job.result;
-    tasks.push({
-      ...job.metadata,
-      ...(timing && { timing }),
-      result: { ...result, ...(ignored.length > 0 && { ignored }) },
-    });
-  }
-  return { ...metadata, tasks };
 }
 
 /** Adds the likely mistakes and the diagrams of failing runs. */

@@ -6,6 +6,7 @@ import {
   findColumns,
   isPointsPossible,
   nameKey,
+  PARTICIPANT,
   type RosterTable,
 } from './roster-table.ts';
 import type { Member, Roster } from './settings.ts';
@@ -72,7 +73,9 @@ function moodleMarkColumn(table: RosterTable): MarkColumn | GradebookProblem {
       problem:
         'The worksheet has no Grade column in English, German, French or Spanish. Switch Moodle to one of these, for both the download and the import.',
     };
-  return { system: 'moodle', table, column, ...readMaximum(rows.map((row) => row[maximum] ?? '')) };
+  // A row of totals that somebody added has another number in this column.
+  const participants = rows.filter((row) => row.some((cell) => PARTICIPANT.test(cell.trim())));
+  return { system: 'moodle', table, column, ...readMaximum(participants.map((row) => row[maximum] ?? '')) };
 }
 
 /** Moodle repeats the maximum in every row, so one readable cell is enough unless another contradicts it. */

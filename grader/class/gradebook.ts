@@ -3,7 +3,7 @@ import { plural } from '../support/plural.ts';
 import type { ClassResults } from './class-results.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { uploadedEntry, type GradebookEntry } from './decision.ts';
-import { sortAndTruncate } from './find-files.ts';
+import { sortAndTruncate } from './list-names.ts';
 import { parseNumber, readCell, type MarkColumn } from './gradebook-column.ts';
 import { findColumns, isPointsPossible, nameKey } from './roster-table.ts';
 

@@ -1,15 +1,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readOutputFiles } from './testing/fake-class.ts';
+import { codeFor, readOutputFiles } from './testing/fake-class.ts';
 import { runClass, type Files } from './testing/run-class.ts';
 import { zipOf } from './testing/zip.ts';
 
 const deadline = { due: '2026-12-20 18:00 Europe/Berlin', latePenalty: '10' };
 const [PUNCTUAL, LATE] = ['2026-12-20 12:00', '2026-12-21 12:00'];
 const IN_WORKBOOK = 'tasks/task-01-one/one.ts';
-const STARTER = "const a = () => notWritten('a');";
-const zipWith = (name: string, points: number) => zipOf([{ name, text: 'x'.repeat(points) }]);
+const STARTER = "export const one = () => notWritten('one');";
+const zipWith = (name: string, points: number) =>
+  zipOf([{ name, text: name.endsWith('.ts') ? codeFor(points, name.slice(0, -3)) : 'x' }]);
 
 /** Grades Ada's Moodle folder with these files and roster cells. */
 function gradeAda(files: Files, cells: Readonly<Record<string, string>> = {}, options = deadline) {
@@ -34,24 +35,13 @@ test.each<[string, Files, Record<string, string>, RegExp]>([
   ['different versions in two zips', { 'a.zip': zipWith('one.ts', 5), 'b.zip': zipWith('one.ts', 6) }, {}, /different/],
   ['a damaged zip', { 'one.ts': 5, 'w.zip': 'damaged' }, {}, /zip can’t be read/],
   ['another kind of archive', { 'one.ts': STARTER, 'w.7z': 1 }, {}, /w\.7z may contain the work/],
-  ['a zip in a zip', { 'w.zip': zipWith('inner.zip', 1) }, {}, /inner\.zip may contain the work/],
-  ['a starter beside a renamed file', { 'one.ts': STARTER, 'one_final.ts': 9 }, {}, /one_final\.ts may be the work/],
-  ['only code with an unknown name', { 'homework.ts': 9 }, {}, /homework\.ts may be the work/],
-  ['a starter beside text with the file’s name', { 'one.ts': STARTER, 'one.txt': 9 }, {}, /one\.txt may be the work/],
-  ['a written file beside a renamed one', { 'one.ts': 5, 'one_final.ts': 9 }, {}, /one_final\.ts may be the work/],
-  ['a file manager’s duplicate', { 'one.ts': 5, 'one copy.ts': 9 }, {}, /different versions/],
+  ['a damaged zip in a zip', { 'w.zip': zipWith('inner.zip', 1) }, {}, /w\.zip\/inner\.zip: The zip can’t be read/],
+  ['a starter beside a document', { 'one.ts': STARTER, 'one.pdf': '%PDF-1.4' }, {}, /one\.pdf is a document/],
   [
-    'a workbook’s starter and an unknown folder',
-    { [IN_WORKBOOK]: STARTER, 'mine/one.ts': 9 },
+    'a starter beside code without exports',
+    { 'one.ts': STARTER, 'a.ts': 'const one = 1' },
     {},
-    /mine may be the work/,
-  ],
-  ['a folder outside the workbook', { [`book/${IN_WORKBOOK}`]: STARTER, 'mine/one.ts': 9 }, {}, /mine may be the work/],
-  [
-    'the file in another task’s folder',
-    { [IN_WORKBOOK]: STARTER, 'tasks/task-02-two/one.ts': 9 },
-    {},
-    /may be the work/,
+    /a\.ts may be the work/,
   ],
   ['a date without a time of day', { 'one.ts': 5 }, { 'Last modified (submission)': '2026-12-20' }, /no time of day/],
   ['a document with the file’s name', { 'one.ts': '%PDF-1.4' }, {}, /is a document/],
@@ -84,15 +74,14 @@ test.each<[string, Files, Record<string, string>, string]>([
   ['a starter beside a zip with the work', { 'one.ts': STARTER, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
   ['another week’s file beside a zip with the work', { 'two.ts': 9, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
   ['the same file in a zip', { 'one.ts': 6, 'w.zip': zipWith('one.ts', 6) }, {}, '6'],
-  ['a zip of pictures, and a helper', { 'one.ts': 6, 'helper.ts': 1, 'w.zip': zipWith('a.png', 1) }, {}, '6'],
-  ['two versions of another week’s file', { 'one.ts': 6, 'two.ts': 1, 'old/two.ts': 2 }, {}, '6'],
-  ['a backup in the task’s own folder', { [IN_WORKBOOK]: 6, 'tasks/task-01-one/one_old.ts': 1 }, {}, '6'],
   [
-    'numbered zips',
-    { 'w.zip': zipWith('one.ts', 5), 'w (1).zip': zipWith('one.ts', 6), 'w (2).zip': zipWith('two.ts', 1) },
+    'a zip of pictures, and a helper',
+    { 'one.ts': 6, 'helper.ts': 'export const help = 1;', 'w.zip': zipWith('a.png', 1) },
     {},
     '6',
   ],
+  ['two versions of another week’s file', { 'one.ts': 6, 'two.ts': 1, 'old/two.ts': 2 }, {}, '6'],
+  ['a backup in the task’s own folder', { [IN_WORKBOOK]: 6, 'tasks/task-01-one/one_old.ts': 1 }, {}, '6'],
   ['a starter without a time', { 'one.ts': 'notWritten()' }, { 'Last modified (submission)': '' }, '12'],
   ['an earlier day without a time', { 'one.ts': 6 }, { 'Last modified (submission)': '2026-12-19' }, '6'],
   ['a corrected time', { 'one.ts': 6 }, { 'Last modified (submission)': 'maandag', 'Submission Time': PUNCTUAL }, '6'],
@@ -108,17 +97,7 @@ test.each<[string, Files, Record<string, string>, string]>([
   expect((await gradeAda(files, cells)).scores).toMatchObject([{ decision: 'marked', 'gradebook mark': mark }]);
 });
 
-test('a second task’s work under another name holds the mark', async () => {
-  const { held } = await runClass({ 'ada/one.ts': 5, 'ada/task2.ts': 5, 'ben/one.ts': 5 }, { bothTasks: true });
-  expect(held).toMatch(/^ada: task2\.ts may be the work[^\n]*$/);
-});
-
 test.each<[string, Files, RegExp]>([
-  [
-    'later code under another name',
-    { '19-10-00-00_one.ts': 5, '20-10-00-00_final.ts': 6 },
-    /final\.ts may be the work/,
-  ],
   [
     'two zips at one time',
     { '20-10-00-00_new.zip': zipWith('one.ts', 5), '20-10-00-00_old.zip': zipWith('one.ts', 6) },
@@ -169,6 +148,12 @@ test.each<[string, string | undefined, Files, string]>([
     'Ada, Ben: Canvas hides',
   ],
   [
+    'resubmissions under other names',
+    'Name,Email\nAda King,ak@example.edu\nBen Ng,bn@example.edu\nCem Öz,cem@example.edu',
+    { 'ak/one.ts': 5, 'Ben Ng/one.ts': 5, 'cem/one.ts': 5, 'late/ak2/one.ts': 6, 'late/ben_final.ts': 6 },
+    'Ben Ng, Ada King: late may be another',
+  ],
+  [
     'a resubmission under a longer name',
     'Name\nAda\nAdam',
     { 'ada/one.ts': 5, 'ada (1)/one.ts': 6, 'adam/one.ts': 7 },
@@ -177,4 +162,29 @@ test.each<[string, string | undefined, Files, string]>([
 ])('names one reason for %s', async (_, people, files, reason) => {
   const { held } = await runClass(files, { ...(people && { people }) });
   expect(held.split('\n')).toEqual([expect.stringContaining(reason)]);
+});
+
+test('a row of totals in a worksheet changes no mark', async () => {
+  const people = 'Identifier,Full name,Grade,Maximum grade\nParticipant 1,Ada,,40\nParticipant 2,Ben,,40\nTotal,,,80';
+  const { scores } = await runClass({ 'Ada_1_assignsubmission_file/one.ts': 5 }, { people });
+  expect(scores.map((row) => row['gradebook mark'])).toEqual(['10', '']);
+});
+
+test.each<[string, Files]>([
+  ['pasted code', { 'onlinetext.html': `<pre>${codeFor(5)}</pre>` }],
+  ['a download without work', { 'w.zip': zipWith('README.md', 1) }],
+])('%s gives no mark, and is listed for checking', async (_, files) => {
+  const { scores, warnings } = await gradeAda(files);
+  expect(scores).toMatchObject([{ decision: 'nothing submitted' }]);
+  expect(warnings).toContain('Look at it before you enter a zero');
+});
+
+test('work that Canvas marks as late is listed for checking if there is a deadline', async () => {
+  const files = { 'ada_LATE_1_8_one.ts': 5, 'ben_2_9_one.ts': 6 };
+  const { scores } = await runClass(files, { due: deadline.due });
+  expect(scores.map(({ points, remark }) => [points, remark?.includes('--due was not applied')])).toEqual([
+    ['5', true],
+    ['6', false],
+  ]);
+  expect((await runClass(files)).warnings).toBe('');
 });

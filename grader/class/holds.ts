@@ -1,5 +1,6 @@
+import type { Task } from '../results/model.ts';
 import { shortId } from '../workbook/task-id.ts';
-import { sortAndTruncate } from './find-files.ts';
+import { sortAndTruncate } from './list-names.ts';
 
 /** Something that was not understood and could change a mark, which is therefore not uploaded. */
 export interface Hold {
@@ -18,6 +19,8 @@ const list = (names: readonly string[]): string => sortAndTruncate(names).join('
 
 const ENTER_TIME =
   'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
+
+const CHOOSE_VERSION = 'Add --take-best for the whole class, or choose with --only <student> --choose <file>.';
 
 /** Every reason to hold a mark. CLASSES.md lists them. */
 export const holds = {
@@ -50,21 +53,37 @@ export const holds = {
     remedy: 'Download the submissions again.',
   }),
   refusedEntry: (name: string, why: string): Hold => ({ why: `${name} ${why}.`, remedy: 'Correct or remove it.' }),
-  unopenedArchives: (paths: readonly string[]): Hold => ({
-    why: `${list(paths)} may contain the work, but was not opened.`,
+  unopenedArchive: (path: string): Hold => ({
+    why: `${path} may contain the work, but was not opened.`,
     remedy: 'Unpack or remove it.',
   }),
   unreadableUpload: (problem: string): Hold => ({
     why: problem,
-    remedy: 'Replace the upload with a folder that holds the files to grade, or remove it.',
+    remedy: 'Replace it with the files to grade, or remove it.',
   }),
-  severalVersions: (task: string, locations: readonly string[]): Hold => ({
-    why: `${shortId(task)} has different versions in ${list(locations)}.`,
-    remedy: 'Keep only the one to grade.',
+  searchLimit: (upload: string, limit: string): Hold => ({
+    why: `The search in ${upload} stopped after ${limit}.`,
+    remedy: 'Remove what is not the student’s work.',
   }),
-  otherFileName: (paths: readonly string[]): Hold => ({
-    why: `${list(paths)} may be the work, but was not graded because of its name or folder.`,
-    remedy: 'Put it in the place of the task’s file, or remove it.',
+  lookalike: (path: string, { id, manifest }: Task): Hold => ({
+    why: `${path} may be the work for ${shortId(id)}, but is not a source file that exports all its functions.`,
+    remedy: `Save the code as ${manifest.file} to have it graded, or remove it.`,
+  }),
+  differentVersions: (task: string, versions: string): Hold => ({
+    why: `${task} has different versions, in no known order: ${versions}.`,
+    remedy: CHOOSE_VERSION,
+  }),
+  amongSolutions: (task: string, version: string): Hold => ({
+    why: `The only code for ${task} is ${version}, which may have come with the workbook.`,
+    remedy: CHOOSE_VERSION,
+  }),
+  tooManyVersions: (task: string, limit: number): Hold => ({
+    why: `${task} has more than ${limit} versions, and the others were not graded.`,
+    remedy: 'Choose one with --only <student> --choose <file>, or remove some.',
+  }),
+  missingChoice: (path: string): Hold => ({
+    why: `You chose ${path}, which is no longer among the files to grade.`,
+    remedy: 'Choose another, or withdraw the choice with --only <student> --choose none.',
   }),
   unreadableTime: (text: string): Hold => ({
     why: `The submission time \`${text}\` can’t be read.`,

@@ -1,4 +1,4 @@
-import { sortAndTruncate } from './find-files.ts';
+import { sortAndTruncate } from './list-names.ts';
 import { groupBy } from './group-by.ts';
 import type { PeopleIndex } from './people-index.ts';
 import { describePerson, type Person } from './people.ts';
@@ -167,7 +167,27 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   const parts = name.split(/ *[&+,] *|[ _-]and[ _-]/).map((part) => lookUpLabel(index, part, system));
   if (parts.every(({ kind }) => kind === 'match'))
     return { kind: 'match', people: parts.flatMap(({ people }) => people) };
+  const named = new Set(phrasesOf(name, 2).flatMap(index.byName));
+  if (named.size > 0) return asGuess(matchOne(name, [...named]), 'the full name within its name');
   return asGuess(matchOne(name, index.byNamePart(name)), 'a part of the name');
+}
+
+/** The people whom a label such as `ada2` or `ben_final.zip` may mean. This is too weak for a match. */
+export function findMentioned(index: PeopleIndex, label: string): readonly Person[] {
+  return phrasesOf(label, 1)
+    .filter((phrase) => !/^\d{1,4}$/.test(phrase))
+    .flatMap((phrase) => {
+      const namesakes = index.byNamePart(phrase);
+      return [...index.byLooseId(phrase), ...index.byName(phrase), ...(namesakes.length === 1 ? namesakes : [])];
+    });
+}
+
+/** Every run of at least `wordsMin` consecutive words or numbers in a label. */
+function phrasesOf(label: string, wordsMin: number): readonly string[] {
+  const words = label.replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ').match(/[\p{L}\p{M}]+|\p{N}+/gu) ?? [];
+  return words.flatMap((_, start) =>
+    words.slice(start + wordsMin - 1).map((__, extra) => words.slice(start, start + wordsMin + extra).join(' ')),
+  );
 }
 
 /** Whether the end of a label may fit by chance: it is a number, or the name of someone whose login is different. */

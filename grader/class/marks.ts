@@ -10,11 +10,13 @@ export interface Mark {
 /** Adds up the tasks. Each is penalized for the lateness of the attempt that it comes from. */
 export function markOf({ tasks }: StoredSubmission): Mark {
   return {
-    points: roundPoints(
-      sum(tasks.map(({ result, timing }) => (result.points * (100 - (timing?.penaltyPercent ?? 0))) / 100)),
-    ),
+    points: roundPoints(sum(tasks.map(({ result, timing }) => penalize(result.points, timing)))),
     rawPoints: sum(tasks.map(({ result }) => result.points)),
   };
+}
+
+export function penalize(points: number, timing: SubmissionTiming | undefined): number {
+  return (points * (100 - (timing?.penaltyPercent ?? 0))) / 100;
 }
 
 /** Returns the submission time and lateness of the latest graded attempt, or of the first if all were too late. */

@@ -2,6 +2,8 @@ import type { Warning } from './assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
+import { timingOf } from './marks.ts';
+import type { ClassSettings } from './settings.ts';
 
 /* Groups repeated messages, for the screen and the page. */
 
@@ -15,6 +17,10 @@ export interface WarningGroup {
   /** Empty for a warning about the roster or the whole class. */
   readonly submissions: readonly string[];
 }
+
+const NO_CODE = 'Something was handed in, but no code that can be graded. Look at it before you enter a zero.';
+const MARKED_LATE =
+  'Canvas marks it as LATE, but gives no time, so --due was not applied and it is graded in full. Use Canvas’s late policy, or enter the time in a column "Submission Time".';
 
 /** Leaves out the submissions that only wait to be graded. */
 export function groupHolds(rows: readonly ClassRow[]): readonly HoldGroup[] {
@@ -31,4 +37,26 @@ export function groupWarnings(warnings: readonly Warning[]): readonly WarningGro
     text,
     submissions: [...new Set(same.flatMap(({ submission }) => submission ?? []))],
   }));
+}
+
+/** Returns the warnings about the roster and the download, followed by those about graded submissions. */
+export function collectWarnings(
+  { warnings = [], deadline }: ClassSettings,
+  rows: readonly ClassRow[],
+): readonly Warning[] {
+  const decided = rows.flatMap(({ submission, decision }) =>
+    submission && decision.kind !== 'held' ? submission : [],
+  );
+  return [
+    ...warnings,
+    ...[...new Set(decided)].flatMap((submission) => {
+      const { id, problem, tooLate, isMarkedLate } = submission;
+      const isUnpenalized = deadline && deadline.latePenalty !== 0 && isMarkedLate && !timingOf(submission);
+      return [
+        ...(submission.warnings ?? []),
+        ...(problem !== null && !tooLate ? [NO_CODE] : []),
+        ...(problem === null && isUnpenalized ? [MARKED_LATE] : []),
+      ].map((text) => ({ submission: id, text }));
+    }),
+  ];
 }

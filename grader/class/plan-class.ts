@@ -2,7 +2,8 @@ import { UsageError } from '../support/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
 import { tryParseTime } from './dates.ts';
 import { applyDeadline, type Deadline } from './deadline.ts';
-import type { Download, Entrant, RefusedEntry } from './download.ts';
+import { mayContainWork, type Download, type Entrant, type RefusedEntry } from './download.ts';
+import { extendsName } from './file-name-key.ts';
 import { fingerprintEntrant } from './fingerprint.ts';
 import { groupBy } from './group-by.ts';
 import { holds } from './holds.ts';
@@ -12,7 +13,6 @@ import { readExtensions, type PersonalDates } from './read-extensions.ts';
 import { exportingSystem, findColumns } from './roster-table.ts';
 import type { ClassSettings, Member, Roster } from './settings.ts';
 import type { RosterMatchScorer } from './system-names.ts';
-import { extendsName, mayContainWork } from './unread-files.ts';
 
 export interface ClassPlan extends Pick<
   ClassSettings,
@@ -31,7 +31,13 @@ interface MatchedClass extends Download, Pick<ClassSettings, 'members' | 'warnin
 /** Matches the downloaded submissions to the roster, and applies the deadline to decide which attempts count. */
 export function planClass(
   download: Download,
-  { tasks, roster, deadline }: Pick<ClassSettings, 'tasks' | 'roster' | 'deadline'>,
+  {
+    tasks,
+    roster,
+    deadline,
+    takesBest,
+    choices = [],
+  }: Pick<ClassSettings, 'tasks' | 'roster' | 'deadline' | 'takesBest' | 'choices'>,
 ): ClassPlan {
   const { dates, ...matched }: MatchedClass = roster ? matchRoster(download, roster, deadline) : download;
   const timed = matched.entrants.filter(({ attempts }) => attempts.some(({ time }) => time !== null));
@@ -40,7 +46,9 @@ export function planClass(
     findColumns(roster?.table.header ?? [], 'submitted').length > 0 || 2 * timed.length >= matched.entrants.length;
   const entrants = matched.entrants.map((entrant) => {
     const own = dates?.get(entrant.id) ?? [];
-    return applyDeadline(withRefusedNamesakes(entrant, matched.refused), deadline, {
+    const chosenPaths = choices.filter(({ submission }) => submission === entrant.id).map(({ path }) => path);
+    const withChoices = { ...entrant, ...(takesBest && { takesBest }), ...(chosenPaths.length > 0 && { chosenPaths }) };
+    return applyDeadline(withRefusedNamesakes(withChoices, matched.refused), deadline, {
       extensions: own.flatMap(({ extensions }) => extensions),
       unreadCells: own.flatMap(({ unreadCells }) => unreadCells),
       expectsTime,
@@ -49,11 +57,11 @@ export function planClass(
   const isCanvas = entrants.some(({ senders }) => senders.some(({ system }) => system === 'canvas'));
   const warnings = [
     ...(matched.warnings ?? []),
-    ...[...(deadline?.extensions ?? []), ...(deadline?.penalties ?? [])]
+    ...[...(deadline?.extensions ?? []), ...(deadline?.penalties ?? []), ...choices]
       .filter(({ submission }) => !entrants.some(({ id }) => id === submission))
       .map(({ submission }) => ({
         submission,
-        text: 'It has an extension or penalty of its own, but is no longer in the download. If it was renamed, set that again with --only.',
+        text: 'It has an extension, penalty or chosen file of its own, but is no longer in the download. If it was renamed, set that again with --only.',
       })),
     ...(deadline && !expectsTime && !isCanvas
       ? [

@@ -1,6 +1,6 @@
 import { nullIfInvalid } from '../support/usage-error.ts';
 import { parseExtension, type Deadline, type TimeContext } from './deadline.ts';
-import { sortAndTruncate } from './find-files.ts';
+import { sortAndTruncate } from './list-names.ts';
 import type { RosterCell } from './holds.ts';
 import { describePerson, type Person } from './people.ts';
 import { looksLikeExtension } from './unread-dates.ts';

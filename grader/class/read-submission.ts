@@ -1,94 +1,135 @@
-import type { SubmittedSource, Task } from '../results/model.ts';
-import { chooseVersion, isResubmitted, type Choice, type Upload, type Version } from './choose-version.ts';
-import type { Attempt, Entrant, SubmissionTiming } from './download.ts';
-import { sortAndTruncate, type WorkbookNames } from './find-files.ts';
+import type { Task } from '../results/model.ts';
+import { shortId } from '../workbook/task-id.ts';
+import type { Entrant } from './download.ts';
+import { findCopies, type Copy, type Doubt, type Findings, type SearchScope } from './find-copies.ts';
 import { holds, type Hold } from './holds.ts';
-import { readAttempt } from './read-attempt.ts';
-import { isArchive } from './unread-files.ts';
+import { loadKnownSolutions } from './known-solutions.ts';
+import { sortAndTruncate } from './list-names.ts';
+import { isResubmitted, orderVersions, type Version } from './order-versions.ts';
 
-/** The file to grade for a task, with its submission time and lateness if known. */
-export interface SubmittedFile extends SubmittedSource {
-  readonly timing?: SubmissionTiming;
+/** What a student or team handed in for one task. */
+export interface SubmittedTask {
+  readonly task: Task;
+  /** The versions to compare: at least one. It is a starter only if there is nothing else. */
+  readonly versions: readonly Version[];
+  /** How many of the latest versions were left out because of `VERSIONS_MAX`. */
+  readonly ungradedCount: number;
+  /** An assigned task runs this one's code. */
+  readonly isBuiltOn: boolean;
+  readonly isChosenByInstructor: boolean;
 }
 
-/** The contents of a submission. Only the graded files are read. */
 export interface Submission {
-  /** Keyed by task id. */
-  readonly tasks: ReadonlyMap<string, SubmittedFile>;
-  /** The attempts that the assigned tasks' files come from. */
-  readonly uploads: readonly Attempt[];
-  /** Files and folders that don't belong in a workbook. */
+  /** The assigned tasks and those that they build on, the latter first. Tasks without a file are left out. */
+  readonly tasks: readonly SubmittedTask[];
+  /** Every file with code for these tasks. */
+  readonly copies: readonly Copy[];
+  /** Files that belong neither to these tasks nor to the workbook. */
   readonly ignored: readonly string[];
-  /** Remarks on how the graded files were chosen. */
-  readonly notes: readonly string[];
-  /** Doubts about whether these are the files that count. */
+  /** Doubts that no comparison of the versions can remove. */
   readonly holds: readonly Hold[];
+  readonly warnings: readonly string[];
   /** Why no assigned task can be graded, or null. */
   readonly problem: string | null;
 }
 
-/**
- * Reads the files to grade from the uploads (attempts) of one student or team. Each task uses the last attempt whose
- * file is not just the unimplemented starter. Doubts are raised only for the `assigned` tasks and those they build on.
- */
-export async function readSubmission(
-  { attempts, tooLate }: Pick<Entrant, 'attempts' | 'tooLate'>,
+/** Bounds the time that one task of one submission takes. */
+export const VERSIONS_MAX = 10;
+
+/** Prepares the search for the `assigned` tasks, and for the earlier ones whose code they run. */
+export async function createSearchScope(
+  root: string,
   tasks: readonly Task[],
-  workbookNames: WorkbookNames,
-  assigned: readonly string[] = tasks.map(({ id }) => id),
+  assigned: readonly string[],
+  rootNames: readonly string[],
+): Promise<SearchScope> {
+  const wanted = tasks
+    .filter(({ id }) => assigned.includes(id) || isBuiltOn(id, tasks, assigned))
+    .toSorted((a, b) => Number(a.own !== undefined) - Number(b.own !== undefined))
+    .map(async (task) => [task, await loadKnownSolutions(root, task)] as const);
+  return { tasks, wanted: new Map(await Promise.all(wanted)), rootNames };
+}
+
+function isBuiltOn(id: string, tasks: readonly Task[], assigned: readonly string[]): boolean {
+  return tasks.some((task) => assigned.includes(task.id) && task.own?.some((one) => one.id === id));
+}
+
+/** Finds the versions of each task in all uploads (attempts) of one student or team. */
+export async function readSubmission(
+  { attempts, tooLate, chosenPaths = [] }: Pick<Entrant, 'attempts' | 'tooLate' | 'chosenPaths'>,
+  scope: SearchScope,
+  assigned: readonly string[],
 ): Promise<Submission> {
-  const uploads: Upload[] = [];
-  for (const attempt of attempts)
-    for (const contents of await readAttempt(attempt, tasks, workbookNames)) uploads.push({ attempt, contents });
-  const choices = tasks.map((task) => chooseVersion(task, uploads));
-  const graded = choices.filter(({ task }) => assigned.includes(task.id));
-  const needed = choices.filter(({ task: { id } }) =>
-    graded.some(({ task }) => [task, ...(task.own ?? [])].some((one) => one.id === id)),
-  );
-  const found = graded.flatMap(({ version }) => (version && !version.file.isAbsent ? version : []));
-  // An earlier part that is missing is replaced by its reference, which costs no points.
-  const doubts = [
-    ...needed.filter((one) => one.isImplemented || graded.includes(one)).flatMap((one) => one.holds),
-    ...unopenedHolds(uploads, graded),
-  ];
-  const absence = tooLate ? 'was submitted after the due date' : describeAbsence(uploads, graded);
+  const findings: Findings[] = [];
+  for (const attempt of attempts) findings.push(await findCopies(attempt, scope));
+  const copies = findings.flatMap((found) => found.copies);
+  const ignored = sortAndTruncate(findings.flatMap(({ others }) => others));
+  const wanted = [...scope.wanted.keys()];
+  const tasks = wanted.flatMap((task) => {
+    const found = selectVersions(
+      copies.filter((copy) => copy.task === task),
+      chosenPaths,
+      assigned.includes(task.id),
+    );
+    return found ? { ...found, task, isBuiltOn: isBuiltOn(task.id, scope.tasks, assigned) } : [];
+  });
+  const isEmpty = !tasks.some(({ task }) => assigned.includes(task.id));
+
+  const doubts = chosenPaths.filter((path) => !copies.some((copy) => copy.path === path)).map(holds.missingChoice);
+  const warnings: string[] = [];
+  for (const task of wanted) {
+    const submitted = tasks.find((one) => one.task === task);
+    const written = submitted?.versions.filter(({ isLatest, copy }) => isLatest && isWritten(copy)) ?? [];
+    // An earlier part that is missing is replaced by its reference, which costs no points.
+    if (written.length === 0 && !assigned.includes(task.id)) continue;
+    // Without its time, it is unknown whether an attempt counts.
+    const relevant = submitted?.isChosenByInstructor ? written.map(({ copy }) => copy) : copies.filter(isWritten);
+    doubts.push(...relevant.flatMap((copy) => (copy.task === task && copy.attempt.hold) || []));
+    if (submitted?.isChosenByInstructor) continue;
+    for (const doubt of findings.flatMap((found) => found.doubts)) {
+      if ((doubt.task ?? task) !== task || isSuperseded(doubt, written)) continue;
+      if (!doubt.isWeak || (written.length === 0 && !isEmpty)) doubts.push(doubt.hold);
+      else if (written.every(({ copy }) => isResubmitted(copy.attempt, doubt.attempt))) warnings.push(doubt.hold.why);
+    }
+  }
+  const absence = tooLate ? 'was submitted after the due date' : describeAbsence(assigned, ignored);
+  return { tasks, copies, ignored, holds: doubts, warnings, problem: isEmpty ? absence : null };
+}
+
+function selectVersions(
+  copies: readonly Copy[],
+  chosenPaths: readonly string[],
+  isAssigned: boolean,
+): Omit<SubmittedTask, 'task' | 'isBuiltOn'> | null {
+  const chosen = copies.find(({ path }) => chosenPaths.includes(path));
+  if (chosen) {
+    const first = copies.find(({ facts }) => facts && facts.versionHash === chosen.facts?.versionHash) ?? chosen;
+    const version = { copy: chosen, copies: [chosen], isLatest: true, timing: first.attempt.timing };
+    return { versions: [version], ungradedCount: 0, isChosenByInstructor: true };
+  }
+  const written = copies.filter(isWritten);
+  const all = written.length > 0 ? orderVersions(written) : orderVersions(copies).slice(0, 1);
+  const latest = all.filter(({ isLatest }) => isLatest);
+  if (latest.length === 0) return null;
   return {
-    tasks: new Map(choices.flatMap(({ task, version }) => (version ? [[task.id, toSubmittedFile(version)]] : []))),
-    uploads: attempts.filter((attempt) => found.some((version) => version.attempt === attempt)),
-    ignored: sortAndTruncate(uploads.flatMap(({ contents }) => contents.others)),
-    notes: [
-      ...uploads.flatMap(({ contents: { unsearched } }) => (unsearched?.isPartial ? unsearched.problem : [])),
-      ...needed.flatMap(({ notes }) => notes),
-    ],
-    holds: doubts,
-    problem: found.length > 0 ? null : absence,
+    versions: (isAssigned ? all : latest).slice(0, VERSIONS_MAX),
+    ungradedCount: Math.max(0, latest.length - VERSIONS_MAX),
+    isChosenByInstructor: false,
   };
 }
 
-function toSubmittedFile({ file: { source, ignored }, attempt: { timing } }: Version): SubmittedFile {
-  return { source, ignored, ...(timing && { timing }) };
+function isWritten({ facts }: Copy): boolean {
+  return facts?.isStarter !== true;
 }
 
-/** Doubts about archives and unsearched folders, unless every graded file comes from a later attempt. */
-function unopenedHolds(uploads: readonly Upload[], graded: readonly Choice[]): readonly Hold[] {
-  const written = graded.flatMap(({ version, isImplemented }) => (version && isImplemented ? version : []));
-  const isComplete = written.length === graded.length;
-  const current = uploads
-    .filter(({ attempt }) => !(isComplete && written.every((version) => isResubmitted(attempt, version.attempt))))
-    // Ignore other assignments' folders once the graded files have been found.
-    .filter(({ attempt }) => !attempt.isAssignmentFolder || written.every((one) => one.attempt === attempt));
-  const archives = current.flatMap(({ contents }) => contents.unread.filter(isArchive));
-  return [
-    ...current.flatMap(({ contents: { unsearched } }) =>
-      unsearched && !(unsearched.isPartial && isComplete) ? holds.unreadableUpload(unsearched.problem) : [],
-    ),
-    ...(archives.length > 0 ? [holds.unopenedArchives(archives)] : []),
-  ];
+/** Whether a version was handed in after the doubtful part, or in the folder of another assignment. */
+function isSuperseded({ attempt }: Doubt, written: readonly Version[]): boolean {
+  const uploads = written.flatMap(({ copies }) => copies.map((copy) => copy.attempt));
+  if (attempt.isAssignmentFolder) return uploads.length > 0 && !uploads.includes(attempt);
+  return uploads.some((later) => isResubmitted(attempt, later));
 }
 
-function describeAbsence(uploads: readonly Upload[], graded: readonly Choice[]): string {
-  const hasTaskFiles = uploads.some(({ contents }) => contents.problem === null);
-  if (!hasTaskFiles) return uploads.at(-1)?.contents.problem ?? 'It is empty.';
-  const files = graded.map(({ task }) => task.manifest.file);
-  return `It has no file for the assigned tasks${files.length <= 3 ? `: ${files.join(', ')}` : ''}.`;
+function describeAbsence(assigned: readonly string[], ignored: readonly string[]): string {
+  const tasks = assigned.length <= 3 ? assigned.map(shortId).join(' or ') : 'the assigned tasks';
+  return `It has no code for ${tasks}.${ignored.length > 0 ? ` Found: ${ignored.join(', ')}.` : ''}`;
 }

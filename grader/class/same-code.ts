@@ -1,8 +1,7 @@
-import { designsIn, designText } from '../workbook/designs-in.ts';
-import { inspectSource } from '../workbook/inspect-source.ts';
 import type { Task } from '../results/model.ts';
 import { groupBy } from './group-by.ts';
-import type { StoredSubmission } from './stored.ts';
+import { loadKnownSolutions, solutionNamesByHash } from './known-solutions.ts';
+import type { StoredSubmission, StoredTask } from './stored.ts';
 
 /** Submissions whose files for a task differ only in comments, layout and imports. */
 export interface SameCode {
@@ -14,30 +13,21 @@ export interface SameCode {
   readonly solution: string | undefined;
 }
 
-/**
- * Finds code that several submissions share, or that equals one of the workbook's solutions (`designsIn`).
- * Unimplemented starter files are ignored.
- */
-export function findSameCode(
+/** Finds code that several submissions share, or that equals a solution of any release. Starters are ignored. */
+export async function findSameCode(
   root: string,
   tasks: readonly Task[],
   submissions: readonly StoredSubmission[],
-): readonly SameCode[] {
-  return tasks
-    .flatMap(({ id: task }) => {
-      const solutions = new Map(
-        [...(designsIn(root, task) ?? [])].map(([name, file]) => [
-          inspectSource(designText(root, file) ?? '').codeHash,
-          name,
-        ]),
-      );
-      const byHash = groupBy(submissions, (submission) =>
-        submission.tasks.flatMap(({ result, isStarter, codeHash }) =>
-          result.task === task && !isStarter ? (codeHash ?? []) : [],
-        ),
-      );
-      return [...byHash].map(([hash, same]) => ({ task, submissions: same, solution: solutions.get(hash) }));
-    })
-    .filter((same) => same.submissions.length > 1 || same.solution !== undefined)
-    .map((same, i) => ({ ...same, set: i + 1 }));
+): Promise<readonly SameCode[]> {
+  const found: Omit<SameCode, 'set'>[] = [];
+  for (const task of tasks) {
+    const solutions = await solutionNamesByHash(await loadKnownSolutions(root, task));
+    const codeOf = (submission: StoredSubmission | undefined): StoredTask | undefined =>
+      submission?.tasks.find(({ result, isStarter }) => result.task === task.id && !isStarter);
+    for (const [hash, same] of groupBy(submissions, (submission) => [codeOf(submission)?.codeHash ?? ''])) {
+      const solution = solutions.get(hash) ?? solutions.get(codeOf(same[0])?.shapeHash ?? hash);
+      if (same.length > 1 || solution !== undefined) found.push({ task: task.id, submissions: same, solution });
+    }
+  }
+  return found.map((same, i) => ({ ...same, set: i + 1 }));
 }

@@ -24,7 +24,7 @@ type Column = readonly [heading: string, cell: (row: ClassRow) => string | numbe
 /** The text of scores.csv. Programs read it by position, so new columns go at the end. */
 export function scoresTable(results: ClassResults): string {
   const { settings, tasks, sameCode } = results;
-  const warnings = groupBy(settings.warnings ?? [], ({ submission = '' }) => [submission]);
+  const warnings = groupBy(results.warnings, ({ submission = '' }) => [submission]);
   const sets = groupBy(sameCode, ({ submissions }) => submissions.map(({ id }) => id));
   const ifGraded =
     (cell: (submission: StoredSubmission) => string | number | undefined): Column[1] =>

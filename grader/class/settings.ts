@@ -29,6 +29,10 @@ export interface ClassSettings {
   readonly refused: readonly RefusedEntry[];
   readonly deadline?: Deadline | undefined;
   readonly roster?: Roster | undefined;
+  /** From `--take-best`. */
+  readonly takesBest?: true | undefined;
+  /** From `--choose`. */
+  readonly choices?: readonly FileChoice[] | undefined;
   readonly members?: readonly Member[];
   readonly warnings?: readonly Warning[];
   /**
@@ -36,6 +40,14 @@ export interface ClassSettings {
    * a different fingerprint is out of date.
    */
   readonly entrantPrints?: readonly string[];
+}
+
+/** A file that the instructor has chosen among a task's versions. */
+export interface FileChoice {
+  readonly submission: string;
+  readonly task: string;
+  /** Relative to the folder of submissions. */
+  readonly path: string;
 }
 
 /** The file given as `--people`, and the options that say how to use it. */
@@ -88,6 +100,8 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     refused: settings.refused,
     deadline: settings.deadline,
     roster: settings.roster,
+    takesBest: settings.takesBest,
+    choices: settings.choices,
     members: settings.members,
     warnings: settings.warnings,
     entrantPrints: settings.entrantPrints,

@@ -24,9 +24,20 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
   readonly feedbackFile?: string;
   /** Why nothing can be graded, or null. */
   readonly problem: string | null;
-  /** Files and folders that don't belong in a workbook. */
+  /** Files that belong neither to a graded task nor to the workbook. */
   readonly ignored: readonly string[];
+  /** What the instructor should check. */
+  readonly warnings?: readonly string[];
+  /** Every graded version of the tasks that have several. */
+  readonly compared?: readonly ComparedVersion[];
   readonly tasks: readonly StoredTask[];
+}
+
+export interface ComparedVersion extends Pick<StoredTask, 'print'> {
+  readonly task: string;
+  readonly path: string;
+  /** Before the late penalty. */
+  readonly points: number;
 }
 
 export interface StoredTask {
@@ -35,9 +46,11 @@ export interface StoredTask {
   /** Fingerprint of the code, the tests and the seeds together. */
   readonly print: string;
   /** Hash of the code without comments, layout and imports; absent if the file could not be read. */
-  readonly codeHash?: string;
+  readonly codeHash?: string | undefined;
+  /** Like `codeHash`, but also without the names that a minifier chooses. */
+  readonly shapeHash?: string | undefined;
   /** Whether the file is still the unimplemented stub. */
-  readonly isStarter?: boolean;
+  readonly isStarter?: boolean | undefined;
   /** The submission time, lateness and penalty, if known. */
   readonly timing?: SubmissionTiming;
   readonly result: TaskResult;

@@ -2,9 +2,9 @@ import { lstat, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { UsageError } from '../support/usage-error.ts';
-import { isClutter } from './find-files.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from './identify.ts';
+import { isClutter } from './tree.ts';
 
 /** A submission's authors (`senders`) and times as written, from a course system's metadata files. */
 export interface SystemRecord {

@@ -6,5 +6,16 @@ export interface SubmissionTree {
   readonly names: (path: readonly string[]) => Promise<readonly string[] | null>;
   /** Returns a file's text, or the reason for refusing it. `displayPath` names the file in messages. */
   readonly read: (path: readonly string[], displayPath: string) => Promise<string | LoadProblem>;
+  /** A file's size in bytes; 0 if it is missing. */
+  readonly sizeOf: (path: readonly string[]) => Promise<number>;
+  /** Opens a file as a zip. Throws a user-facing error if it can't be read. */
+  readonly openZip: (path: readonly string[]) => Promise<SubmissionTree>;
   readonly close: () => void;
+}
+
+/** Files that operating systems and tools add. */
+const CLUTTER = /^(?:\.|__MACOSX$|node_modules$|Thumbs\.db$|desktop\.ini$|timestamp\.txt$)/i;
+
+export function isClutter(name: string): boolean {
+  return CLUTTER.test(name);
 }

@@ -19,7 +19,7 @@ const canvas = [
   '"Okri, Ben",2,002,ben,A,,EX,,',
   '=1+1,3,003,cem,A,,7.00,,',
 ].join('\n');
-const canvasFiles = { 'kingada_1_8_one.ts': 5, 'kingada_LATE_1_91_one-1.ts': 15, 'okriben_2_92_one.ts': 20 };
+const canvasFiles = { 'kingada_1_8_one.ts': 15, 'kingada_LATE_1_91_one-1.ts': 15, 'okriben_2_92_one.ts': 20 };
 
 test('a Canvas upload has scaled marks, and leaves out other columns and excused and absent students', async () => {
   const { out, gradebook, scores } = await runClass(canvasFiles, { people: canvas, column: 'week 3' });
@@ -128,18 +128,18 @@ test('earlier marks that stay in the gradebook are named', async () => {
   expect(gradebook?.summary).toContain('An earlier mark remains for Ada, Ben.');
 });
 
-test('a misplaced file replaces only a starter, and files that are passed over get a remark', async () => {
+test('a remark says which file was graded, unless that is obvious', async () => {
   const { scores } = await runClass({
-    'ada/tasks/task-01-one/one.ts': "export function f() { return notWritten('f'); }",
-    'ada/one.ts': 7,
-    'ben/tasks/task-01-one/one.ts': 5,
+    'ada/tasks/task-01-one/one.ts': 7,
     'ben/one.ts': 7,
-    'cem/one.ts': 5,
-    'cem/one_fixed.ts': 7,
+    'cem/final.ts': 7,
+    'dan/tasks/task-01-one/one.ts': 7,
+    'dan/old.ts': 1,
   });
-  expect(scores.map(({ points, remark }) => [points, remark])).toEqual([
-    ['7', 'task-01: one.ts counts, although it is outside the task’s folder.'],
-    ['5', 'task-01: not graded because of its name or folder: one.ts.'],
-    ['', expect.stringMatching(/^Held: one_fixed\.ts may be the work/)],
+  expect(scores.map(({ remark }) => remark)).toEqual([
+    '',
+    '',
+    'task-01: final.ts was graded.',
+    'task-01: tasks/task-01-one/one.ts (7 points) counts; there is also old.ts (1 point).',
   ]);
 });

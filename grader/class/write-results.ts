@@ -37,7 +37,7 @@ export async function writeResults({
   formats,
 }: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
   const submissions = (await readCurrent(out, settings)).filter((one) => isTestedBy(suiteFingerprints, one));
-  const results = classResults(settings, submissions, tasks, root);
+  const results = await classResults(settings, submissions, tasks, root);
   const gradebook = fillGradebook(results);
   await writeFeedback(root, out, results, formats);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));

@@ -14,17 +14,17 @@ export interface SourceFacts {
 
 const STUB = 'notWritten';
 /** Crafted input can take the parser exponential time; a solution takes milliseconds. */
-const PARSE_MS_MAX = 5000;
+export const PARSE_MS_MAX = 5000;
 
 /**
  * Inspects a learner's file. One that is too deep or too slow to parse is assumed to have no stubs, and its raw text is
  * hashed.
  */
 export function inspectSource(source: string, timeout = PARSE_MS_MAX): SourceFacts {
-  return analyzeSource(source, timeout, inspect) ?? { hasStubs: false, isStarter: false, codeHash: sha256(source) };
+  return analyzeSource(source, timeout, inspectFile) ?? { hasStubs: false, isStarter: false, codeHash: sha256(source) };
 }
 
-function inspect(file: ts.SourceFile): SourceFacts {
+export function inspectFile(file: ts.SourceFile): SourceFacts {
   const nodes = liveNodes(file);
   const aliases = nodes.filter(ts.isImportSpecifier).filter(({ propertyName }) => propertyName?.text === STUB);
   const names = new Set([STUB, ...aliases.map(({ name }) => name.text)]);
@@ -69,6 +69,6 @@ function serialize(node: ts.Node): string {
   return `(${serialized})`;
 }
 
-function sha256(text: string): string {
+export function sha256(text: string): string {
   return createHash('sha256').update(text).digest('hex');
 }

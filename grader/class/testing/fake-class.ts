@@ -10,6 +10,11 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];
 
+/** A file that exports the function `name`, and earns so many points. */
+export function codeFor(points: number, name = 'one'): string {
+  return `export const ${name} = () => ${points};\n`;
+}
+
 /** Writes a submission for each id. The texts are the files of task 1 and task 2. */
 export function writeSubmissions(folder: string, texts: Readonly<Record<string, readonly string[]>>): void {
   for (const [id, sources] of Object.entries(texts)) {
@@ -21,17 +26,17 @@ export function writeSubmissions(folder: string, texts: Readonly<Record<string, 
   }
 }
 
-/** Builds a request whose fake runner gives a point per character and appends each file to `gradedSources`. */
+/** Builds a request whose fake runner gives the points of `codeFor`, or else a point per character, and appends each file to `gradedSources`. */
 export async function requestFor(folder: string, out: string, gradedSources: string[] = []): Promise<ClassRequest> {
   const { entrants } = await readDownload(folder);
   return {
     root: '/book',
     out,
-    run: async (submitted) => Promise.resolve(gradeByLength(submitted, gradedSources)),
+    run: async (submitted) => Promise.resolve(gradeByText(submitted, gradedSources)),
     entrants,
     tasks,
     chosen: tasks.map(({ id }) => id),
-    workbookNames: { top: ['tasks'], tasks: tasks.map(({ id }) => id) },
+    rootNames: ['tasks'],
     suiteFingerprints: new Map(tasks.map(({ id }) => [id, `suites of ${id}`])),
     options: { firstSeed: 7, seeds: null },
     mistakes: [],
@@ -39,14 +44,19 @@ export async function requestFor(folder: string, out: string, gradedSources: str
   };
 }
 
-function gradeByLength(submitted: readonly Task[], gradedSources: string[]): RunResult {
+function gradeByText(submitted: readonly Task[], gradedSources: string[]): RunResult {
   return {
     firstSeed: 7,
     seeds: null,
     tasks: submitted.map((task): TaskResult => {
       const source = typeof task.handedIn?.source === 'string' ? task.handedIn.source : '';
       gradedSources.push(source);
-      const points = Math.min(20, source.length);
+      // A task is as good as the worst code that it runs.
+      const texts = [
+        source,
+        ...(task.own ?? []).map(({ handedIn }) => handedIn?.source).filter((one) => typeof one === 'string'),
+      ];
+      const points = Math.min(20, ...texts.map((text) => Number(/=> (\d+)/.exec(text)?.[1] ?? text.length)));
       // Tests submit this sentinel text to simulate an internal grader error.
       const verdict = source === 'spoils the judge' ? 'grader-error' : points === 20 ? 'pass' : 'fail';
       const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points: 20, verdict, runs: 1, events: 1 };

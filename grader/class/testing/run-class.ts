@@ -11,37 +11,43 @@ import { gradeClass } from '../grade-class.ts';
 import { groupHolds } from '../notices.ts';
 import { planClass, createRosterMatchScorer } from '../plan-class.ts';
 import { parseRosterTable } from '../roster-table.ts';
+import type { ClassSettings } from '../settings.ts';
 import { writeResults } from '../write-results.ts';
-import { readScores, requestFor } from './fake-class.ts';
+import { codeFor, readScores, requestFor } from './fake-class.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const tasks = [
-  fakeTask('task-01-one', { file: 'one.ts' }),
-  fakeTask('task-02-two', { file: 'two.ts' }),
+export const tasks = [
+  fakeTask('task-01-one', { file: 'one.ts', exports: ['one'] }),
+  fakeTask('task-02-two', { file: 'two.ts', exports: ['two'] }),
   fakeTask('unassigned-elective'),
 ];
 
-/** File contents by path. A number stands for a file that earns so many points. */
+/** File contents by path. For a `.ts` file, a number stands for code that earns so many points. */
 export type Files = Readonly<Record<string, string | number | Buffer>>;
 
-interface Options extends Partial<
-  Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>
-> {
+interface Options
+  extends
+    Partial<Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>>,
+    Pick<ClassSettings, 'takesBest' | 'choices'> {
   /** The roster's contents. */
   readonly people?: string | Buffer;
   readonly bothTasks?: boolean;
+  /** Task 2 is assigned alone, and also runs the code of task 1. */
+  readonly isCapstone?: boolean;
 }
 
-/** Runs submitted files through every stage of `grade class`, with a fake runner that gives a point per character. */
+/** Runs submitted files through every stage of `grade class`, with a fake runner. */
 export async function runClass(files: Files, options: Options = {}) {
   const { people, teams = false, column = null, out = scratchFolder() } = options;
   const folder = scratchFolder();
   for (const [path, contents] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), typeof contents === 'number' ? 'x'.repeat(contents) : contents);
+    writeFileSync(join(folder, path), typeof contents === 'number' ? textFor(path, contents) : contents);
   }
   const baseSettings = {
-    tasks: tasks.slice(0, options.bothTasks ? 2 : 1).map(({ id }) => id),
+    tasks: (options.isCapstone ? tasks.slice(1, 2) : tasks.slice(0, options.bothTasks ? 2 : 1)).map(({ id }) => id),
+    takesBest: options.takesBest,
+    choices: options.choices,
     roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
     deadline: resolveDeadline(options, undefined),
   };
@@ -54,7 +60,7 @@ export async function runClass(files: Files, options: Options = {}) {
     ...(await requestFor(folder, out, gradedSources)),
     root,
     entrants,
-    tasks,
+    tasks: tasks.map((task, i) => (options.isCapstone && i === 1 ? { ...task, own: tasks.slice(0, 1) } : task)),
     chosen: baseSettings.tasks,
   };
   await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });
@@ -71,8 +77,12 @@ export async function runClass(files: Files, options: Options = {}) {
     held: groupHolds(results.rows)
       .map(({ names, hold }) => `${names.join(', ')}: ${hold.why}`)
       .join('\n'),
-    warnings: (plan.warnings ?? []).map(({ text }) => text).join('\n'),
+    warnings: results.warnings.map(({ text }) => text).join('\n'),
     /** Such as `Ada King=20`, sorted; a row without a name has its first cell in brackets. */
     marks: scores.map(({ name, submission, points }) => `${name || `[${submission}]`}=${points}`).sort(),
   };
+}
+
+function textFor(path: string, points: number): string {
+  return path.endsWith('.ts') ? codeFor(points, path.includes('two.') ? 'two' : 'one') : 'no code';
 }

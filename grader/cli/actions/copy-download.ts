@@ -1,8 +1,7 @@
 import { realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isClutter } from '../../class/find-files.ts';
 import { folderTree } from '../../class/folder-tree.ts';
-import type { SubmissionTree } from '../../class/tree.ts';
+import { isClutter, type SubmissionTree } from '../../class/tree.ts';
 import { zipTree } from '../../class/zip-tree.ts';
 import { DOWNLOAD_INDEX, IMPORT_BYTES_MAX, isNewerDownload } from '../../progress/download-layout.ts';
 import { RECORD_FILES } from '../../progress/import-workbook.ts';

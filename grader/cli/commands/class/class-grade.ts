@@ -1,5 +1,5 @@
 import { readdir, stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { followRenames } from '../../../class/deadline.ts';
 import { describeSettings } from '../../../class/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/download.ts';
@@ -29,6 +29,7 @@ import { run } from '../../../runner/run.ts';
 import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { resolveChoices } from './class-choices.ts';
 import type { ClassArguments } from './class-options.ts';
 import {
   parseFormats,
@@ -76,9 +77,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     terminal.note('Using the stored roster. Pass --people to read the file again.');
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
-  const [rootEntries, taskEntries, suiteFingerprints, mistakes] = await Promise.all([
+  const [rootEntries, suiteFingerprints, mistakes] = await Promise.all([
     readdir(root),
-    readdir(join(root, 'tasks')),
     fingerprintSuites(root, tasks),
     tryLoadMistakes(session),
   ]);
@@ -92,7 +92,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
         tasks,
         chosen: settings.tasks,
         // An installed package lacks these two files of a clone.
-        workbookNames: { top: [...rootEntries, 'package-lock.json', 'vitest.config.ts'], tasks: taskEntries },
+        rootNames: [...rootEntries, 'package-lock.json', 'vitest.config.ts'],
         suiteFingerprints,
         options,
         mistakes,
@@ -169,9 +169,19 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
       ? resolveIndividualDeadline(args, storedDeadline, only)
       : resolveDeadline(args, storedDeadline);
 
-  const { entrants, ...plan } = planClass(download, { tasks: chosen, roster, deadline });
-  const settings = { ...seeds, tasks: chosen, shard, deadline, roster, ...plan };
   const selected = new Set(selectedIds);
+  const rules = { tasks: chosen, deadline, roster, takesBest: (args.takeBest ?? stored?.takesBest) || undefined };
+  const choices =
+    args.choose === undefined
+      ? stored?.choices
+      : await resolveChoices(args.choose, stored?.choices ?? [], {
+          root: session.root,
+          tasks,
+          assigned: chosen,
+          entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
+        });
+  const { entrants, ...plan } = planClass(download, { ...rules, choices });
+  const settings = { ...seeds, ...rules, shard, choices, ...plan };
   // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
   const isAppeal =
     args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);

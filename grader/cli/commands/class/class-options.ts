@@ -51,6 +51,15 @@ export const classOptions = {
     describe: 'Grade late work too, and deduct this much per started day, such as 10%',
   },
   only: { type: 'string', requiresArg: true, describe: 'Grade one submission, given by name, id, login or email' },
+  'take-best': {
+    type: 'boolean',
+    describe: 'Count the best version of a file whose versions have no known order, instead of holding the mark',
+  },
+  choose: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'With --only: grade this file among the versions of its task',
+  },
   settings: {
     type: 'string',
     requiresArg: true,
@@ -79,5 +88,7 @@ export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'u
   readonly latePenalty?: string | undefined;
   readonly settings?: string | undefined;
   readonly only?: string | undefined;
+  readonly takeBest?: boolean | undefined;
+  readonly choose?: string | undefined;
   readonly shard?: string | undefined;
 }

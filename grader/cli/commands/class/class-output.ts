@@ -87,7 +87,7 @@ export async function reportClassResults(
   const out = shownPath({ cwd }, request.out);
   const uploads = feedbackUploads(results).size;
   const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
-  const warnings = groupWarnings(settings.warnings ?? []).map(
+  const warnings = groupWarnings(results.warnings).map(
     ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
   );
   const wrapAll = (notices: readonly string[]): readonly string[] =>

@@ -14,7 +14,7 @@ import { suiteOptions } from '../../options.ts';
 /* Combines the options of `grade class` with the stored settings. An option that is left out keeps its stored value. */
 
 /** The value that removes a stored setting. */
-const NONE = 'none';
+export const NONE = 'none';
 
 export function resolveDeadline(
   args: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,

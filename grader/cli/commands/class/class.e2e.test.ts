@@ -198,3 +198,32 @@ test.runIf(sandbox)(
   },
   200_000,
 );
+
+test.runIf(sandbox)(
+  'the instructor settles different versions for one student or for all, and the choice is kept',
+  async () => {
+    const [folder, out] = [scratchFolder(), scratchFolder()];
+    for (const login of ['ada', 'ben']) {
+      writeFileSync(join(folder, `${login}-one.ts`), `${solution}\nthrow new Error('old');`);
+      writeFileSync(join(folder, `${login}.zip`), zipOf([{ name: 'final.ts', text: solution }]));
+    }
+    const run = (...args: string[]) => grade('class', folder, '--out', out, ...seeds, ...args);
+    const marksAfter = async (...args: string[]) => {
+      expect((await run(...args)).code).toBe(0);
+      const rows = readScores(out).map(({ submission, points, decision }) => `${submission}=${points || decision}`);
+      return rows.sort().join(' ');
+    };
+    expect(await marksAfter()).toBe('ada=held ben=held');
+    for (const [args, message] of [
+      [['--choose', 'final.ts'], '--choose needs one submission'],
+      [['--only', 'ada', '--choose', 'fnal.ts'], 'Name one of these: ada-one.ts, ada.zip/final.ts.'],
+      [['--only', 'ada', '--take-best'], 'would affect 1 other submission'],
+    ] as const)
+      expect(await run(...args)).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
+    expect(await marksAfter('--only', 'ada', '--choose', 'ada-one.ts')).toBe('ada=0 ben=held');
+    expect(await marksAfter('--take-best')).toBe('ada=0 ben=20');
+    expect(await marksAfter('--only', 'ada', '--choose', 'none')).toBe('ada=20 ben=20');
+    expect(await marksAfter('--no-take-best')).toBe('ada=held ben=held');
+  },
+  200_000,
+);

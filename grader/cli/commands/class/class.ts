@@ -21,6 +21,7 @@ export const addClass: AddCommand = (yargs, session, finish) =>
             ['$0 class submissions --out results', 'Grade all submissions; run it again to resume'],
             ['$0 class submissions --out results --tasks 3,4', 'Grade two tasks'],
             ['$0 class submissions --out results --people class.csv --due 2026-12-20', 'Apply a roster and a deadline'],
+            ['$0 class submissions --out results --take-best', 'Settle conflicts between versions of a file'],
             [
               '$0 class submissions --out appeal --only ada --settings results',
               'Regrade one submission with the original settings',

@@ -1,0 +1,37 @@
+import { basename } from 'node:path';
+import type { Task } from '../results/model.ts';
+import { archiveKey } from '../workbook/archive.ts';
+import { designsIn, designText, REFERENCE } from '../workbook/designs-in.ts';
+import { minifyModule } from './minify-module.ts';
+import { releasedDesignsIn } from '../workbook/released-designs.ts';
+import { solutionFolder } from '../workbook/task-folders.ts';
+import { inspectCode } from './inspect-code.ts';
+
+/** A solution of this workbook or of any release. */
+export interface KnownSolution {
+  readonly name: string;
+  /** Relative to the workbook. */
+  readonly path: string;
+  readonly source: string;
+  readonly codeHash: string | undefined;
+}
+
+export async function loadKnownSolutions(root: string, { id, manifest }: Task): Promise<readonly KnownSolution[]> {
+  const current = [...(designsIn(root, id)?.values() ?? [])].map(
+    (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
+  );
+  return [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
+    const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
+    return sources.map((source) => ({ name, path, source, codeHash: inspectCode(source)?.codeHash }));
+  });
+}
+
+/** Returns the solutions' names by `codeHash`, and by the `shapeHash` of the reference that learners get minified. */
+export async function solutionNamesByHash(solutions: readonly KnownSolution[]): Promise<ReadonlyMap<string, string>> {
+  const names = new Map(solutions.toReversed().map(({ codeHash = '', name }) => [codeHash, name]));
+  const once = await minifyModule(solutions.find(({ name }) => name === REFERENCE)?.source ?? '');
+  // A site that is built from a hand-out minifies it again.
+  for (const minified of once === '' ? [] : [once, await minifyModule(once)])
+    names.set(inspectCode(minified)?.shapeHash ?? '', `${REFERENCE}, minified`);
+  return names;
+}

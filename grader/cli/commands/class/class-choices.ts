@@ -1,0 +1,46 @@
+import type { Entrant } from '../../../class/download.ts';
+import { sortAndTruncate } from '../../../class/list-names.ts';
+import { createSearchScope, readSubmission } from '../../../class/read-submission.ts';
+import type { FileChoice } from '../../../class/settings.ts';
+import type { Task } from '../../../results/model.ts';
+import { escapeText } from '../../../support/escape.ts';
+import { UsageError } from '../../../support/usage-error.ts';
+import { NONE } from './class-settings.ts';
+
+interface ChoiceContext {
+  readonly root: string;
+  readonly tasks: readonly Task[];
+  readonly assigned: readonly string[];
+  /** The submissions that `--only` selects. */
+  readonly entrants: readonly Entrant[];
+}
+
+/** Applies `--choose` to the stored choices. Throws a UsageError unless it names one file of one submission. */
+export async function resolveChoices(
+  argument: string,
+  stored: readonly FileChoice[],
+  { root, tasks, assigned, entrants: [entrant, another] }: ChoiceContext,
+): Promise<readonly FileChoice[] | undefined> {
+  if (!entrant || another) throw new UsageError('--choose needs one submission. Name it with --only.');
+  const submission = entrant.id;
+  if (argument === NONE) {
+    const others = stored.filter((choice) => choice.submission !== submission);
+    return others.length > 0 ? others : undefined;
+  }
+  const { copies } = await readSubmission(entrant, await createSearchScope(root, tasks, assigned, []), assigned);
+  const wanted = argument.normalize('NFC');
+  const isExact = (path: string): boolean =>
+    path === wanted || entrant.attempts.some(({ name }) => path === `${name.normalize('NFC')}/${wanted}`);
+  const exact = copies.filter(({ path }) => isExact(path.normalize('NFC')));
+  const fitting = exact.length > 0 ? exact : copies.filter(({ path }) => path.normalize('NFC').endsWith(`/${wanted}`));
+  const [copy, other] = fitting;
+  if (!copy || other) {
+    const paths = sortAndTruncate((copy ? fitting : copies).map(({ path }) => path)).join(', ');
+    const advice = paths === '' ? 'It has no code for the assigned tasks.' : `Name one of these: ${paths}.`;
+    throw new UsageError(
+      escapeText(`--choose \`${argument}\` fits ${copy ? 'several files' : 'no file'} of ${submission}. ${advice}`),
+    );
+  }
+  const kept = stored.filter((choice) => choice.submission !== submission || choice.task !== copy.task.id);
+  return [...kept, { submission, task: copy.task.id, path: copy.path }];
+}
