@@ -123,7 +123,7 @@ function classify(
   if (!hasName && !(exportsAll(task) && (SCRIPT.test(name) || !facts?.hasSyntaxErrors))) {
     const isExplained =
       solutionPath !== null || isLessonFile(path) || scope.tasks.some((one) => one !== task && exportsAll(one));
-    if (isExplained || facts?.isStarter || !declaresMost(source, task)) return undefined;
+    if (isExplained || facts?.isStarter || !declaresMost(source, task, facts)) return undefined;
     return { attempt, task, hold: holds.lookalike(path, task), isWeak: true };
   }
   const isShipped = (known: KnownSolution): boolean =>
@@ -149,9 +149,14 @@ function exportsOf({ manifest }: Task): readonly string[] {
   return [...new Set(manifest.exports.map((name) => name.replace(/\..*/, '')))];
 }
 
-function declaresMost(source: string, task: Task): boolean {
+/** Without a valid syntax tree, such as in a web page with pasted code, this searches the text. */
+function declaresMost(source: string, task: Task, facts?: CodeFacts): boolean {
   const names = exportsOf(task);
-  const declared = names.filter((name) => new RegExp(`\\b(?:function|const|let) ${name}\\b`).test(source));
+  const declared = names.filter((name) =>
+    facts && !facts.hasSyntaxErrors
+      ? facts.declarations.includes(name)
+      : new RegExp(`\\b(?:function|const|let) ${name}\\b`).test(source),
+  );
   return declared.length > 0 && 2 * declared.length >= names.length;
 }
 

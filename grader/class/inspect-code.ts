@@ -4,6 +4,8 @@ import { inspectFile, PARSE_MS_MAX, sha256, type SourceFacts } from '../workbook
 
 export interface CodeFacts extends SourceFacts {
   readonly exports: readonly string[];
+  /** The top-level functions and variables, exported or not. */
+  readonly declarations: readonly string[];
   readonly hasSyntaxErrors: boolean;
   /** Equal for files that differ only in comments and layout, and therefore behave alike. */
   readonly versionHash: string;
@@ -24,6 +26,7 @@ export function inspectCode(source: string): CodeFacts | undefined {
     return {
       ...facts,
       exports: exportsIn(file),
+      declarations: file.statements.flatMap(declaredNames),
       hasSyntaxErrors,
       versionHash: sha256(JSON.stringify([facts.codeHash, restText])),
       shapeHash: sha256(shapeOf(file)),
@@ -35,12 +38,15 @@ export function inspectCode(source: string): CodeFacts | undefined {
 function exportsIn(node: ts.Node, names: string[] = []): readonly string[] {
   const modifiers = (ts.canHaveModifiers(node) && ts.getModifiers(node)?.map(({ kind }) => kind)) || [];
   if (ts.isExportSpecifier(node)) names.push(node.name.text);
-  if (modifiers.includes(ts.SyntaxKind.ExportKeyword) && !modifiers.includes(ts.SyntaxKind.DeclareKeyword)) {
-    if (ts.isFunctionDeclaration(node) && node.name) names.push(node.name.text);
-    if (ts.isVariableStatement(node)) names.push(...node.declarationList.declarations.flatMap(boundNames));
-  }
+  if (modifiers.includes(ts.SyntaxKind.ExportKeyword) && !modifiers.includes(ts.SyntaxKind.DeclareKeyword))
+    names.push(...declaredNames(node));
   node.forEachChild((child) => void exportsIn(child, names));
   return names;
+}
+
+function declaredNames(node: ts.Node): readonly string[] {
+  if (ts.isFunctionDeclaration(node)) return node.name ? [node.name.text] : [];
+  return ts.isVariableStatement(node) ? node.declarationList.declarations.flatMap(boundNames) : [];
 }
 
 function boundNames({ name }: ts.VariableDeclaration | ts.BindingElement): readonly string[] {

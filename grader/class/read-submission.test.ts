@@ -88,6 +88,12 @@ test.each([
   expect(found.problem).toContain('It has no code for task-01 or task-02.');
 });
 
+test('code that is only quoted raises no doubt beside a starter', async () => {
+  const starter = "export const one = () => notWritten('one');";
+  expect((await readFiles({ [ONE]: starter, 'a.ts': `export const example = \`${CODE}\`;` })).holds).toEqual([]);
+  expect(reasonsOf(await readFiles({ [ONE]: starter, 'a.html': `<pre>${CODE}` }))).toContain('a.html may be the work');
+});
+
 test('texts that differ only in line ends, comments or layout are one version', async () => {
   const text = "import { a } from '#harness';\nexport function one() {\n  return a;\n}\n";
   const count = async (other: string) => pathsOf(await readFiles({ 'a.ts': text, 'b.ts': other })).length;
