@@ -30,7 +30,7 @@ export interface ChoiceRules {
 
 /** Compares the outcomes of a task's versions. `graded` is not empty, and has the order of `orderVersions`. */
 export function chooseVersion(
-  { task, ungradedCount, isBuiltOn }: SubmittedTask,
+  { task, ungradedCount, isBuiltOn, isChosenByInstructor }: SubmittedTask,
   graded: readonly GradedVersion[],
   { takesBest, showPath }: ChoiceRules,
 ): Choice {
@@ -43,7 +43,7 @@ export function chooseVersion(
   const isFull = markOf(best) === maxPointsOf([task]);
   // Different faults may cost the same here, but not in a later task that runs this code.
   const isUnanimous = latest.every((one) => markOf(one) === markOf(best) && (one === best || isFull || !isBuiltOn));
-  const isCertain = takesBest || (!isAmongSolutions && (isUnanimous || isInOwnPlace));
+  const isCertain = isChosenByInstructor || (!isAmongSolutions && (takesBest || isUnanimous || isInOwnPlace));
   const others = graded.filter((one) => one !== best);
   // This includes the best version itself, if it was replaced and then handed in again.
   const better = graded
@@ -53,7 +53,9 @@ export function chooseVersion(
   return {
     version: best,
     holds: [
-      ...(isCertain ? [] : [(latest.length > 1 ? holds.differentVersions : holds.amongSolutions)(id, list(latest))]),
+      ...(isCertain
+        ? []
+        : [isAmongSolutions ? holds.amongSolutions(id, list([best])) : holds.differentVersions(id, list(latest))]),
       ...(ungradedCount > 0 && !(isFull && isInOwnPlace) ? [holds.tooManyVersions(id, graded.length)] : []),
     ],
     notes: isCertain && others.length > 0 ? [`${id}: ${list([best])} counts; there is also ${list(others)}.`] : [],

@@ -20,8 +20,6 @@ const list = (names: readonly string[]): string => sortAndTruncate(names).join('
 const ENTER_TIME =
   'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
 
-const CHOOSE_VERSION = 'Add --take-best for the whole class, or choose with --only <student> --choose <file>.';
-
 /** Every reason to hold a mark. CLASSES.md lists them. */
 export const holds = {
   unclearAuthor: (submissions: readonly string[]): Hold => ({
@@ -71,11 +69,11 @@ export const holds = {
   }),
   differentVersions: (task: string, versions: string): Hold => ({
     why: `${task} has different versions, in no known order: ${versions}.`,
-    remedy: CHOOSE_VERSION,
+    remedy: 'Add --take-best for the whole class, or choose with --only <student> --choose <file>.',
   }),
   amongSolutions: (task: string, version: string): Hold => ({
-    why: `The only code for ${task} is ${version}, which may have come with the workbook.`,
-    remedy: CHOOSE_VERSION,
+    why: `The best code for ${task} is ${version}, which may have come with the workbook.`,
+    remedy: 'Choose the student’s own file with --only <student> --choose <file>.',
   }),
   tooManyVersions: (task: string, limit: number): Hold => ({
     why: `${task} has more than ${limit} versions, and the others were not graded.`,

@@ -42,8 +42,7 @@ export function settleSubmission(
       return outcome ? [{ ...version, points: outcome.points }] : [];
     });
     if (graded.length < versions.length) continue;
-    const takesBest = entrant.takesBest === true || submitted.isChosenByInstructor;
-    const choice = chooseVersion(submitted, graded, { takesBest, showPath });
+    const choice = chooseVersion(submitted, graded, { takesBest: entrant.takesBest === true, showPath });
     choices.set(task.id, { ...choice, notes: [...describeOnlyVersion(submitted, showPath), ...choice.notes] });
     const { copy, timing } = choice.version;
     const outcome = assigned.includes(task.id) && outcomes.resultOf(withSources(task, copy.source, choices));

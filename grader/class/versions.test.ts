@@ -89,6 +89,11 @@ test('a hold shows each version’s points, and the instructor settles it withou
   expect((await runClass({ 'ada/b.ts': 5 }, { choices })).held).toContain('You chose ada/one.ts, which is no longer');
 });
 
+test('taking the best never counts code that may have come with a clone', async () => {
+  const files = inFolder({ [OWN]: 5, 'solutions/task-01-one/accepted/new.ts': 20 });
+  expect((await runClass(files, { takesBest: true })).held).toContain('may have come with the workbook');
+});
+
 test('too many versions hold the mark, unless the task’s own file has full points', async () => {
   const backups = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`.history/${i}.ts`, variant(5, i)]));
   const { held, gradedSources } = await runClass(inFolder({ ...backups, [OWN]: 19 }), { takesBest: true });
