@@ -3,7 +3,7 @@ import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises
 import { dirname, join } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
-import { PUBLIC_SUITES } from '../workbook/manifest.ts';
+import { publicSuitesOf } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { packArchive, ARCHIVE_PATH, unpackArchive } from '../workbook/archive.ts';
@@ -107,8 +107,13 @@ function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[])
 }
 
 export function withPublicTests(task: Task): Task {
-  const { tests, publicSuites = PUBLIC_SUITES } = task.manifest;
-  return { ...task, manifest: { ...task.manifest, tests: tests.filter(({ suite }) => publicSuites.includes(suite)) } };
+  const tests = task.manifest.tests.filter(({ suite }) => publicSuitesOf(task.manifest).includes(suite));
+  const published = { ...task, manifest: { ...task.manifest, tests } };
+  return withPointsWithheld(published, maxPointsOf([task]) - maxPointsOf([published]));
+}
+
+export function withPointsWithheld(task: Task, withheldPoints: number): Task {
+  return withheldPoints > 0 ? { ...task, manifest: { ...task.manifest, withheldPoints } } : task;
 }
 
 /** Returns the contents of the handout's plain files (those outside the archive), by path. */

@@ -38,6 +38,12 @@ export function createStatementAdapter({ points, allPoints }: HandoutPoints): (t
   return (text) => text.replace(`gives ${allPoints} of ${allPoints}`, `gives ${available}`);
 }
 
+/** Reads the withheld points from an adapted statement. Hand-outs of earlier releases record them nowhere else. */
+export function withheldPointsIn(statement: string): number {
+  const [, points = 0, allPoints = 0] = /gives (\d+) of \1 here, and (\d+) of \2 with all tests/.exec(statement) ?? [];
+  return Number(allPoints) - Number(points);
+}
+
 /** The fields of package.json that this module changes. */
 interface Manifest {
   readonly workspaces: readonly string[];

@@ -43,6 +43,8 @@ export interface TaskManifest {
   readonly reaches?: readonly string[];
   /** The suites included in a learner edition that has only public tests. Defaults to `["unit"]`. */
   readonly publicSuites?: readonly string[];
+  /** In such an edition, the points of the tests that it leaves out. Absent if there are none. */
+  readonly withheldPoints?: number;
   /** The order in which the lesson has the learner write the file. */
   readonly steps?: readonly TaskStep[];
   /** Every hidden test, in the order in which it is shown. The suites must report exactly these. */
@@ -191,6 +193,8 @@ export interface TaskResult {
   readonly scorecard?: readonly Measurement[];
   /** Set if no test ran, because an earlier grading had the same inputs. */
   readonly cached?: true;
+  /** The points of the course's tests that this edition leaves out. They are not part of `maxPoints`. */
+  readonly withheldPoints?: number;
   readonly points: number;
   readonly maxPoints: number;
 }

@@ -28,6 +28,7 @@ export function taskResult(
     tests: tests.map(({ measurements: _measurements, ...test }) => test),
     points: sum(tests.filter(({ verdict }) => verdict === 'pass')),
     maxPoints: sum(tests),
+    ...(task.manifest.withheldPoints !== undefined && { withheldPoints: task.manifest.withheldPoints }),
   };
   const scorecard = tests.flatMap(({ measurements = [] }) => measurements);
   return scorecard.length > 0 && isSolved(result) ? { ...result, scorecard } : result;

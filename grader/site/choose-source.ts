@@ -1,5 +1,7 @@
-import { withPublicTests, type HandoutOptions } from '../authoring/hand-out.ts';
-import { createStatementAdapter } from '../authoring/learners-pages.ts';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { withPointsWithheld, withPublicTests, type HandoutOptions } from '../authoring/hand-out.ts';
+import { createStatementAdapter, withheldPointsIn } from '../authoring/learners-pages.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { UsageError } from '../support/usage-error.ts';
@@ -27,7 +29,15 @@ export async function sourceOfHandout(root: string, folder: string): Promise<Sit
   const { tasks, broken } = await discover(folder);
   if (broken.length > 0) throw new UsageError(broken.map(({ message }) => `In ${folder}, ${message}`).join('\n'));
   if (tasks.length === 0) throw new UsageError(`${folder} has no tasks. Build it again with \`npx grade handout\`.`);
-  return { root, workbook: folder, tasks, hasSolutions: Object.keys(archive.designs ?? {}).length > 0 };
+  const hasSolutions = Object.keys(archive.designs ?? {}).length > 0;
+  return { root, workbook: folder, tasks: await Promise.all(tasks.map(upgradeManifest)), hasSolutions };
+}
+
+/** Adds `withheldPoints` to the task of a hand-out that an earlier release wrote. */
+async function upgradeManifest(task: Task): Promise<Task> {
+  if (task.manifest.withheldPoints !== undefined) return task;
+  const statement = await readFile(join(task.folder, 'README.md'), 'utf8').catch(() => '');
+  return withPointsWithheld(task, withheldPointsIn(statement));
 }
 
 function readArchive(folder: string): WorkbookArchive {

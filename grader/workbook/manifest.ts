@@ -1,7 +1,9 @@
 import type { ManifestTest, TaskManifest } from '../results/model.ts';
 
-/** The default for `publicSuites` in task.json. */
-export const PUBLIC_SUITES: readonly string[] = ['unit'];
+/** The suites that an edition with only public tests includes. */
+export function publicSuitesOf({ publicSuites = ['unit'] }: TaskManifest): readonly string[] {
+  return publicSuites;
+}
 
 /**
  * Parses a task.json, whose fields are documented on `TaskManifest`. Returns the manifest, or one message per
@@ -56,7 +58,7 @@ function* validateManifest(value: unknown): Generator<string> {
   for (const key of ['reaches', 'own', 'publicSuites'] as const) {
     if (value[key] !== undefined && !isStringList(value[key])) yield `\`${key}\` must be a list of strings`;
   }
-  for (const key of ['iterationsMax', 'messagesMax'] as const) {
+  for (const key of ['iterationsMax', 'messagesMax', 'withheldPoints'] as const) {
     const limit = value[key] === undefined ? 1 : value[key];
     if (!Number.isSafeInteger(limit) || (limit as number) < 1) yield `\`${key}\` must be a positive whole number`;
   }

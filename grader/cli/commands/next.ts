@@ -8,6 +8,7 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonNext } from '../../report/json-study.ts';
 import { electiveLines } from '../../report/terminal/elective-lines.ts';
 import { nextLines } from '../../report/terminal/next-lines.ts';
+import { completionText } from '../../report/views/progress-text.ts';
 import { electiveStatuses, unmetPrerequisites, nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask } from '../actions/resolve-tasks.ts';
@@ -53,6 +54,7 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean, c
   const questions = await readQuestions(tasks);
   const suggestion = {
     next,
+    completion: completionText(statuses),
     changed,
     missing: next ? unmetPrerequisites(next, statuses) : [],
     goal: next ? await readTaskGoal(next.task) : '',

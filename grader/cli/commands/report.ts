@@ -1,5 +1,6 @@
 import { readLastRun } from '../../report/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { withWithheldPoints } from '../../results/withheld-points.ts';
 import { withoutElectives, shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
@@ -50,7 +51,7 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   const defaultTasks = isWorkbook ? all : withoutElectives(all);
   const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
-  const graded = stored.flatMap(({ last }) => (last ? [last.result] : []));
+  const graded = stored.flatMap(({ task, last }) => (last ? [withWithheldPoints(last.result, task)] : []));
   if (graded.length === 0 && !isWorkbook)
     throw new UsageError(
       `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,

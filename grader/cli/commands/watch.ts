@@ -2,6 +2,8 @@ import type { Task } from '../../results/model.ts';
 import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { currentElective, nextTask, taskStatuses } from '../../progress/task-status.ts';
+import { completionText } from '../../report/views/progress-text.ts';
+import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
@@ -41,7 +43,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
       const task = await selectTaskToWatch(session, args.tasks.map(String));
       const host = await resolveIsolation(session, args);
       if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
-      session.terminal.print(['All tasks are solved. Name one to watch it anyway: npx grade watch task-03']);
+      await printCompletion(session);
       finish(exitCodes.passed);
     },
   );
@@ -57,4 +59,11 @@ async function selectTaskToWatch(session: Session, selectors: readonly string[])
   if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');
   await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, task);
   return task;
+}
+
+async function printCompletion({ root, terminal, loadTasks }: Session): Promise<void> {
+  const { tasks } = await loadTasks();
+  const completion = completionText(taskStatuses(tasks, await readProgress(root)));
+  const example = `npx grade watch ${shortId(tasks[0]?.id ?? 'task-01')}`;
+  terminal.print([completion, `Name a task to watch it anyway: ${example}`]);
 }

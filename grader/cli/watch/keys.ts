@@ -8,6 +8,7 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { solutionSourceLines } from '../../report/terminal/solution-lines.ts';
 import { debugLines, overviewLines } from '../../report/terminal/watch-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
+import { withheldPointsOf } from '../../results/withheld-points.ts';
 import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import type { Confirmation } from '../terminal/ask.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
@@ -87,7 +88,10 @@ async function goToNextTask(
   const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
   const found = nextTask(taskStatuses(tasks, progress), task);
   if (found) return found.task;
-  const lines = ['All other tasks are solved.'];
+  const others = withoutElectives(tasks).filter(({ id }) => id !== task.id);
+  const lines = [
+    withheldPointsOf(others) > 0 ? 'All other tasks pass their public tests.' : 'All other tasks are solved.',
+  ];
   // This key may have aborted a run, which must then be repeated.
   if (await hasChanged()) await grade('again', lines);
   else await screen.respond(message(lines));

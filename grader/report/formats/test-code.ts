@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseManifest, PUBLIC_SUITES } from '../../workbook/manifest.ts';
+import { parseManifest, publicSuitesOf } from '../../workbook/manifest.ts';
 import type { Results } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -25,7 +25,8 @@ export async function readTestCode({ tasks }: Results, root: string): Promise<Te
 async function readTaskTests(folder: string, task: string): Promise<readonly (readonly [key: string, code: string])[]> {
   const manifest = parseManifest(await readOrEmpty(join(folder, 'task.json')));
   if (!('title' in manifest)) return [];
-  const { tests, publicSuites: suites = PUBLIC_SUITES } = manifest;
+  const { tests } = manifest;
+  const suites = publicSuitesOf(manifest);
   const texts = (
     await Promise.all(suites.map((suite) => readOrEmpty(join(folder, 'hidden', `${suite}.test.ts`))))
   ).filter((text) => text !== '');

@@ -167,7 +167,7 @@ function withNextSteps(
   root: string,
 ): TaskView {
   if (!result || !isSolved(result) || !tasks.some(({ id }) => id === result.task)) return view;
-  const next = solvedNextView(solvedView(root, result.task, questions));
+  const next = solvedNextView(solvedView(root, result, questions));
   return next.commands.length > 0 ? { ...view, next } : view;
 }
 

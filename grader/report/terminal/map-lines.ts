@@ -3,7 +3,6 @@ import { shortId } from '../../workbook/task-id.ts';
 import {
   electiveStatuses,
   numberedStatuses,
-  changedTasks,
   nextTask,
   taskStatuses,
   type TaskStatus,
@@ -69,7 +68,7 @@ function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions)
   if (!next)
     return rows.length === 0
       ? ['There are no tasks in this workbook yet.']
-      : [paint.good(completionText(changedTasks(rows)))];
+      : wrap(completionText(rows), width).map(paint.good);
   const { task } = next;
   const text =
     `Next: ${shortId(task.id)} ${task.manifest.title}. Open ${taskFolder(task.id)}/${task.manifest.file} ` +

@@ -21,10 +21,11 @@ const standing: TaskStatus = {
   isDone: false,
   isCurrent: true,
 };
+const completion = 'All tasks are solved.';
 const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
 
 test('shows the next task with its prerequisites, goal and files', () => {
-  expect(nextLines({ next: standing, missing: [], goal, changed: [], due: 2 }, options).join('\n'))
+  expect(nextLines({ completion, next: standing, missing: [], goal, changed: [], due: 2 }, options).join('\n'))
     .toMatchInlineSnapshot(`
     "Next: task-03 Commitment                                          7 of 20 points
       For a hint about its last failure, run npx grade hint task-03. It builds on
@@ -43,7 +44,7 @@ test('shows the next task with its prerequisites, goal and files', () => {
 
 test('handles no prerequisites, unsolved prerequisites and a missing statement', () => {
   const first = { ...standing, last: 0, best: 0, started: false, task: fakeTask('task-01-a') };
-  expect(nextLines({ next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n'))
+  expect(nextLines({ completion, next: first, missing: [], goal: '', changed: [], due: 0 }, options).join('\n'))
     .toMatchInlineSnapshot(`
     "Next: task-01 A fixture                                                20 points
 
@@ -52,7 +53,7 @@ test('handles no prerequisites, unsolved prerequisites and a missing statement',
       Run:       npx grade watch task-01"
   `);
   const waiting = nextLines(
-    { next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', changed: [], due: 0 },
+    { completion, next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', changed: [], due: 0 },
     options,
   ).join(' ');
   expect(waiting.replaceAll(/\s+/g, ' ')).toContain(
@@ -61,10 +62,10 @@ test('handles no prerequisites, unsolved prerequisites and a missing statement',
 });
 
 test('shows completion and due questions when all tasks are solved', () => {
-  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 0 }, options)).toEqual([
+  expect(nextLines({ completion, next: null, missing: [], goal: '', changed: [], due: 0 }, options)).toEqual([
     'All tasks are solved.',
   ]);
-  expect(nextLines({ next: null, missing: [], goal: '', changed: [], due: 1 }, options)).toEqual([
+  expect(nextLines({ completion, next: null, missing: [], goal: '', changed: [], due: 1 }, options)).toEqual([
     'All tasks are solved.',
     '',
     '1 interview question is due: npx grade interview',
@@ -73,7 +74,7 @@ test('shows completion and due questions when all tasks are solved', () => {
 
 test('no line is wider than the terminal', () => {
   const lines = nextLines(
-    { next: standing, missing: [], goal: 'word '.repeat(60), changed: [], due: 12 },
+    { completion, next: standing, missing: [], goal: 'word '.repeat(60), changed: [], due: 12 },
     { ...options, width: 46 },
   );
   expect(lines.filter((line) => widthOf(line) > 46 && !line.includes('tasks/'))).toEqual([]);

@@ -3,7 +3,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { proseLines } from './prose-lines.ts';
-import { completionText, formatScore } from '../views/progress-text.ts';
+import { formatScore } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
@@ -14,6 +14,8 @@ import { formatList } from '../../support/format-list.ts';
 export interface NextTaskAdvice {
   /** Null when all tasks are done, or when there are none. */
   readonly next: TaskStatus | null;
+  /** Shown if there is no next task. */
+  readonly completion: string;
   /** Folder names of the next task's unsolved prerequisites. */
   readonly missing: readonly string[];
   /** Ids of the tasks whose file has changed since it was graded. */
@@ -28,14 +30,14 @@ const LABEL_WIDTH = 13;
 
 /** Formats the next task with its prerequisites and goal, and the number of interview questions due. */
 export function nextLines(
-  { next, missing, changed, goal, due }: NextTaskAdvice,
+  { next, completion, missing, changed, goal, due }: NextTaskAdvice,
   options: ReportOptions,
 ): readonly string[] {
   const { paint, width } = options;
   const availableWidth = readingWidth(width);
   const questions = `${plural(due, 'interview question')} ${due === 1 ? 'is' : 'are'} due: npx grade interview`;
   return [
-    ...(next ? taskLines(next, missing, goal, options) : [paint.good(completionText(changed))]),
+    ...(next ? taskLines(next, missing, goal, options) : wrap(completion, availableWidth).map(paint.good)),
     ...changedLines(changed, options),
     ...(due > 0 ? ['', ...wrap(questions, availableWidth)] : []),
   ];

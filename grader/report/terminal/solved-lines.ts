@@ -25,7 +25,7 @@ export interface ProgressAfterSolving {
  * task. With `hasKeys`, shows watch-mode keys instead of commands.
  */
 export function solvedLines(
-  { designs, solution, questions, interview, fuzz }: SolvedView,
+  { designs, solution, questions, interview, fuzz, hasWithheldTests }: SolvedView,
   { statuses, next, goal }: ProgressAfterSolving,
   hasKeys: boolean,
   options: ReportOptions,
@@ -44,7 +44,9 @@ export function solvedLines(
     ...(electives.some(({ isDone }) => isDone) ? [formatTasksDone(electives, 'elective')] : []),
   ];
   return [
-    `  ${paint.good(`✓ Solved. ${counts.join(', ')}.`)}`,
+    ...wrap(`✓ ${hasWithheldTests ? '' : 'Solved. '}${counts.join(', ')}.`, width - 2).map(
+      (line) => `  ${paint.good(line)}`,
+    ),
     ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
     ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0
@@ -62,7 +64,7 @@ export function solvedLines(
           `npx grade watch ${shortId(next.task.id)}`,
           goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), availableWidth, GOAL_LINES),
         )
-      : ['', `  ${paint.good(completionText(changed))}`]),
+      : ['', ...wrap(completionText(statuses), width - 2).map((line) => `  ${paint.good(line)}`)]),
     ...electiveLines(statuses, options, '  '),
     ...changedLines(changed, options, '  '),
   ];

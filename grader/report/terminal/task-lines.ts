@@ -11,7 +11,7 @@ import { printedLines } from './printed-lines.ts';
 import { scorecardLines } from './scorecard-lines.ts';
 import { stepListLines } from './step-lines.ts';
 import { warningLines } from './warning-lines.ts';
-import { padTo, widthOf, wrap } from './wrap.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 
 const MARK_WIDTH = 4;
 const COLUMN_GAP = 2;
@@ -40,6 +40,7 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ),
     ...typeSlips.flatMap((text) => typeErrorLines(text, options)),
     ...resultLines(results, options),
+    ...withheldLines(task, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
     ...(task.counterexample?.frame?.rows.length ? ['', ...frameLines(task.counterexample.frame, options)] : []),
     ...diagnosisLines(diagnoses, options),
@@ -65,6 +66,10 @@ export function titleLine(
   const right = isCached && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);
+}
+
+function withheldLines({ withheldNotice }: TaskView, { width, paint }: ReportOptions): readonly string[] {
+  return withheldNotice === '' ? [] : wrapAfter('  ', withheldNotice, width).map(paint.strong);
 }
 
 function problemLines({ message, frame, conclusion }: ProblemView, { width, paint }: ReportOptions): readonly string[] {

@@ -8,6 +8,7 @@ import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
 import { runView, taskView } from '../views/view.ts';
+import { withheldPointsText } from '../views/withheld-text.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
 /** The reason that watch mode graded a task. `first` is the grading at startup, and `again` a requested rerun. */
@@ -164,6 +165,7 @@ function hasNoFailure({ problem, tests }: TaskResult): boolean {
 /** Formats one summary line per task. */
 export function overviewLines(result: RunResult, { root, width, paint }: ReportOptions): readonly string[] {
   const { title, tasks, graderError } = runView(result, root);
+  const withheldPoints = result.tasks.reduce((sum, task) => sum + (task.withheldPoints ?? 0), 0);
   const names = tasks.map((task) => `${task.id}  ${task.title}`);
   const column = Math.max(...names.map(widthOf)) + 2;
   return [
@@ -173,6 +175,7 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
     }),
     '',
     paint.strong(`${title} in ${plural(tasks.length, 'task')}.`),
+    ...(withheldPoints > 0 ? wrap(withheldPointsText(withheldPoints), width) : []),
     ...(graderError === '' ? [] : ['', ...wrap(graderError, width).map(paint.bad)]),
   ];
 }

@@ -113,7 +113,7 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
       stations: group.map(positionTask),
     })),
     next: next && positionTask(next),
-    completion: completionText(changed),
+    completion: completionText(statuses),
     changed: changedNotice(changed),
     electives: electiveStatuses(statuses).map(({ task }) => task.id),
     electivesNotice: electivesNotice(statuses),

@@ -1,6 +1,14 @@
-import { currentElective, electiveStatuses, numberedStatuses, type TaskStatus } from '../../progress/task-status.ts';
+import {
+  changedTasks,
+  currentElective,
+  electiveStatuses,
+  numberedStatuses,
+  type TaskStatus,
+} from '../../progress/task-status.ts';
+import { withheldPointsOf } from '../../results/withheld-points.ts';
 import { plural } from '../../support/plural.ts';
-import { isElective, shortId } from '../../workbook/task-id.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { publicTestsPassText, withheldPointsText } from './withheld-text.ts';
 
 type Score = Pick<TaskStatus, 'last' | 'best' | 'max'>;
 
@@ -11,12 +19,17 @@ export function totalScore(scores: readonly Score[]): Score {
 
 /** Such as `15 of 20 points (best 20)`. */
 export function formatScore({ last, best, max }: Score): string {
-  return `${last} of ${plural(max, 'point')}${scoreNotes({ last, best, isChanged: false })}`;
+  return `${last} of ${plural(max, 'point')}${best > last ? ` (best ${best})` : ''}`;
 }
 
-/** The suffix for a task's latest points, such as ` (best 20, file changed)`. Empty if neither applies. */
-export function scoreNotes({ last, best, isChanged }: Pick<TaskStatus, 'last' | 'best' | 'isChanged'>): string {
-  const notes = [...(best > last ? [`best ${best}`] : []), ...(isChanged ? ['file changed'] : [])];
+/** The suffix for a task's latest points, such as ` (best 20, file changed)`. Empty if nothing applies. */
+export function scoreNotes({ task, last, best, isDone, isChanged }: TaskStatus): string {
+  const { withheldPoints } = task.manifest;
+  const notes = [
+    ...(best > last ? [`best ${best}`] : []),
+    ...(isDone && withheldPoints !== undefined ? [`${withheldPoints} more untested`] : []),
+    ...(isChanged ? ['file changed'] : []),
+  ];
   return notes.length === 0 ? '' : ` (${notes.join(', ')})`;
 }
 
@@ -29,13 +42,25 @@ export function changedNotice(changed: readonly string[]): string {
 }
 
 /** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */
-export function completionText(changed: readonly string[]): string {
-  return changed.every(isElective) ? 'All tasks are solved.' : 'All tasks passed when they were last graded.';
+export function completionText(statuses: readonly TaskStatus[]): string {
+  const counted = numberedStatuses(statuses);
+  const withheldPoints = withheldPointsIn(counted);
+  const hasChanged = changedTasks(counted).length > 0;
+  if (withheldPoints === 0)
+    return hasChanged ? 'All tasks passed when they were last graded.' : 'All tasks are solved.';
+  return hasChanged
+    ? `All public tests passed when they were last run. ${withheldPointsText(withheldPoints)}`
+    : publicTestsPassText(withheldPoints);
+}
+
+function withheldPointsIn(statuses: readonly TaskStatus[]): number {
+  return withheldPointsOf(statuses.map(({ task }) => task));
 }
 
 /** Such as `7 of 20 tasks done`. */
 export function formatTasksDone(statuses: readonly TaskStatus[], noun: 'task' | 'elective'): string {
-  return `${statuses.filter(({ isDone }) => isDone).length} of ${plural(statuses.length, noun)} done`;
+  const outcome = withheldPointsIn(statuses) > 0 ? 'passed the public tests' : 'done';
+  return `${statuses.filter(({ isDone }) => isDone).length} of ${plural(statuses.length, noun)} ${outcome}`;
 }
 
 /** Points to the current elective, or to the unfinished ones once all numbered tasks are done. Otherwise empty. */

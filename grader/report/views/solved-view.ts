@@ -1,3 +1,4 @@
+import type { TaskResult } from '../../results/model.ts';
 import { inlineText } from '../../support/inline-text.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import type { Question } from '../../study/questions.ts';
@@ -20,9 +21,15 @@ export interface SolvedView {
   readonly interview: string;
   /** The command that fuzzes the task, if it has targets. */
   readonly fuzz?: string;
+  /** Set if the course has more tests, so that the task must not be called solved. */
+  readonly hasWithheldTests?: true;
 }
 
-export function solvedView(root: string, task: string, questions: readonly Question[]): SolvedView {
+export function solvedView(
+  root: string,
+  { task, withheldPoints }: TaskResult,
+  questions: readonly Question[],
+): SolvedView {
   const designs = [...(designsIn(root, task)?.keys() ?? [])].filter((name) => name !== REFERENCE);
   return {
     designs: designs.join(', '),
@@ -33,6 +40,7 @@ export function solvedView(root: string, task: string, questions: readonly Quest
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
     ...(hasFuzzTargets(root, task) && { fuzz: `npx grade fuzz ${shortId(task)}` }),
+    ...(withheldPoints !== undefined && { hasWithheldTests: true }),
   };
 }
 
@@ -40,9 +48,16 @@ export function solvedView(root: string, task: string, questions: readonly Quest
  * Converts the follow-up material to commands for the HTML report. The next task is omitted, because the report's task
  * overview shows it.
  */
-export function solvedNextView({ designs, solution, questions, interview, fuzz }: SolvedView): NextView {
+export function solvedNextView({
+  designs,
+  solution,
+  questions,
+  interview,
+  fuzz,
+  hasWithheldTests,
+}: SolvedView): NextView {
   return {
-    sentence: 'Solved. Before you go on:',
+    sentence: hasWithheldTests ? 'Before you go on:' : 'Solved. Before you go on:',
     commands: [
       ...(fuzz === undefined ? [] : [{ command: fuzz, does: 'Search for bugs that the tests missed.' }]),
       ...(designs === '' ? [] : [{ command: solution, does: `Other correct solutions: ${designs}.` }]),

@@ -20,6 +20,7 @@ import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
 import { formatTypeErrors } from './type-errors-view.ts';
 import { withLine } from './with-line.ts';
+import { withheldNotice } from './withheld-text.ts';
 
 /**
  * The view model shared by the terminal, HTML and Markdown reports. Plain JSON whose strings have passed through
@@ -52,6 +53,8 @@ export interface TaskView {
   readonly isComplete: boolean;
   readonly isCached: boolean;
   readonly isReference: boolean;
+  /** What remains untested although every test of this edition passes, or empty. */
+  readonly withheldNotice: string;
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
@@ -164,6 +167,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     isComplete: points === maxPoints,
     isCached: task.cached === true,
     isReference: task.reference === true,
+    withheldNotice: withheldNotice(task),
     problem,
     notRun,
     printed: printedViews(tests),

@@ -22,7 +22,8 @@ function renderPuzzles(page: AppPage, puzzles: readonly ListedPuzzle[]): readonl
     const cards = puzzles.flatMap((puzzle) =>
       puzzle.task === task.id ? renderPuzzle(puzzle, page.workspace.bestSteps(puzzle)) : [],
     );
-    const state = solvedTasks.has(task.id) ? '✓ Task solved' : '';
+    const passed = task.manifest.withheldPoints === undefined ? '✓ Task solved' : '✓ Public tests pass';
+    const state = solvedTasks.has(task.id) ? passed : '';
     const heading = html('div', {}, [html('h2', {}, taskTitle(task)), html('p', { class: 'aside' }, state)]);
     return cards.length === 0 ? [] : [html('section', { class: 'puzzle-group' }, [heading, html('ul', {}, cards)])];
   };

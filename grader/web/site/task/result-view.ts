@@ -12,6 +12,7 @@ import { isSolved } from '../../../results/is-conclusive.ts';
 import { isNotWritten } from '../../../results/is-not-written.ts';
 import { knownFailure } from '../../../results/known-failure.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
+import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -58,7 +59,7 @@ export interface ResultContext {
 
 export function resultView(graded: TaskResult, { task, playUrl, solved, graderError }: ResultContext): ResultView {
   // The page shows one file, so its name needs no folder.
-  const result = { ...graded, file: task.manifest.file };
+  const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
   const view = taskView(result, task.folder, sitePointers);
   const results = listTests(view, result, playableTasks().includes(task.id) ? playUrl : '');
   const runs = results.filter(({ hasDiagram, player }) => hasDiagram || player !== '');
@@ -149,7 +150,7 @@ function announcementOf(view: Omit<ResultView, 'announcement'>): string {
   if (graderErrors[0] !== undefined) return graderErrors[0];
   if (problem) return `${problem.conclusion} ${problem.message}`;
   const score = `${tests} passed, ${points}.`;
-  if (solved) return `Solved. ${score}`;
+  if (solved) return `${view.withheldNotice || 'Solved.'} ${score}`;
   if (unwritten) return `${score} ${unwritten.status} Next, write ${unwritten.name}.`;
   return counterexample ? `${score} ${counterexample.headline}` : score;
 }
