@@ -7,7 +7,7 @@ import { referencesIn } from '../workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
 import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
-import { TASK_FOLDERS, taskFolder } from '../workbook/task-folders.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
@@ -25,9 +25,10 @@ export async function buildArchive(
   );
   // Fuzz targets would reveal what the withheld suites check.
   const targets = publicOnly ? [] : tasks.flatMap(({ id }) => globWorkbook(root, `${taskFolder(id)}/${FUZZ_FILE}`));
-  const mistakes = [`${TASK_FOLDERS}/mistakes/*.ts`, 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
-    globWorkbook(root, pattern),
+  const mistakes = [...tasks.map(({ id }) => `${taskFolder(id)}/mistakes`), 'tasks/shared-mistakes'].flatMap((folder) =>
+    globWorkbook(root, `${folder}/*.ts`),
   );
+  // Any reference can be part of a simulated node, also that of a task which is left out.
   const references = [...referencesIn(root).values()].map((file) => archiveKey(root, file));
   const starters = tasks.map(
     async (task) =>

@@ -39,10 +39,19 @@ const handoutFiles = await glob('**', { cwd: out, dot: true });
 const read = (path: string): string => readFileSync(join(out, path), 'utf8');
 
 /** Returns the command line of a learner who has unpacked the handout and installed its packages. */
-function learner(): ReturnType<typeof gradeIn> {
-  if (!existsSync(join(out, 'node_modules')))
-    symlinkSync(join(repository, 'node_modules'), join(out, 'node_modules'), 'junction');
-  return gradeIn({ ...book, root: out, write: (path, text) => writeFileSync(join(out, path), text) });
+function learner(root = out): ReturnType<typeof gradeIn> {
+  if (!existsSync(join(root, 'node_modules')))
+    symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'), 'junction');
+  return gradeIn({ ...book, root, write: (path, text) => writeFileSync(join(root, path), text) });
+}
+
+async function deadLinksIn(root: string): Promise<readonly string[]> {
+  const pages = await glob('**/*.md', { cwd: root, absolute: true, ignore: ['node_modules/**'] });
+  return pages.flatMap((page) =>
+    findFileLinks(readFileSync(page, 'utf8'))
+      .filter((link) => !existsSync(resolve(dirname(page), link)))
+      .map((link) => `${page}: ${link}`),
+  );
 }
 
 /** Returns the lines long enough that finding them in another file suggests a leak. */
@@ -75,10 +84,8 @@ test('leaks no solution, hidden test, mistake or private note', async () => {
 });
 
 test('has no dead links and mentions no command that the edition lacks', async () => {
-  for (const page of handoutFiles.filter((path) => path.endsWith('.md'))) {
-    const dead = findFileLinks(read(page)).filter((link) => !existsSync(resolve(out, dirname(page), link)));
-    expect({ page, dead }).toEqual({ page, dead: [] });
-  }
+  expect(await deadLinksIn(out)).toEqual([]);
+  expect(read('README.md')).toContain('](tasks/task-20-tendermint/README.md)');
   expect(read('README.md')).toContain('## This edition');
   expect(read('tasks/ctx.md')).toContain('`ctx.id`');
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
@@ -136,6 +143,32 @@ test('shows the solutions of a task only after it is solved', async () => {
   expect((await grade('solution', 'task-03')).out).toContain('is identical.');
 });
 
+test('hands out chosen tasks, and withdraws the others without touching the learner’s work', async () => {
+  const chosen = join(scratchFolder(), 'chosen');
+  for (const list of [['3,,4'], ['3', '--tasks', '4'], ['77']])
+    expect(await instructor.grade('handout', chosen, '--tasks', ...list)).toMatchObject({ code: 2, out: '' });
+  expect((await instructor.grade('handout', chosen, '--tasks', '10,whole-raft', '--public-only')).code).toBe(0);
+  expect(await glob('**/contract.ts', { cwd: join(chosen, 'tasks') })).toEqual([
+    'task-10-linearizable-kv/contract.ts',
+    'electives/whole-raft/contract.ts',
+  ]);
+  expect(await deadLinksIn(chosen)).toEqual([]);
+  expect(readFileSync(join(chosen, 'README.md'), 'utf8')).toMatch(/npx grade task-10\n[^]*task-10 and whole-raft\./);
+
+  const updated = join(scratchFolder(), 'updated');
+  const work = `${reference}// Mine\n`;
+  for (const folder of [out, chosen]) cpSync(folder, updated, { recursive: true });
+  writeFileSync(join(updated, file), work);
+  const { grade } = learner(updated);
+  expect((await grade()).out.match(/task-\d+(?= )/g)).toEqual(['task-10', 'task-10']);
+  expect(await grade('3')).toMatchObject({ code: 2, err: expect.stringContaining('task-03 was withdrawn') as string });
+  expect((await learner(chosen).grade('3')).err).toContain('task-03 is not in this edition');
+  const graded = await grade('10', '--reference', '--seeds', '1');
+  expect(graded).toMatchObject({ code: 0, out: expect.stringContaining('All public tests pass.') as string });
+  expect(readFileSync(join(updated, file), 'utf8')).toBe(work);
+  expect((await learner().grade('import', updated, '--yes')).out).toContain(`${file} was imported.`);
+});
+
 test('keeps the learner’s code and refreshes untouched starters on update', async () => {
   const untouched = 'tasks/task-04-state-machine/state-machine.ts';
   writeFileSync(join(out, file), 'mine\n');
@@ -189,7 +222,8 @@ test('builds a package that creates the workbook in a new folder and refuses an 
     });
   const created = create('my book', '--no-install');
   expect(created).toMatchObject({ status: 0, stderr: '' });
-  expect(created.stdout).toContain('  cd "my book"\n  npm ci\n  npx grade task-01\n');
+  // The previous test has removed the tasks before task 3.
+  expect(created.stdout).toContain('  cd "my book"\n  npm ci\n  npx grade task-03\n');
   const written = await glob('**', { cwd: join(cwd, 'my book'), dot: true });
   expect(written.sort()).toEqual(inPackage.map((path) => path.replace('_gitignore', '.gitignore')).sort());
   expect(statSync(join(cwd, 'my book/grader/bin/grade.js')).mode & 0o111).not.toBe(0);

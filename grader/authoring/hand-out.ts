@@ -11,12 +11,14 @@ import {
   createPageAdapter,
   manifestForLearners,
   createStatementAdapter,
+  withoutDeadLinks,
   type HandoutPoints,
 } from './learners-pages.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { buildArchive } from './build-archive.ts';
-import { TASK_FOLDERS, taskFolder } from '../workbook/task-folders.ts';
-import { withoutElectives } from '../workbook/task-id.ts';
+import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
+import { countedTasks, shortId } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = [
   'grader/{bench,quality,testing}/**',
@@ -103,7 +105,7 @@ export async function isOccupied(folder: string): Promise<boolean> {
 }
 
 function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[]): HandoutPoints {
-  return { points: maxPointsOf(withoutElectives(publishedTasks)), allPoints: maxPointsOf(withoutElectives(tasks)) };
+  return { points: maxPointsOf(countedTasks(publishedTasks)), allPoints: maxPointsOf(countedTasks(tasks)) };
 }
 
 export function withPublicTests(task: Task): Task {
@@ -127,7 +129,8 @@ async function collectPlainFiles(
   const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
   if (!isPackage) await findFiles(root, { required: [...MAINTAINER_FILES, ...SITE_FILES] });
-  const paths = await findFiles(root, LEARNER_FILES);
+  const isPublished = (path: string): boolean => !isInTaskFolder(path) || tasks.some(({ id }) => id === taskIdOf(path));
+  const paths = (await findFiles(root, LEARNER_FILES)).filter(isPublished);
   const files = new Map<string, string | Buffer>(
     await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
   );
@@ -138,7 +141,12 @@ async function collectPlainFiles(
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
   files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts.hbs')));
-  const adaptPage = await createPageAdapter(root, workbookPoints(tasks, publishedTasks), solutions);
+  const adaptPage = await createPageAdapter(root, {
+    ...workbookPoints(tasks, publishedTasks),
+    solutions,
+    tasks: tasks.map(({ id }) => shortId(id)),
+    hasAllTasks: [...referencesIn(root).keys()].every((id) => tasks.some((task) => task.id === id)),
+  });
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
     await edit(page, adaptPage);
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
@@ -151,5 +159,7 @@ async function collectPlainFiles(
       }),
     );
   }
+  for (const [path, contents] of files)
+    if (path.endsWith('.md')) files.set(path, withoutDeadLinks(contents.toString(), path, isPublished));
   return files;
 }

@@ -1,4 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { posix } from 'node:path';
+import { formatList } from '../support/format-list.ts';
 
 export interface HandoutPoints {
   /** Maximum points from the tests included in the hand-out, the learners' edition of the workbook. */
@@ -7,26 +9,42 @@ export interface HandoutPoints {
   readonly allPoints: number;
 }
 
+export interface Edition extends HandoutPoints {
+  readonly solutions: boolean;
+  /** The short ids of the included tasks. */
+  readonly tasks: readonly string[];
+  readonly hasAllTasks: boolean;
+}
+
 /**
  * Returns a function that adapts a documentation page for learners: it removes instructor-only passages and commands,
  * and inserts the section about this edition at its marker.
  */
 export async function createPageAdapter(
   root: string,
-  points: HandoutPoints,
-  solutions: boolean,
+  { points, allPoints, solutions, tasks, hasAllTasks }: Edition,
 ): Promise<(text: string) => string> {
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');
   const edition = handlebars.compile(template, { noEscape: true, strict: true })({
-    ...points,
-    isPart: points.points < points.allPoints,
+    points,
+    allPoints,
+    isPart: points < allPoints,
+    chosenTasks: hasAllTasks ? '' : formatList(tasks),
   });
   return (text) =>
     text
       .replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '')
       .replace('<!-- edition -->\n', edition)
+      .replace('npm ci && npx grade task-01', (command) => command.replace('task-01', tasks[0] ?? ''))
       .replace(/^### grade solution\n[^]*?(?=^#)/m, (section) => (solutions ? section : ''));
+}
+
+/** Replaces each link to a file that the hand-out lacks by its text. Paths are relative to the workbook. */
+export function withoutDeadLinks(markdown: string, page: string, isPublished: (path: string) => boolean): string {
+  return markdown.replaceAll(/\[([^[\]]*)\]\(([^()\s:#]+)(?:#[^()\s]*)?\)/g, (link, text: string, target: string) =>
+    isPublished(posix.join(posix.dirname(page), target)) ? link : text,
+  );
 }
 
 /** Returns a function that rewrites a task statement to show the points available in the handout. */

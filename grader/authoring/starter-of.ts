@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Task } from '../results/model.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
@@ -11,7 +12,8 @@ export async function loadStarter(root: string, task: Task): Promise<string | nu
   const archived = loadArchive(root)?.starters[archiveKey(root, task.submission)];
   if (archived !== undefined) return archived;
   const reference = referenceIn(root, task.id);
-  if (reference === null) return null;
+  // An archive also has the references of tasks that it leaves out, but only minified.
+  if (reference === null || !existsSync(reference)) return null;
   // Imported lazily because ts-morph takes half a second to load.
   const { makeStarter } = await import('./make-starter.ts');
   return makeStarter(await readFile(reference, 'utf8'), { id: task.id, title: task.manifest.title });

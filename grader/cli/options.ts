@@ -24,6 +24,13 @@ export const taskArgument = {
   describe: 'Task number, name or folder (default: the last task graded)',
 } as const;
 
+/** The option `--tasks` of the commands that publish an edition. */
+export const publishedTasksOption = {
+  type: 'string',
+  requiresArg: true,
+  describe: 'Include these tasks only, such as 1,2,3; electives are included only if named',
+} as const;
+
 export const fuzzOption = { type: 'boolean', describe: 'Use the case that `grade fuzz` found' } as const;
 
 /** The options shared by commands that write a report. */

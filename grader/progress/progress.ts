@@ -4,7 +4,7 @@ import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts'
 import type { ByTask } from './task-records.ts';
 import { isTaskProgress, mergedProgress, progressAfterRun, withCurrentTask } from './scores.ts';
 import type { Progress, RunResult, Task } from '../results/model.ts';
-import { currentElective, electiveStatuses, numberedStatuses, taskStatuses } from './task-status.ts';
+import { currentElective, taskStatuses } from './task-status.ts';
 import { isElective } from '../workbook/task-id.ts';
 
 export function readProgress(root: string): Promise<Progress> {
@@ -33,9 +33,10 @@ export async function saveProgress(
 /** Makes an unfinished task the current one, unless a task of its kind (numbered or elective) is partly solved. */
 export async function selectTaskIfNoneInProgress(root: string, tasks: readonly Task[], task: Task): Promise<void> {
   const progress = await readProgress(root);
-  const unfinished = taskStatuses(tasks, progress).filter(({ isDone }) => !isDone);
-  const current = currentElective(unfinished) ?? unfinished.find(({ isCurrent }) => isCurrent);
-  const peers = isElective(task.id) ? electiveStatuses(unfinished) : numberedStatuses(unfinished);
+  const statuses = taskStatuses(tasks, progress);
+  const unfinished = statuses.filter(({ isDone }) => !isDone);
+  const current = currentElective(statuses) ?? unfinished.find(({ isCurrent }) => isCurrent);
+  const peers = unfinished.filter((one) => isElective(one.task.id) === isElective(task.id));
   if (peers.some((one) => one.task.id === task.id && one !== current) && peers.every(({ started }) => !started))
     await setCurrentTask(root, task);
 }

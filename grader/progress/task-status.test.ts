@@ -39,9 +39,17 @@ test('continues after skipped tasks and returns to them last', () => {
   expect(after({ 'task-01-a': begun, 'task-02-b': { ...done, here: true } })).toBe('task-01-a');
 });
 
-test('lists a task’s unfinished prerequisites', () => {
-  const waiting = taskStatuses([fakeTask('task-05-e', { needs: ['task-04-d'] })], {});
-  expect(waiting.map((one) => unmetPrerequisites(one, waiting))).toEqual([['task-04-d']]);
+test('lists a task’s unfinished prerequisites, except those that the edition leaves out', () => {
+  const waiting = taskStatuses(
+    [fakeTask('task-04-d'), fakeTask('task-05-e', { needs: ['task-03-c', 'task-04-d'] })],
+    {},
+  );
+  expect(waiting.map((one) => unmetPrerequisites(one, waiting))).toEqual([[], ['task-04-d']]);
+});
+
+test('suggests an elective in an edition that has nothing else', () => {
+  const statuses = taskStatuses([fakeTask('leases'), fakeTask('locks')], { leases: done, 'task-01-a': done });
+  expect(nextTask(statuses)?.task.id).toBe('locks');
 });
 
 test('caps a stored score at the task’s current maximum', () => {

@@ -1,5 +1,5 @@
 import type { Progress, Task } from '../results/model.ts';
-import { isElective } from '../workbook/task-id.ts';
+import { countedTasks, isElective } from '../workbook/task-id.ts';
 
 /** The learner's progress on one task. */
 export interface TaskStatus {
@@ -42,8 +42,16 @@ export function taskStatuses(
   });
 }
 
-export function numberedStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
-  return statuses.filter(({ task }) => !isElective(task.id));
+/** The numbered tasks, or the electives in an edition that has nothing else. */
+export function countedStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  const counted = countedTasks(statuses.map(({ task }) => task));
+  return statuses.filter(({ task }) => counted.includes(task));
+}
+
+/** The electives that don't count towards the total. */
+export function optionalStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
+  const counted = countedStatuses(statuses);
+  return statuses.filter((status) => !counted.includes(status));
 }
 
 export function electiveStatuses(statuses: readonly TaskStatus[]): readonly TaskStatus[] {
@@ -52,16 +60,16 @@ export function electiveStatuses(statuses: readonly TaskStatus[]): readonly Task
 
 /** The unfinished elective that the learner is working on, if any. */
 export function currentElective(statuses: readonly TaskStatus[]): TaskStatus | null {
-  return electiveStatuses(statuses).find(({ isCurrent, isDone }) => isCurrent && !isDone) ?? null;
+  return optionalStatuses(statuses).find(({ isCurrent, isDone }) => isCurrent && !isDone) ?? null;
 }
 
 /**
- * Suggests the next numbered task, or null if none is left. The current task comes first, then started tasks, then
+ * Suggests the next counted task, or null if none is left. The current task comes first, then started tasks, then
  * the others in numeric order. Tasks that the learner skipped come last. If `taskToSkip` is unfinished, returns the
  * next unfinished task after it.
  */
 export function nextTask(all: readonly TaskStatus[], taskToSkip?: Task): TaskStatus | null {
-  const statuses = numberedStatuses(all);
+  const statuses = countedStatuses(all);
   const skipIndex = statuses.findIndex(({ task, isDone }) => task.id === taskToSkip?.id && !isDone);
   if (skipIndex >= 0)
     return [...statuses.slice(skipIndex + 1), ...statuses.slice(0, skipIndex)].find(({ isDone }) => !isDone) ?? null;
@@ -78,10 +86,9 @@ function preferStarted(unfinished: readonly TaskStatus[]): TaskStatus | null {
   return unfinished.find(({ started }) => started) ?? unfinished[0] ?? null;
 }
 
-/** Ids of the task's prerequisites that are not done. */
+/** Ids of the task's prerequisites that are in this edition and not done. */
 export function unmetPrerequisites({ task }: TaskStatus, statuses: readonly TaskStatus[]): readonly string[] {
-  const done = new Set(statuses.filter(({ isDone }) => isDone).map((one) => one.task.id));
-  return task.manifest.needs.filter((id) => !done.has(id));
+  return task.manifest.needs.filter((id) => statuses.some((one) => one.task.id === id && !one.isDone));
 }
 
 /** Ids of the tasks whose file has changed since it was graded. */

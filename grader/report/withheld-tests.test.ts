@@ -6,7 +6,7 @@ import { taskStatuses } from '../progress/task-status.ts';
 import type { Progress, Task, TaskResult, Verdict } from '../results/model.ts';
 import { taskResult } from '../runner/task-result.ts';
 import { fakeTask } from '../testing/fake-task.ts';
-import { resultView } from '../web/site/task/result-view.ts';
+import { withWithheldPoints } from '../results/withheld-points.ts';
 import { formatNamed } from './formats/formats.ts';
 import { mapLines } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
@@ -41,9 +41,6 @@ function progressOf(...tasks: Task[]): Progress {
   return Object.fromEntries(tasks.map((task) => [task.id, { best: 20, last: resultOf(task).points }]));
 }
 
-const onSite = (result: TaskResult, task: Task) =>
-  resultView(result, { task, playUrl: '', solved: { sentence: '', links: [] } }).announcement;
-
 describe('a result of only the public tests', () => {
   const result = resultOf(published);
 
@@ -60,10 +57,10 @@ describe('a result of only the public tests', () => {
     for (const other of [resultOf(published, 'fail'), resultOf(full)]) expect(await write(other)).not.toMatch(NOTICE);
   });
 
-  test('says so on the site, also if an earlier release stored it', () => {
+  test('is recognized if an earlier release stored it, unless all tests ran then', () => {
     const { withheldPoints: _, ...stored } = result;
-    for (const one of [result, stored]) expect(onSite(one, published)).toMatch(NOTICE);
-    expect(onSite(resultOf(full), published)).toMatch(/^Solved/);
+    expect(withWithheldPoints(stored, published)).toEqual(result);
+    expect(withWithheldPoints(resultOf(full), published)).toEqual(resultOf(full));
   });
 
   test('is not followed by "Solved", unlike a task with nothing withheld', () => {

@@ -112,6 +112,8 @@ export interface BrokenTask {
 export interface Discovery {
   readonly tasks: readonly Task[];
   readonly broken: readonly BrokenTask[];
+  /** In a hand-out, the tasks that an earlier version left on disk. They have no tests any more. */
+  readonly withdrawn?: readonly Task[];
 }
 
 /** A test's outcome. `grader-error` is never presented as the learner's fault. */

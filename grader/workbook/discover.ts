@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import glob from 'fast-glob';
+import { loadArchive } from './archive.ts';
 import { parseAddedTests, parseManifest } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
@@ -24,14 +26,23 @@ export async function discover(root: string): Promise<Discovery> {
     ),
   );
   found.sort((a, b) => compareTaskIds(a.id, b.id));
-  const tasks = withoutCopies(
+  const readable = withoutCopies(
     root,
     found.filter((one): one is Task => 'manifest' in one),
   );
+  const tasks = readable.filter(({ id }) => !isWithdrawn(root, id));
   return {
     tasks: tasks.map((task) => withEarlierTasks(withCopies(task, files), tasks)),
-    broken: found.filter((one): one is BrokenTask => 'message' in one),
+    broken: found.filter((one): one is BrokenTask => 'message' in one && !isWithdrawn(root, one.id)),
+    withdrawn: readable.filter((task) => !tasks.includes(task)),
   };
+}
+
+/** Unpacking a hand-out over an older one replaces the archive, but removes no task's folder. */
+function isWithdrawn(root: string, id: string): boolean {
+  const archive = loadArchive(root);
+  if (!archive || existsSync(join(root, taskFolder(id), 'hidden'))) return false;
+  return !Object.keys(archive.starters).some((file) => taskIdOf(file) === id);
 }
 
 /**

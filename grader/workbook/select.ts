@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { commandWords } from './command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
-import { isElective, isCopyOf, shortId, slugOf } from './task-id.ts';
+import { isCopyOf, isCounted, shortId, slugOf } from './task-id.ts';
 import { taskFolder, taskIdOf } from './task-folders.ts';
 
 export interface Selection {
@@ -13,7 +13,7 @@ export interface Selection {
 
 /**
  * Resolves command-line arguments to task ids. Accepts `all`, an id, a number, a slug, or a path in a task's folder.
- * `all` leaves out the electives.
+ * `all` leaves out the electives, unless there is nothing else.
  */
 export function selectTasks(
   words: readonly string[],
@@ -24,7 +24,7 @@ export function selectTasks(
   const unknown: string[] = [];
   for (const word of words) {
     // Names come first, because inside a task's folder any word is also a path in it.
-    const named = ids.filter((id) => (word === 'all' ? !isElective(id) : word === id || word === slugOf(id)));
+    const named = ids.filter((id) => (word === 'all' ? isCounted(id, ids) : word === id || word === slugOf(id)));
     const found = named.length > 0 ? named : ids.filter((id) => matchesNumberOrPath(id, word, folders));
     for (const id of found) chosen.add(id);
     if (found.length === 0) unknown.push(describeUnknownTask(word, ids, folders));

@@ -24,6 +24,10 @@ export function solutionFolder(id: string): string {
   return `solutions/${taskSubpath(id)}`;
 }
 
+export function isInTaskFolder(path: string): boolean {
+  return path.startsWith('tasks/task-') || path.startsWith(`tasks/${ELECTIVES}/`);
+}
+
 /** The id of the task whose task or solution folder contains `path`, which may be absolute; otherwise null. */
 export function taskIdOf(path: string): string | null {
   const segments = path.split(/[/\\]/);

@@ -7,6 +7,16 @@ export function withoutElectives<T extends { readonly id: string }>(tasks: reado
   return tasks.filter(({ id }) => !isElective(id));
 }
 
+/** Whether a task counts towards the total of an edition with these ids. Electives do if it has nothing else. */
+export function isCounted(id: string, ids: readonly string[]): boolean {
+  return !isElective(id) || ids.every(isElective);
+}
+
+export function countedTasks<T extends { readonly id: string }>(tasks: readonly T[]): readonly T[] {
+  const ids = tasks.map(({ id }) => id);
+  return tasks.filter(({ id }) => isCounted(id, ids));
+}
+
 /** Sorts numbered tasks before electives, and each group by id. */
 export function compareTaskIds(a: string, b: string): number {
   return Number(isElective(a)) - Number(isElective(b)) || Number(a > b) - Number(a < b);

@@ -1,4 +1,7 @@
 import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
+import { hasArchive } from '../../workbook/archive.ts';
+import { referencesIn } from '../../workbook/reference-in.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
 import { selectTasks } from '../../workbook/select.ts';
 import { readLastRun, readLastRunOf } from '../../report/last-run.ts';
 import type { Task } from '../../results/model.ts';
@@ -7,18 +10,46 @@ import { shortId } from '../../workbook/task-id.ts';
 import type { Session } from '../session.ts';
 
 /** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
-export async function resolveTasks(
-  { root, cwd, loadTasks }: Session,
-  selectors: readonly string[],
-): Promise<readonly Task[]> {
-  const { tasks, broken } = await loadTasks();
+export async function resolveTasks(session: Session, selectors: readonly string[]): Promise<readonly Task[]> {
+  const { root, cwd, loadTasks } = session;
+  const { tasks, broken, withdrawn = [] } = await loadTasks();
   const ids = [...tasks, ...broken].map(({ id }) => id).sort();
   const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
-  if (unknown.length > 0) throw new UsageError(unknown.join('\n'));
+  if (unknown.length > 0) {
+    const absent = describeAbsentTasks(session, selectors, ids, withdrawn);
+    throw new UsageError((absent.length > 0 ? absent : unknown).join('\n'));
+  }
   if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
   const unusable = broken.filter(({ id }) => chosen.includes(id));
   if (unusable.length > 0) throw new Error(unusable.map(({ message }) => message).join('\n'));
   return tasks.filter(({ id }) => chosen.includes(id));
+}
+
+/** Explains the arguments that name a task which this hand-out leaves out. Its archive has every task's reference. */
+function describeAbsentTasks(
+  { root, cwd }: Session,
+  selectors: readonly string[],
+  ids: readonly string[],
+  withdrawn: readonly Task[],
+): readonly string[] {
+  if (!hasArchive(root)) return [];
+  const absent = [...new Set([...withdrawn.map(({ id }) => id), ...referencesIn(root).keys()])];
+  const unmatched = selectors.filter((word) => selectTasks([word], ids, { root, cwd }).ids.length === 0);
+  return selectTasks(unmatched, absent, { root, cwd }).ids.map((id) => {
+    const reason = withdrawn.some((task) => task.id === id)
+      ? `was withdrawn from this edition, so it can't be graded. Your files in ${taskFolder(id)} are unchanged.`
+      : 'is not in this edition.';
+    return `${shortId(id)} ${reason} Run \`npx grade\` to list the tasks.`;
+  });
+}
+
+/** Resolves the option `--tasks`, such as `3,4,membership`. Without it, selects every task and every elective. */
+export async function resolveTaskList(session: Session, list: unknown): Promise<readonly Task[]> {
+  if (list === undefined) return resolveTasksOrEverything(session);
+  const selectors = typeof list === 'string' ? list.split(',').map((word) => word.trim()) : [''];
+  if (selectors.includes(''))
+    throw new UsageError('Give --tasks once, with the tasks separated by commas, such as --tasks 3,4,membership.');
+  return resolveTasks(session, selectors);
 }
 
 /** Like `resolveTasks`, but no arguments select every task and every elective. */

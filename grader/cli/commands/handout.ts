@@ -2,7 +2,9 @@ import { resolve } from 'node:path';
 import { exitCodes } from '../../results/exit-code.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
+import { resolveTaskList } from '../actions/resolve-tasks.ts';
+import { publishedTasksOption } from '../options.ts';
+import { plural } from '../../support/plural.ts';
 import type { AddCommand } from '../session.ts';
 
 export const addHandout: AddCommand = (yargs, session, finish) =>
@@ -16,6 +18,7 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
           demandOption: true,
           describe: 'A new folder, or an earlier hand-out to update',
         })
+        .option('tasks', publishedTasksOption)
         .option('public-only', {
           type: 'boolean',
           default: false,
@@ -34,10 +37,11 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 handout ../for-students', 'Include all tests'],
           ['$0 handout ../for-students --public-only', 'Include only the public tests (by default, the unit tests)'],
+          ['$0 handout ../for-students --tasks 1,2,3', 'Include only three tasks'],
         ]),
-    async ({ folder, publicOnly, solutions, package: isPackage }) => {
+    async ({ folder, tasks: list, publicOnly, solutions, package: isPackage }) => {
       const { root, cwd, terminal } = session;
-      const tasks = await resolveTasksOrEverything(session);
+      const tasks = await resolveTaskList(session, list);
       // Imported on demand because the starter generator takes half a second to load.
       const write = isPackage
         ? (await import('../../authoring/create-package.ts')).writeHandoutPackage
@@ -51,7 +55,10 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         ? 'Publish it with `npm publish`, or give learners the tarball from `npm pack`.'
         : 'Pack or commit it before you run the grader there, because that adds your own files.';
       terminal.print(
-        wrap(`${folder} is ready to be handed out: ${files} files, with ${tests}. ${next}`, terminal.width),
+        wrap(
+          `${folder} is ready to be handed out: ${files} files, with ${plural(tasks.length, 'task')} and ${tests}. ${next}`,
+          terminal.width,
+        ),
       );
       finish(exitCodes.passed);
     },

@@ -44,7 +44,7 @@ async function importFrom(session: Session, folder: string, overwrite: boolean):
   if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
   const isFile = (await stat(oldRoot).catch(() => null))?.isFile() ?? false;
-  const previous = isFile ? { tasks: [], broken: [] } : await discover(oldRoot);
+  const previous: Discovery = isFile ? { tasks: [], broken: [] } : await discover(oldRoot);
   if (previous.tasks.length + previous.broken.length > 0) return importWorkbook(session, oldRoot, previous, overwrite);
   const code = await importDownload(session, oldRoot, folder, overwrite);
   if (code !== null) return code;
@@ -88,8 +88,9 @@ async function importWorkbook(
   const current = await session.loadTasks();
   let code: ExitCode = exitCodes.passed;
   let imported = 0;
-  for (const [done, oldTask] of previous.tasks.entries()) {
-    session.terminal.status(`${progressBar(done, previous.tasks.length)}  ${escapeText(oldTask.id)}`);
+  const oldTasks = [...previous.tasks, ...(previous.withdrawn ?? [])];
+  for (const [done, oldTask] of oldTasks.entries()) {
+    session.terminal.status(`${progressBar(done, oldTasks.length)}  ${escapeText(oldTask.id)}`);
     const task = current.tasks.find(({ id }) => id === oldTask.id);
     const from = oldTask.submission;
     if (!task) {

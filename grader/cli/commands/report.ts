@@ -1,7 +1,7 @@
 import { readLastRun } from '../../report/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { withWithheldPoints } from '../../results/withheld-points.ts';
-import { withoutElectives, shortId } from '../../workbook/task-id.ts';
+import { countedTasks, shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
@@ -48,7 +48,7 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   // The HTML report contains the whole workbook, so it needs no results and includes the electives.
   const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
   const { tasks: all } = await session.loadTasks();
-  const defaultTasks = isWorkbook ? all : withoutElectives(all);
+  const defaultTasks = isWorkbook ? all : countedTasks(all);
   const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const graded = stored.flatMap(({ task, last }) => (last ? [withWithheldPoints(last.result, task)] : []));

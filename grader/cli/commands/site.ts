@@ -4,8 +4,9 @@ import { exitCodes } from '../../results/exit-code.ts';
 import type { SiteSource } from '../../site/site-source.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { resolveTasksOrEverything } from '../actions/resolve-tasks.ts';
-import type { AddCommand, Session } from '../session.ts';
+import { resolveTaskList } from '../actions/resolve-tasks.ts';
+import { publishedTasksOption } from '../options.ts';
+import { createSession, type AddCommand, type Session } from '../session.ts';
 import { shutdownSignals } from '../terminal/interruptible.ts';
 
 // Hand-outs get `templates/hand-out/site-command.ts.hbs` in place of this file, so no other file may import from `site`.
@@ -15,6 +16,7 @@ const DEFAULT_PORT = 8317;
 const MAX_PORT = 65_535;
 
 interface SourceOptions {
+  readonly tasks: string | undefined;
   readonly from: string | undefined;
   readonly publicOnly: boolean | undefined;
   readonly solutions: boolean | undefined;
@@ -31,6 +33,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
           demandOption: true,
           describe: 'A new folder, or an earlier site to update',
         })
+        .option('tasks', publishedTasksOption)
         .option('public-only', { type: 'boolean', describe: 'Include only the public tests' })
         .option('solutions', {
           type: 'boolean',
@@ -50,6 +53,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 site ../site --serve', 'Build the site and preview it'],
           ['$0 site ../site --public-only --no-solutions', 'Withhold the other tests and the solutions'],
+          ['$0 site ../site --tasks 1,2,3', 'Include only three tasks'],
           ['$0 site ../site --from ../for-students', 'Build the site of a hand-out'],
         ]),
     async ({ folder, serve, port, ...options }) => {
@@ -77,10 +81,13 @@ export const addSite: AddCommand = (yargs, session, finish) =>
     },
   );
 
-async function chooseSource(session: Session, { from, publicOnly, solutions }: SourceOptions): Promise<SiteSource> {
+async function chooseSource(
+  session: Session,
+  { tasks: list, from, publicOnly, solutions }: SourceOptions,
+): Promise<SiteSource> {
   const { sourceOfHandout, sourceOfWorkbook } = await import('../../site/choose-source.ts');
   if (from === undefined) {
-    const tasks = await resolveTasksOrEverything(session);
+    const tasks = await resolveTaskList(session, list);
     return sourceOfWorkbook(session.root, tasks, { publicOnly: publicOnly ?? false, solutions: solutions ?? true });
   }
   if (typeof from !== 'string') throw new UsageError('Give --from only once.');
@@ -88,7 +95,9 @@ async function chooseSource(session: Session, { from, publicOnly, solutions }: S
     throw new UsageError(
       'With --from, the hand-out decides which tests and solutions the site has. Leave out --public-only and --no-solutions.',
     );
-  return sourceOfHandout(session.root, resolve(session.cwd, from));
+  const source = await sourceOfHandout(session.root, resolve(session.cwd, from));
+  const chosen = await resolveTaskList(createSession({ ...session, root: source.workbook }), list);
+  return { ...source, tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)) };
 }
 
 function describeContents({ tasks, hasSolutions }: SiteSource): string {

@@ -25,7 +25,7 @@ import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
 import { message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
-import { withoutElectives } from '../../workbook/task-id.ts';
+import { countedTasks } from '../../workbook/task-id.ts';
 
 const BACKSPACE = '\u007f';
 
@@ -88,7 +88,7 @@ async function goToNextTask(
   const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
   const found = nextTask(taskStatuses(tasks, progress), task);
   if (found) return found.task;
-  const others = withoutElectives(tasks).filter(({ id }) => id !== task.id);
+  const others = countedTasks(tasks).filter(({ id }) => id !== task.id);
   const lines = [
     withheldPointsOf(others) > 0 ? 'All other tasks pass their public tests.' : 'All other tasks are solved.',
   ];
@@ -100,7 +100,7 @@ async function goToNextTask(
 
 async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }: WatchSession): Promise<WatchOutcome> {
   const { root, toolkit, terminal } = session;
-  const tasks = withoutElectives((await session.loadTasks()).tasks);
+  const tasks = countedTasks((await session.loadTasks()).tasks);
   const { options, limits, host } = watchOptions;
   const hashes = await hashSubmissions(tasks);
   terminal.status('all tasks  starting');

@@ -25,7 +25,7 @@ function entryLines({ term, also, text, source, tasks, rules }: Concept, options
     ...(also.length > 0 ? labelled('Also', also.join(', ')) : []),
     ...rules.flatMap((rule) => labelled('Rule', `${rule.name} (${rule.id}), ${rule.source}`)),
     ...labelled('Source', source),
-    ...labelled('Tasks', tasks.map(shortId).join(', ')),
+    ...(tasks.length > 0 ? labelled('Tasks', tasks.map(shortId).join(', ')) : []),
   ];
 }
 

@@ -1,8 +1,8 @@
 import type { Discovery, Progress } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import {
-  electiveStatuses,
-  numberedStatuses,
+  optionalStatuses,
+  countedStatuses,
   nextTask,
   taskStatuses,
   type TaskStatus,
@@ -23,7 +23,7 @@ export function mapLines(
 ): readonly string[] {
   const { paint, width } = options;
   const statuses = taskStatuses(tasks, progress, changed);
-  const [rows, electives] = [numberedStatuses(statuses), electiveStatuses(statuses)];
+  const [rows, electives] = [countedStatuses(statuses), optionalStatuses(statuses)];
   const lines = [
     `${paint.strong('The Consensus')}: ${formatTasksDone(rows, 'task')}, ${formatScore(totalScore(rows))}`,
   ];

@@ -1,6 +1,6 @@
 import { inlineText } from '../../support/inline-text.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { electiveStatuses, numberedStatuses, changedTasks, type TaskStatus } from '../../progress/task-status.ts';
+import { optionalStatuses, countedStatuses, changedTasks, type TaskStatus } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatTasksDone, completionText } from '../views/progress-text.ts';
 import { changedLines } from './changed-lines.ts';
@@ -38,9 +38,9 @@ export function solvedLines(
     return ['', `  ${paint.strong(title)}${' '.repeat(gap)}${action}`, ...lines.map((line) => `    ${line}`)];
   };
   const changed = changedTasks(statuses);
-  const electives = electiveStatuses(statuses);
+  const electives = optionalStatuses(statuses);
   const counts = [
-    formatTasksDone(numberedStatuses(statuses), 'task'),
+    formatTasksDone(countedStatuses(statuses), 'task'),
     ...(electives.some(({ isDone }) => isDone) ? [formatTasksDone(electives, 'elective')] : []),
   ];
   return [

@@ -38,3 +38,11 @@ test('links tasks to their direct prerequisites and reserves a row for each subt
     { top: 5, bottom: 6, height: 1, isDone: false },
   ]);
 });
+
+test('draws no arc to a task that the edition leaves out, and does not wait for it', () => {
+  const stations = mapView(taskStatuses(tasks.slice(2), {})).subtracks.flatMap((subtrack) => subtrack.stations);
+  expect(stations).toMatchObject([
+    { standing: 'ready', arcs: [] },
+    { standing: 'after 3', arcs: [{ top: 2, bottom: 3 }] },
+  ]);
+});

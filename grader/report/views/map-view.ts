@@ -1,7 +1,7 @@
 import type { Task } from '../../results/model.ts';
 import {
-  electiveStatuses,
-  numberedStatuses,
+  optionalStatuses,
+  countedStatuses,
   changedTasks,
   unmetPrerequisites,
   nextTask,
@@ -101,10 +101,10 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
       ? []
       : directPrerequisites(status.task, tasks).map((need) => arcBetween(need, status.task.id)),
   });
-  const total = totalScore(numberedStatuses(statuses));
+  const total = totalScore(countedStatuses(statuses));
   const changed = changedTasks(statuses);
   return {
-    tasksDone: formatTasksDone(numberedStatuses(statuses), 'task'),
+    tasksDone: formatTasksDone(countedStatuses(statuses), 'task'),
     points: formatScore(total),
     percent: percentOf(total.last, total.max),
     subtracks: groups.map((group, i) => ({
@@ -115,7 +115,7 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
     next: next && positionTask(next),
     completion: completionText(statuses),
     changed: changedNotice(changed),
-    electives: electiveStatuses(statuses).map(({ task }) => task.id),
+    electives: optionalStatuses(statuses).map(({ task }) => task.id),
     electivesNotice: electivesNotice(statuses),
   };
 }
@@ -154,9 +154,10 @@ function numberOf(id: string): string {
   return String(taskNumber(id) ?? id);
 }
 
-/** Returns a task's prerequisites, excluding those implied by the others. */
+/** Returns a task's prerequisites in this edition, excluding those implied by the others. */
 function directPrerequisites({ manifest: { needs } }: Task, tasks: readonly Task[]): readonly string[] {
-  return needs.filter((need) => !needs.some((other) => transitivePrerequisites(other, tasks).has(need)));
+  const listed = needs.filter((need) => tasks.some(({ id }) => id === need));
+  return listed.filter((need) => !needs.some((other) => transitivePrerequisites(other, tasks).has(need)));
 }
 
 /** Returns a task's transitive prerequisites. */

@@ -1,8 +1,8 @@
 import {
   changedTasks,
   currentElective,
-  electiveStatuses,
-  numberedStatuses,
+  optionalStatuses,
+  countedStatuses,
   type TaskStatus,
 } from '../../progress/task-status.ts';
 import { withheldPointsOf } from '../../results/withheld-points.ts';
@@ -43,7 +43,7 @@ export function changedNotice(changed: readonly string[]): string {
 
 /** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */
 export function completionText(statuses: readonly TaskStatus[]): string {
-  const counted = numberedStatuses(statuses);
+  const counted = countedStatuses(statuses);
   const withheldPoints = withheldPointsIn(counted);
   const hasChanged = changedTasks(counted).length > 0;
   if (withheldPoints === 0)
@@ -67,7 +67,7 @@ export function formatTasksDone(statuses: readonly TaskStatus[], noun: 'task' | 
 export function electivesNotice(statuses: readonly TaskStatus[]): string {
   const current = currentElective(statuses);
   if (current) return `To continue your elective, run: npx grade watch ${current.task.id}`;
-  const ids = electiveStatuses(statuses).flatMap(({ task, isDone }) => (isDone ? [] : [task.id]));
-  if (ids.length === 0 || numberedStatuses(statuses).some(({ isDone }) => !isDone)) return '';
+  const ids = optionalStatuses(statuses).flatMap(({ task, isDone }) => (isDone ? [] : [task.id]));
+  if (ids.length === 0 || countedStatuses(statuses).some(({ isDone }) => !isDone)) return '';
   return `Electives to try: ${ids.join(', ')}. To start one, run: npx grade next ${ids[0]}`;
 }

@@ -20,11 +20,17 @@ function create(folder, shouldInstall) {
   for (const [packed, name] of Object.entries(PACKED_AS)) renameSync(join(folder, packed), join(folder, name));
   const { install, grade } = commandsOf(process.env['npm_config_user_agent'] ?? '');
   const isReady = shouldInstall && tryInstall(install, folder);
-  const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} task-01`];
+  const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} ${firstTask(folder)}`];
   process.stdout.write(
     `\nYour workbook is in ${folder}. To start:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
   );
   return 0;
+}
+
+/** A course may have left out the first tasks, or all numbered ones. */
+function firstTask(folder) {
+  const numbered = readdirSync(join(folder, 'tasks')).flatMap((name) => /^task-\d+/.exec(name) ?? []);
+  return numbered.sort()[0] ?? readdirSync(join(folder, 'tasks', 'electives')).sort()[0];
 }
 
 /** Returns the commands for the package manager that started this script. */

@@ -23,6 +23,13 @@ test('blames the grader for its own errors', () => {
   expect(viewOf(failing).announcement).toMatch(/not a problem in your code.*The suite threw/);
 });
 
+test('does not call a task solved if the course has more tests', () => {
+  const tests = failing.tests.filter(({ verdict }) => verdict === 'pass');
+  const passing = { task: failing.task, title: failing.title, file: failing.file, tests, points: 2, maxPoints: 2 };
+  expect(viewOf(passing).announcement).toMatch(/^Solved\./);
+  expect(viewOf({ ...passing, withheldPoints: 9 }).announcement).toMatch(/^All public tests pass\..* 9 more points/);
+});
+
 test('names the next stub instead of a failure', () => {
   expect(viewOf(partlyWritten)).toMatchObject({ tone: 'open', marks: [], unwritten: { name: 'onAppendEntries' } });
 });

@@ -1,4 +1,4 @@
-import { nextTask, numberedStatuses, taskStatuses } from '../../../progress/task-status.ts';
+import { nextTask, countedStatuses, taskStatuses } from '../../../progress/task-status.ts';
 import { formatTasksDone } from '../../../report/views/progress-text.ts';
 import type { Progress, Task } from '../../../results/model.ts';
 import { siteUrl, taskPageUrl } from '../assets.ts';
@@ -17,7 +17,7 @@ export function solvedLinks(book: Book, task: Task, progress: Progress): SolvedL
     { label: 'Practise interview questions', url: siteUrl(`interview/?task=${task.id}`) },
   ];
   return {
-    sentence: `${formatTasksDone(numberedStatuses(statuses), 'task')}.`,
+    sentence: `${formatTasksDone(countedStatuses(statuses), 'task')}.`,
     links: links.map(({ label, url }) => ({ label, url: url.href })),
   };
 }
