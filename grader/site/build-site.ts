@@ -3,9 +3,10 @@ import { basename } from 'node:path';
 import { SERVICE_WORKER, type Deployment } from '../web/site/offline/deployment.ts';
 import { buildAssets } from './build-assets.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { fingerprintOf, withFingerprint } from './fingerprints.ts';
 import { listPages, type SitePage } from './list-pages.ts';
 import { COMPARISONS, readDocuments } from './read-documents.ts';
-import { linkBetween, pageFile } from './site-paths.ts';
+import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { renderSiteTemplate } from './site-template.ts';
 
@@ -30,6 +31,7 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
   const pages = await listPages(source, documents);
   const files: Record<string, string | Uint8Array> = { ...documents.figures };
   for (const [name, contents] of Object.entries(assets)) files[assetFolder + name] = contents;
+  const fingerprints = Object.fromEntries(Object.entries(files).map(([path, file]) => [path, fingerprintOf(file)]));
   for (const page of pages) {
     const links = (extension: string): readonly string[] =>
       ['site', page.entry]
@@ -46,15 +48,30 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       scripts: links('js'),
     };
     const partials = { main: `site/${page.template}.html.hbs`, ...HOME_PARTIALS };
-    files[pageFile(page.path)] = await renderSiteTemplate(source, 'layout', view, partials);
+    const html = await renderSiteTemplate(source, 'layout', view, partials);
+    files[pageFile(page.path)] = withFingerprint(html);
+    fingerprints[page.path] = fingerprintOf(html);
   }
+  const serviceWorker = await buildServiceWorker(source, { version: contentHash(files), assetFolder, fingerprints });
   // Without `.nojekyll`, GitHub Pages would leave out files whose names start with an underscore.
-  return { ...files, ...(await buildServiceWorker(source, files, assetFolder)), '.nojekyll': '' };
+  return {
+    ...files,
+    ...serviceWorker,
+    [NOT_FOUND_PAGE]: await buildNotFoundPage(source, assetFolder),
+    '.nojekyll': '',
+  };
 }
 
-function buildServiceWorker(source: SiteSource, files: SiteFiles, assetFolder: string): Promise<SiteFiles> {
-  const paths = Object.keys(files).map((path) => path.replace(/(?<=^|\/)index\.html$/, ''));
-  const deployment: Deployment = { version: contentHash(files), assetFolder, paths: paths.sort() };
+/** The page is shown at any address, so it can't link to other files. Its script is inline. */
+async function buildNotFoundPage(source: SiteSource, assetFolder: string): Promise<string> {
+  const scripts = await bundleForSite(source, {
+    entryPoints: ['grader/web/site/layout/not-found.ts'],
+    define: { ASSET_FOLDER: JSON.stringify(assetFolder) },
+  });
+  return renderSiteTemplate(source, 'not-found', { script: Object.values(scripts).join('') });
+}
+
+function buildServiceWorker(source: SiteSource, deployment: Deployment): Promise<SiteFiles> {
   return bundleForSite(source, {
     entryPoints: { [basename(SERVICE_WORKER, '.js')]: 'grader/web/site/offline/service-worker.ts' },
     format: 'iife',

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -55,6 +55,51 @@ describe.runIf(hasBrowser())('the service worker', () => {
     await statusOf(page).toBe('Available offline');
     expect(requests.filter((url) => !url.startsWith(server.url) && !url.startsWith('blob:'))).toEqual([]);
     expect(problems).toEqual([]);
+  });
+
+  test('caches no wrong answer, replaces one that is already cached, and recovers with the host', async () => {
+    const host = scratchFolder();
+    cpSync(first, host, { recursive: true });
+    const server = await serveTestSite(host);
+    const asset = `${assetsOf(first)}suites-${TASK}.json`;
+    const url = JSON.stringify(server.url + asset);
+    const original = readFileSync(join(first, asset), 'utf8');
+    const breakHost = () => writeFileSync(join(host, asset), '<!doctype html>Sign in');
+    const repairHost = async () => {
+      writeFileSync(join(host, asset), original);
+      await page.evaluate(`dispatchEvent(new Event('online'))`);
+      await statusOf(page).toBe('Available offline');
+    };
+    // The worker of an earlier release would have stored this.
+    const poison = (cache: string) =>
+      page.evaluate(
+        `caches.open(${JSON.stringify(cache)}).then((cache) => cache.put(${url}, new Response('Sign in')))`,
+      );
+
+    breakHost();
+    const { page } = await openSitePage(server, 'glossary/', { serviceWorkers: 'allow' });
+    await poison(`${server.url}${assetsOf(first)} earlier`);
+    await expect.poll(() => cacheNames(page)).toHaveLength(2);
+    // A browser drops the registration if its first installation fails.
+    await expect.poll(() => page.evaluate('navigator.serviceWorker.getRegistration().then((one) => !one)')).toBe(true);
+    await statusOf(page).toBe('');
+    await repairHost();
+
+    breakHost();
+    for (const name of await cacheNames(page)) await poison(name);
+    await page.evaluate(`dispatchEvent(new Event('online'))`);
+    await statusOf(page).toBe('');
+    await repairHost();
+    breakHost();
+    expect(await page.evaluate(`fetch(${url}).then((response) => response.text())`)).toBe(original);
+  });
+
+  test('links from a missing page to the site, under any path', async () => {
+    const server = await serveTestSite(first);
+    const { page } = await openSitePage(server, 'tasks/task-20-tendermint/contract/');
+    expect(await page.getByRole('heading').innerText()).toBe('Page not found');
+    await page.getByRole('link', { name: 'Your work' }).click();
+    await page.waitForURL(`${server.url}work/`);
   });
 
   test('keeps an old tab working after a redeployment, and leaves a site in a subfolder alone', async () => {

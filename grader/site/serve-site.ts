@@ -1,9 +1,12 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { readFile } from 'node:fs/promises';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { unescape } from 'node:querystring';
 import sirv from 'sirv';
 import { UsageError } from '../support/usage-error.ts';
+import { NOT_FOUND_PAGE } from './site-paths.ts';
 
 export interface SiteServer {
   /** The home page's address, with a trailing slash. */
@@ -18,7 +21,11 @@ const HIDDEN = /[/\\]\./;
 /** Serves a folder to this machine only, as a static host would. Port 0 stands for any free port. */
 export async function serveSite(folder: string, port: number, base = '/'): Promise<SiteServer> {
   // With `dev`, files are looked up for each request, so the site can be rebuilt meanwhile.
-  const serveFile = sirv(folder, { dev: true, etag: true });
+  const serveFile = sirv(folder, {
+    dev: true,
+    etag: true,
+    onNoMatch: (_, response) => void sendNotFound(folder, response),
+  });
   const server = createServer((request, response) => {
     const [path = '', query] = (request.url ?? '').split('?');
     if (!`${path}/`.startsWith(base) || HIDDEN.test(unescape(path))) response.writeHead(404).end();
@@ -40,4 +47,9 @@ export async function serveSite(folder: string, port: number, base = '/'): Promi
       await once(server, 'close');
     },
   };
+}
+
+async function sendNotFound(folder: string, response: ServerResponse): Promise<void> {
+  const page = await readFile(join(folder, NOT_FOUND_PAGE)).catch(() => '');
+  response.writeHead(404, { 'content-type': 'text/html' }).end(page);
 }

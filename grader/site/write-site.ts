@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isOccupied } from '../authoring/hand-out.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { buildSite } from './build-site.ts';
+import { NOT_FOUND_PAGE } from './site-paths.ts';
 import type { SiteSource } from './site-source.ts';
 
 /** Lists the generated files, one per line. It marks a folder as a site, and keeps an update from removing other files. */
@@ -18,7 +20,10 @@ export async function writeSite(source: SiteSource, folder: string): Promise<num
     throw new UsageError(
       `Nothing was written, because ${folder} has something else in it. Choose a new or empty folder, or an earlier site.`,
     );
-  const files = await buildSite(source);
+  const hasOwnNotFoundPage = !previous?.includes(NOT_FOUND_PAGE) && existsSync(join(folder, NOT_FOUND_PAGE));
+  const files = Object.fromEntries(
+    Object.entries(await buildSite(source)).filter(([path]) => path !== NOT_FOUND_PAGE || !hasOwnNotFoundPage),
+  );
   const paths = Object.keys(files).sort();
   const obsolete = (previous ?? []).filter((path) => !(path in files));
   const write = async (path: string, contents: string | Uint8Array): Promise<void> => {

@@ -4,8 +4,8 @@ export interface Deployment {
   readonly version: string;
   /** Such as `assets/0123456789ab/`. */
   readonly assetFolder: string;
-  /** The addresses of all files, relative to the site. A page's address is its folder. */
-  readonly paths: readonly string[];
+  /** The fingerprints of all files, by their address relative to the site. A page's address is its folder. */
+  readonly fingerprints: Readonly<Record<string, string>>;
 }
 
 /** It is in the site's root, because a service worker controls only the pages below its own folder. */

@@ -21,18 +21,21 @@ export function keepOffline(status: HTMLElement): void {
     else firstController?.postMessage(null);
   });
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineStatus>) => {
-    if (data.isComplete && !isOutdated()) status.textContent = 'Available offline';
+    if (!isOutdated()) status.textContent = data.isComplete ? 'Available offline' : '';
   });
 
   // Without a connection or with blocked storage, these requests fail, and the page works as before.
-  const register = async (): Promise<void> => {
-    firstController?.postMessage(null);
-    const registration = await serviceWorker.register(script);
-    document.addEventListener('visibilitychange', () => {
-      if (!document.hidden) registration.update().catch(() => {});
-    });
+  const register = (): Promise<ServiceWorkerRegistration | null> => {
+    if (!isOutdated()) firstController?.postMessage(null);
+    return serviceWorker.register(script).catch(() => null);
   };
-  addEventListener('load', () => void register().catch(() => {}));
+  // Registering again also repeats an installation that failed.
+  const refresh = async (): Promise<void> => {
+    if (!document.hidden) await (await register())?.update().catch(() => {});
+  };
+  addEventListener('load', () => void register());
+  addEventListener('online', () => void refresh());
+  document.addEventListener('visibilitychange', () => void refresh());
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Deployment, OfflineStatus } from './deployment.ts';
+import { isIntact } from './is-intact.ts';
 
 /** Defined by `site/build-site.ts`. Browsers install the worker again whenever it changes. */
 declare const DEPLOYMENT: Deployment;
@@ -18,10 +19,15 @@ declare const self: {
 };
 
 const PARALLEL_DOWNLOADS = 4;
+/** Marks a cached response that matched its fingerprint. Earlier releases cached whatever the host sent. */
+const VERIFIED_HEADER = 'x-verified-fingerprint';
 
 const { scope } = self.registration;
-const { version, assetFolder, paths } = DEPLOYMENT;
-const urls = new Set(paths.map((path) => new URL(path, scope).href));
+const { version, assetFolder, fingerprints } = DEPLOYMENT;
+/** Fingerprints by URL. */
+const files = new Map(
+  Object.entries(fingerprints).map(([path, fingerprint]) => [new URL(path, scope).href, fingerprint]),
+);
 /** Caches belong to the whole host. Each name starts with the address of its assets, and so with the site's. */
 const cacheName = `${scope}${assetFolder} ${version}`;
 
@@ -35,38 +41,53 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET') return;
   const { origin, pathname, search } = new URL(request.url);
   const url = origin + pathname.replace(/\/index\.html$/, '/');
-  if (urls.has(url) || isAsset(url)) event.respondWith(findCached(url).then((cached) => cached ?? fetch(request)));
-  else if (urls.has(`${url}/`)) event.respondWith(Response.redirect(`${url}/${search}`));
+  const orFetch = (cached: Response | undefined): Response | Promise<Response> => cached ?? fetch(request);
+  if (files.has(url)) event.respondWith(findVerified(url).then(orFetch));
+  // This keeps the open tabs of earlier deployments working.
+  else if (isAsset(url)) event.respondWith(findCached(url).then(orFetch));
+  else if (files.has(`${url}/`)) event.respondWith(Response.redirect(`${url}/${search}`));
 });
 
 function isAsset(url: string): boolean {
   return url.startsWith(`${scope}assets/`);
 }
 
-/** An asset never changes, so it may come from any cache. That keeps the open tabs of earlier deployments working. */
-function findCached(url: string): Promise<Response | undefined> {
-  return caches.match(url, { ignoreVary: true, ...(!isAsset(url) && { cacheName }) }).catch(() => undefined);
+/** Returns a file of this deployment, if it was verified. */
+async function findVerified(url: string): Promise<Response | undefined> {
+  const cached = await findCached(url, { cacheName });
+  return cached?.headers.has(VERIFIED_HEADER) ? cached : undefined;
 }
 
-/** Downloads the files that the cache lacks, so an interrupted installation resumes. */
+function findCached(url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> {
+  return caches.match(url, { ignoreVary: true, ...options }).catch(() => undefined);
+}
+
+/** Stores the files that the cache lacks, so an interrupted installation resumes. Rejects if one is unavailable. */
 async function fillCache(): Promise<void> {
   const cache = await caches.open(cacheName);
-  const present = new Set((await cache.keys()).map(({ url }) => url));
-  const missing = [...urls].filter((url) => !present.has(url));
+  const queue = [...files];
   const work = async (): Promise<void> => {
-    for (let url = missing.pop(); url !== undefined; url = missing.pop())
-      await cache.put(url, (await findCached(url)) ?? (await download(url)));
+    for (let file = queue.pop(); file !== undefined; file = queue.pop()) {
+      const [url, fingerprint] = file;
+      if (!(await findVerified(url))) await cache.put(url, await obtain(url, fingerprint));
+    }
   };
   await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, work));
 }
 
-async function download(url: string): Promise<Response> {
-  const response = await fetch(url, { cache: isAsset(url) ? 'default' : 'no-cache', priority: 'low' });
-  if (!response.ok) throw new Error(`${url} could not be downloaded.`);
-  if (url.endsWith('/') && !(await response.clone().text()).includes(assetFolder))
-    throw new Error(`${url} belongs to another deployment.`);
-  // Browsers refuse to show a cached page that was redirected. A copy doesn't record the redirection.
-  return new Response(await response.blob(), { headers: response.headers });
+/** Returns the first intact copy of a file. Any cache may have kept a wrong answer, also the browser's own. */
+async function obtain(url: string, fingerprint: string): Promise<Response> {
+  const download = (cache: RequestCache) => (): Promise<Response> => fetch(url, { cache, priority: 'low' });
+  const sources = isAsset(url) ? [() => findCached(url), download('default')] : [download('no-cache')];
+  for (const source of [...sources, download('reload')]) {
+    const response = await source();
+    if (!response || !(await isIntact(url, response, fingerprint))) continue;
+    // Browsers refuse to show a cached page that was redirected. A copy doesn't record the redirection.
+    const copy = new Response(await response.blob(), { headers: response.headers });
+    copy.headers.set(VERIFIED_HEADER, fingerprint);
+    return copy;
+  }
+  throw new Error(`The host did not send this deployment's ${url}.`);
 }
 
 /** Restores files that were evicted, and removes the caches that are no longer needed. */
