@@ -1,5 +1,8 @@
 # Publishes the workbook as a site on GitHub Pages. Copy this file to .github/workflows/ in a repository that contains
 # the workbook. Then choose "GitHub Actions" as the source under Settings, Pages. See grader/docs/SITE.md.
+#
+# A public repository shows its solutions and tests to everyone, whatever the site withholds. For a course, keep the
+# repository private, or publish only the built folder from a second repository.
 name: Publish the site
 on:
   push:
@@ -23,10 +26,12 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      # Anyone who can open the site can download its tests and solutions. To withhold them, add --public-only and
-      # --no-solutions.
-      - run: node grader/bin/grade.js site _site
-      - uses: actions/upload-pages-artifact@v4
+      # Anyone who can open the site can download its tests and solutions. To withhold them, add --public-only,
+      # --no-solutions or --tasks. Keep --public-source: it fails the build if the repository gives them away.
+      - run: node grader/bin/grade.js site _site --public-source="$IS_PUBLIC"
+        env:
+          IS_PUBLIC: ${{ !github.event.repository.private }}
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: _site
   deploy:
@@ -40,4 +45,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

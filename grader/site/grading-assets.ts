@@ -17,6 +17,7 @@ import {
 } from '../web/site/grading/asset-names.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
 /** Builds the workers that compile and grade, and the compiled suites and reference solutions. */
@@ -37,7 +38,7 @@ export async function gradingAssets(source: SiteSource): Promise<SiteFiles> {
   return {
     ...workers,
     [COMPILER_WASM]: wasm,
-    [SHARED_MODULES]: JSON.stringify({ harnessNames, references } satisfies SharedModules),
+    [SHARED_MODULES]: packAsset(JSON.stringify({ harnessNames, references } satisfies SharedModules)),
     ...Object.fromEntries(suites),
   };
 }

@@ -1,4 +1,3 @@
-import { parse } from 'node:path';
 import { transform } from 'esbuild';
 import { loadPuzzles } from '../authoring/puzzles.ts';
 import { playableTasks } from '../harness/protocol/registry.ts';
@@ -15,6 +14,7 @@ import {
 import { parOf, type Puzzle } from '../workbook/puzzle.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import '../protocols/index.ts';
 
@@ -33,15 +33,19 @@ export async function playAssets(source: SiteSource): Promise<SiteFiles> {
       return { task, name, wrong, goal, par: parOf(puzzle) };
     }),
   };
-  const puzzleFiles = puzzles.map(({ task }): [string, string] => [
+  const puzzleFiles = puzzles.map(({ task }): [string, Uint8Array] => [
     puzzlesAsset(task),
-    JSON.stringify(puzzles.filter((puzzle) => puzzle.task === task)),
+    packAsset(JSON.stringify(puzzles.filter((puzzle) => puzzle.task === task))),
   ]);
-  return { ...engine, ...Object.fromEntries(puzzleFiles), [PLAY_INDEX_ASSET]: JSON.stringify(index) };
+  return {
+    [ENGINE_ASSET]: packAsset(engine),
+    ...Object.fromEntries(puzzleFiles),
+    [PLAY_INDEX_ASSET]: JSON.stringify(index),
+  };
 }
 
 /** Bundles the simulator with the references that the tasks need. The page appends the learner's code. */
-function bundleEngine(source: SiteSource, tasks: readonly Task[]): Promise<SiteFiles> {
+async function bundleEngine(source: SiteSource, tasks: readonly Task[]): Promise<string> {
   const files = referencesIn(source.workbook);
   const references = [...new Set(tasks.flatMap(({ id, manifest }) => referencesFor(manifest.part, [id])))];
   const lines = [
@@ -49,12 +53,12 @@ function bundleEngine(source: SiteSource, tasks: readonly Task[]): Promise<SiteF
     ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
     `export const references = { ${references.map((id, i) => `${JSON.stringify(id)}: reference${i}`).join(', ')} };`,
   ];
-  return bundleForSite(source, {
+  const bundled = await bundleForSite(source, {
     stdin: { contents: lines.join('\n'), resolveDir: source.root },
-    entryNames: parse(ENGINE_ASSET).name,
     format: 'iife',
     globalName: ENGINE_GLOBAL,
   });
+  return Object.values(bundled).join('');
 }
 
 /** Turns a puzzle's module into a script. Its only import is the harness. */

@@ -4,6 +4,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
 import { writeHandout } from '../../authoring/hand-out.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { discover } from '../../workbook/discover.ts';
@@ -50,6 +51,23 @@ function node(cwd: string, ...args: string[]) {
 }
 const launcher = (root: string) => join(root, 'grader/bin/grade.js');
 const site = (...args: string[]) => node(project, launcher(installed), 'site', ...args);
+
+/** Runs the build step of the workflow for GitHub Pages, with `args` in place of its folder. */
+function runWorkflow(isPublic: boolean, args: string) {
+  const { jobs } = parse(read(repository, 'templates/site-on-github.yml')) as {
+    jobs: { build: { steps: { run?: string; env?: object }[] } };
+  };
+  const { run = '', env } = jobs.build.steps.find((step) => step.run?.includes(' site ')) ?? {};
+  expect(env).toEqual({ IS_PUBLIC: '${{ !github.event.repository.private }}' });
+  const script = run.replace('grader/bin/grade.js', '"$LAUNCHER"').replace('_site', args);
+  const { status, stdout, stderr } = spawnSync('bash', ['-ec', script], {
+    cwd: project,
+    encoding: 'utf8',
+    env: { ...process.env, LAUNCHER: launcher(installed), IS_PUBLIC: String(isPublic) },
+  });
+  return { code: status, text: (stdout + stderr).replaceAll(/\s+/g, ' ') };
+}
+
 const outcome = (code: number, text: string) => ({ code, text: expect.stringContaining(text) as string });
 
 const filesOf = (folder: string) => glob.sync('**', { cwd: join(project, folder), dot: true }).sort();
@@ -67,6 +85,8 @@ function contentsOf(folder: string) {
     publicTests: titlesIn(true).every(({ name }) => has(wordsOf(name))),
     otherTests: titlesIn(false).some(({ name }) => has(name.replace(/^\w+: /, ''))),
     solutions: has(wordsOf(/Another correct design.*/.exec(design)?.[0] ?? '')),
+    // A minified module exports the function like this, and a bundle defines a getter.
+    references: texts.some((text) => / as onAppendEntriesReply\b|\bonAppendEntriesReply:\(\)=>/.test(text)),
     ownEdits: has(OWN_EDIT),
     points: /gives [^.]+/.exec(read(project, folder, `tasks/${TASK}/index.html`))?.[0],
   };
@@ -76,19 +96,22 @@ const WITHHELD = {
   publicTests: true,
   otherTests: false,
   solutions: false,
+  references: false,
   ownEdits: false,
   points: /gives [^.]+/.exec(read(handout, `tasks/${TASK}/README.md`))?.[0],
 };
 
 test('the package builds a site, and updates it without touching other files', () => {
-  expect(site('site')).toEqual(outcome(0, 'and the solutions'));
+  expect(runWorkflow(true, 'site')).toEqual(outcome(0, 'and the solutions'));
   expect(contentsOf('site')).toEqual({ ...WITHHELD, otherTests: true, solutions: true, points: 'gives 20 of 20' });
   const others = ['.git/HEAD', 'CNAME', 'assets/logo.svg'];
   mkdirSync(join(project, 'site/.git'));
   for (const file of others) writeFileSync(join(project, 'site', file), 'mine');
 
   for (const folder of ['site', 'fresh'])
-    expect(site(folder, '--public-only', '--no-solutions')).toEqual(outcome(0, 'and no solutions'));
+    expect(runWorkflow(false, `${folder} --public-only --no-solutions`)).toEqual(
+      outcome(0, 'and no readable solutions. The grader needs the minified reference'),
+    );
   expect(contentsOf('site')).toEqual(WITHHELD);
   expect(filesOf('site')).toEqual([...filesOf('fresh'), ...others].sort());
   expect(filesOf('fresh')).toContain('.nojekyll');
@@ -124,6 +147,12 @@ test('builds and previews the site of a hand-out, from inside it, until Ctrl-C',
   expect(await once(child, 'exit')).toEqual([0, null]);
 });
 
+test('the workflow refuses to withhold what a public repository shows', () => {
+  const refused = runWorkflow(true, 'unwritten --public-only --no-solutions');
+  expect(refused).toEqual(outcome(2, 'tests and the solutions, but anyone can read them'));
+  expect(filesOf('unwritten')).toEqual([]);
+});
+
 test('refuses bad input and writes nothing', () => {
   mkdirSync(join(project, 'thesis'));
   writeFileSync(join(project, 'thesis/index.html'), 'mine');
@@ -132,6 +161,7 @@ test('refuses bad input and writes nothing', () => {
     [['thesis/index.html'], 'Nothing was written'],
     [['unwritten', '--from', 'thesis'], 'is not a hand-out'],
     [['unwritten', '--from', handout, '--no-solutions'], 'the hand-out decides'],
+    [['unwritten', '--from', handout, '--tasks', '2'], 'task-02 is not in this edition'],
     [['unwritten', '--port', '8000'], 'Add --serve'],
     [['unwritten', '--serve', '--port', 'http'], 'whole number'],
   ] as const)

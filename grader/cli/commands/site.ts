@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import type { SiteSource } from '../../site/site-source.ts';
+import { formatList } from '../../support/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
@@ -14,6 +15,8 @@ import { shutdownSignals } from '../terminal/interruptible.ts';
 /** An uncommon port, because the site's service worker would also answer for the next program that uses it. */
 const DEFAULT_PORT = 8317;
 const MAX_PORT = 65_535;
+const REFERENCES_WARNING =
+  'The grader needs the minified reference solutions, so the site has them. They are packed, but anyone can unpack them.';
 
 interface SourceOptions {
   readonly tasks: string | undefined;
@@ -44,6 +47,10 @@ export const addSite: AddCommand = (yargs, session, finish) =>
           requiresArg: true,
           describe: 'Use the tasks, tests and choice of solutions of this hand-out',
         })
+        .option('public-source', {
+          type: 'boolean',
+          describe: 'This workbook is public, so refuse to build a site that withholds anything of it',
+        })
         .option('serve', { type: 'boolean', describe: 'Then preview the site on this machine, until Ctrl-C' })
         .option('port', {
           type: 'number',
@@ -56,7 +63,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
           ['$0 site ../site --tasks 1,2,3', 'Include only three tasks'],
           ['$0 site ../site --from ../for-students', 'Build the site of a hand-out'],
         ]),
-    async ({ folder, serve, port, ...options }) => {
+    async ({ folder, serve, port, publicSource, ...options }) => {
       if (folder === '') throw new UsageError('Name a folder for the site, such as `npx grade site ../site`.');
       if (port !== undefined && !serve) throw new UsageError('--port is the port of the preview. Add --serve.');
       if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= MAX_PORT))
@@ -64,6 +71,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
       const { cwd, terminal } = session;
       const say = (text: string): void => terminal.print(wrap(text, terminal.width));
       const source = await chooseSource(session, options);
+      if (publicSource) await requireNothingWithheld(session, source);
       // Listening first reports a busy port before anything is written.
       const server = serve
         ? await (await import('../../site/serve-site.ts')).serveSite(resolve(cwd, folder), port ?? DEFAULT_PORT)
@@ -72,6 +80,7 @@ export const addSite: AddCommand = (yargs, session, finish) =>
         terminal.status('Building the site…');
         const files = await (await import('../../site/write-site.ts')).writeSite(source, resolve(cwd, folder));
         say(`The site is in ${folder}: ${plural(files, 'file')}, with ${describeContents(source)}.`);
+        if (!source.hasSolutions) say(REFERENCES_WARNING);
         if (!server) say('Copy the folder to any static web host, or add --serve to preview it.');
         else await waitForShutdown(() => terminal.print([`Open ${server.url}`, 'Press Ctrl-C to stop.']));
       } finally {
@@ -100,9 +109,19 @@ async function chooseSource(
   return { ...source, tasks: source.tasks.filter(({ id }) => chosen.some((task) => task.id === id)) };
 }
 
+async function requireNothingWithheld(session: Session, source: SiteSource): Promise<void> {
+  const { findWithheld } = await import('../../site/find-withheld.ts');
+  const withheld = findWithheld(source, await resolveTaskList(session, undefined));
+  if (withheld.length === 0) return;
+  throw new UsageError(
+    `Nothing was written. The site withholds ${formatList(withheld)}, but anyone can read them in this public repository. ` +
+      'Make the repository private, or build the site elsewhere and publish only its folder. See "Publishing" in grader/docs/SITE.md.',
+  );
+}
+
 function describeContents({ tasks, hasSolutions }: SiteSource): string {
   const tests = tasks.flatMap(({ manifest }) => manifest.tests);
-  return `${plural(tasks.length, 'lesson')}, ${plural(tests.length, 'test')} and ${hasSolutions ? 'the' : 'no'} solutions`;
+  return `${plural(tasks.length, 'lesson')}, ${plural(tests.length, 'test')} and ${hasSolutions ? 'the' : 'no readable'} solutions`;
 }
 
 /** Calls `onReady` once Ctrl-C is handled. */

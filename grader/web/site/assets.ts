@@ -21,12 +21,26 @@ export function taskPageUrl(id: string): URL {
 /** Fetches a generated file. Throws an error that can be shown to the learner. */
 export async function fetchAsset(name: string): Promise<Response> {
   const response = await fetch(assetUrl(name)).catch(() => undefined);
-  if (response?.ok) return response;
-  throw new Error(`${name} could not be loaded. Check your connection, then reload the page.`);
+  return response?.ok ? response : failToLoad(name);
 }
 
 export async function fetchJson<T>(name: string): Promise<T> {
-  return (await (await fetchAsset(name)).json()) as T;
+  return (await (await fetchAsset(name)).json().catch(() => failToLoad(name))) as T;
+}
+
+/** Fetches the text of a file that `site/pack-asset.ts` has compressed. */
+export async function fetchPacked(name: string): Promise<string> {
+  const { body } = await fetchAsset(name);
+  return new Response(body?.pipeThrough(new DecompressionStream('deflate-raw'))).text().catch(() => failToLoad(name));
+}
+
+export async function fetchPackedJson<T>(name: string): Promise<T> {
+  return JSON.parse(await fetchPacked(name)) as T;
+}
+
+/** A host may also answer with a page of its own, such as a login form. */
+function failToLoad(name: string): never {
+  throw new Error(`${name} could not be loaded. Check your connection, then reload the page.`);
 }
 
 let book: Promise<Book> | undefined;

@@ -3,7 +3,7 @@
 export const SUITE_WORKER = 'suite-worker.js';
 export const COMPILER_WORKER = 'compiler-worker.js';
 export const COMPILER_WASM = 'esbuild.wasm';
-export const SHARED_MODULES = 'references.json';
+export const SHARED_MODULES = 'references.bin';
 
 export interface SharedModules {
   /** The exports of `#harness`. */

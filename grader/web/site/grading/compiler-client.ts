@@ -3,7 +3,7 @@ import type { Task } from '../../../results/model.ts';
 import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
 import type { CompiledSource } from '../../../runner/compile/compile-source.ts';
 import { COMPILE_MS_MAX, compilerFailure } from '../../../runner/compile/compiler-failure.ts';
-import { assetUrl, fetchJson } from '../assets.ts';
+import { assetUrl, fetchPackedJson } from '../assets.ts';
 import { WORKBOOK_ROOT } from '../book.ts';
 import { COMPILER_WORKER, HARNESS_FILE, SHARED_MODULES, type SharedModules } from './asset-names.ts';
 import type { CompilerApi } from './compiler-worker.ts';
@@ -18,7 +18,7 @@ let sharedModules: Promise<SharedModules> | undefined;
 
 /** A failed download is repeated on the next call. */
 export function loadSharedModules(): Promise<SharedModules> {
-  return (sharedModules ??= fetchJson<SharedModules>(SHARED_MODULES).catch((error: unknown) => {
+  return (sharedModules ??= fetchPackedJson<SharedModules>(SHARED_MODULES).catch((error: unknown) => {
     sharedModules = undefined;
     throw error;
   }));

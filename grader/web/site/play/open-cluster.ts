@@ -7,7 +7,7 @@ import type { Puzzle } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { decodeFragment } from '../../play/url-fragment.ts';
 import { html } from '../../viewer/elements.ts';
-import { fetchJson } from '../assets.ts';
+import { fetchPackedJson } from '../assets.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
 import { clusterControls, stageOfQuery } from './cluster-controls.ts';
@@ -17,7 +17,7 @@ import { showCluster } from './show-cluster.ts';
 import '../../../protocols/index.ts';
 
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
-  const puzzle = (await fetchJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
+  const puzzle = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
   if (!puzzle) throw new Error(`The puzzle ${name} could not be loaded.`);
   const scripts = { [task.id]: puzzle.code };
   await showCluster(page, task, scripts, playSetupOf(task, scripts, { puzzle }), [

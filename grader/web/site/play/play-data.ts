@@ -1,6 +1,6 @@
 import type { PuzzleText } from '../../../workbook/puzzle.ts';
 
-export const ENGINE_ASSET = 'play-engine.js';
+export const ENGINE_ASSET = 'play-engine.bin';
 export const PLAY_INDEX_ASSET = 'play.json';
 
 /** The global variable that holds the engine's exports in its worker. */
@@ -19,5 +19,5 @@ export interface ListedPuzzle extends Omit<PuzzleText, 'breaks'> {
 
 /** Names the asset that has a task's `Puzzle`s. Their `code` is compiled like a learner's file. */
 export function puzzlesAsset(task: string): string {
-  return `puzzles-${task}.json`;
+  return `puzzles-${task}.bin`;
 }

@@ -5,7 +5,7 @@ import { EngineThread } from '../../play/engine-thread.ts';
 import { PlayController } from '../../play/play-controller.ts';
 import type { PlayHost } from '../../play/play-host.ts';
 import { html } from '../../viewer/elements.ts';
-import { fetchAsset } from '../assets.ts';
+import { fetchPacked } from '../assets.ts';
 import { link, pageUrl, type AppPage } from '../study/app-page.ts';
 import { ENGINE_ASSET, ENGINE_GLOBAL } from './play-data.ts';
 
@@ -17,7 +17,7 @@ export async function showCluster(
   setup: PlaySetup,
   barItems: readonly HTMLElement[],
 ): Promise<void> {
-  const engine = await (await fetchAsset(ENGINE_ASSET)).text();
+  const engine = await fetchPacked(ENGINE_ASSET);
   // The engine comes first, because it removes the worker's storage and network APIs.
   const script = `${engine}\n${ENGINE_GLOBAL}.start(${JSON.stringify(engineSetupOf(task))}, ${learnerModulesSource(scripts)}, ${ENGINE_GLOBAL}.references);`;
   const container = html('div');
