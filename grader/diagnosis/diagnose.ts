@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { RunResult, TypeDiagnostic } from '../results/model.ts';
+import type { RunResult, Task, TypeDiagnostic } from '../results/model.ts';
 import { decodeText } from '../support/decode-text.ts';
 import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
@@ -10,17 +10,21 @@ export interface DiagnoseOptions extends Omit<TaskDiagnosisOptions, 'typeErrors'
   readonly root: string;
   /** By absolute path. */
   readonly typeErrors?: ReadonlyMap<string, readonly TypeDiagnostic[]>;
+  /** If one of these has its file attached (`handedIn`), the workbook's file is not read. */
+  readonly gradedTasks?: readonly Task[];
 }
 
 /** Diagnoses each task's result. Reads the graded file from the workbook, unless `source` is given. */
 export async function diagnose(
   result: RunResult,
-  { root, typeErrors, ...options }: DiagnoseOptions,
+  { root, typeErrors, gradedTasks = [], ...options }: DiagnoseOptions,
 ): Promise<RunResult> {
   const tasks = result.tasks.map(async (task) => {
     const path = resolve(root, task.file);
+    const handedIn = gradedTasks.find(({ id }) => id === task.task)?.handedIn?.source;
+    const known = typeof handedIn === 'string' ? handedIn : options.source;
     // A file that didn't load may be a pipe, and reading it would never finish.
-    const source = options.source ?? (failureToDiagnose(task) && (await tryRead(path)));
+    const source = known ?? (failureToDiagnose(task) && (await tryRead(path)));
     return diagnoseTask(task, { ...options, source, typeErrors: typeErrors?.get(path) });
   });
   return { ...result, tasks: await Promise.all(tasks) };

@@ -1,5 +1,5 @@
 import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
-import type { RunResult } from '../../results/model.ts';
+import type { RunResult, Task } from '../../results/model.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -10,6 +10,7 @@ export async function addDiagnoses(
   { root, terminal }: Session,
   result: RunResult,
   worker?: DiagnosisWorker,
+  gradedTasks: readonly Task[] = [],
 ): Promise<RunResult> {
   if (!result.tasks.some(({ tests }) => tests.some(({ failure }) => failure))) return result;
   const reply = await worker?.diagnose(result);
@@ -22,7 +23,7 @@ export async function addDiagnoses(
     // These modules are slow to load, so import them only when a test has failed.
     const { diagnose } = await import('../../diagnosis/diagnose.ts');
     const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
-    return await diagnose(result, { root, mistakes: await loadMistakes(root) });
+    return await diagnose(result, { root, mistakes: await loadMistakes(root), gradedTasks });
   } catch (error) {
     terminal.note(error instanceof Error ? error.message : String(error));
     return result;

@@ -1,9 +1,14 @@
+import { resolve } from 'node:path';
 import { hashSubmissions } from '../../progress/changed-files.ts';
 import { selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { screenLines } from '../../report/terminal/screen-lines.ts';
 import { taskViewLines } from '../../report/terminal/task-lines.ts';
+import type { Task } from '../../results/model.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { publicSuitesOf } from '../../workbook/manifest.ts';
+import { withSubmittedFiles } from './find-submitted-files.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasks } from './resolve-tasks.ts';
@@ -22,23 +27,27 @@ export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly cache?: boolean | undefined;
   readonly details?: boolean | undefined;
   readonly reference?: boolean | undefined;
+  readonly submission?: unknown;
+  readonly publicFeedback?: boolean | undefined;
 }
 
-/** `grade <task...>`: grades the learner's own files or, with `--reference` and without saving, the references. */
+/** `grade <task...>`: grades the learner's own files or, without saving, the references or a submission. */
 export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
   const options = suiteOptions(args);
   const documents = resolveDocuments(session, args);
+  if (args.publicFeedback && !documents.some(({ format }) => format.name === 'gradescope'))
+    throw new UsageError('--public-feedback needs --format gradescope. No other format can hide tests.');
+  const isOwnWork = !args.reference && args.submission === undefined;
   return withGradePlaceholders(session, documents, async () => {
-    const named = await resolveTasks(session, args.tasks);
-    const tasks = args.reference ? named.map((task) => withReference(root, task)) : named;
+    const tasks = await resolveFiles(session, args);
     // The command that starts a separate process for the learner's code; undefined without `--isolated`.
     const host = await resolveIsolation(session, args);
-    if (tasks[0] && tasks.length === 1 && !args.reference)
+    if (tasks[0] && tasks.length === 1 && isOwnWork)
       await selectTaskIfNoneInProgress(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
-    const hashes = args.reference ? undefined : await hashSubmissions(tasks);
+    const hashes = isOwnWork ? await hashSubmissions(tasks) : undefined;
     const startedAt = performance.now();
     const grade: Grade = (selected, listener) =>
       runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) });
@@ -51,13 +60,28 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     if (documents.every(({ file }) => file !== null)) {
       terminal.print([
         ...runLines(result, reportOptions(root, terminal), args.details ? taskViewLines : screenLines),
-        ...(args.reference ? [] : await reportFooter(session, result)),
+        ...(isOwnWork ? await reportFooter(session, result) : []),
       ]);
     }
     const isDiskFull = hashes !== undefined && !(await saveResult(session, result, hashes));
-    const areWritten = await writeDocuments(session, documents, { result, seconds });
+    const visibleSuites =
+      args.publicFeedback && new Map(tasks.map(({ id, manifest }) => [id, publicSuitesOf(manifest)]));
+    const graded = { result, seconds, ...(visibleSuites && { visibleSuites }) };
+    const areWritten = await writeDocuments(session, documents, graded);
     const code = isDiskFull ? exitCodes.graderError : exitCodeOf(result);
     // A failing reference is not a grade to record, so it fails the command in every format.
     return args.reference && code === exitCodes.failed ? code : exitCodeForDocuments(documents, areWritten, code);
   });
+}
+
+/** Returns the named tasks, each with the file to grade. */
+async function resolveFiles(session: Session, args: GradeArguments): Promise<readonly Task[]> {
+  const { submission, reference, isolated } = args;
+  const tasks = await resolveTasks(session, args.tasks);
+  if (submission === undefined) return reference ? tasks.map((task) => withReference(session.root, task)) : tasks;
+  if (typeof submission !== 'string' || submission === '')
+    throw new UsageError('Give --submission once, with a folder.');
+  if (reference) throw new UsageError('--submission and --reference both choose the files. Use only one of them.');
+  if (!isolated) throw new UsageError("--submission grades somebody else's code. Add --isolated.");
+  return withSubmittedFiles(tasks, resolve(session.cwd, submission));
 }

@@ -35,7 +35,7 @@ export async function runAndDiagnose(
         },
       }),
     );
-    return await addDiagnoses(session, result, diagnosisWorker);
+    return await addDiagnoses(session, result, diagnosisWorker, tasks);
   } finally {
     terminal.status(null);
   }

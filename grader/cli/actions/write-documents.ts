@@ -14,7 +14,7 @@ import type { Session } from '../session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
-type TimedResult = Pick<FormatInput, 'result' | 'seconds'>;
+type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites'>;
 
 /**
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
@@ -22,7 +22,7 @@ type TimedResult = Pick<FormatInput, 'result' | 'seconds'>;
 export async function writeDocuments(
   session: Session,
   documents: readonly OutputDocument[],
-  graded: TimedResult,
+  graded: Grading,
 ): Promise<boolean> {
   const { terminal } = session;
   const usesStdout = documents.some(({ file }) => file === null);
@@ -44,7 +44,7 @@ export async function writeDocuments(
 function createRenderer(
   session: Session,
   { format, file }: OutputDocument,
-  graded: TimedResult,
+  graded: Grading,
 ): () => Promise<string | null> {
   return async () => {
     const submission = classroomSubmission(process.env, new Date());

@@ -30,7 +30,16 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
           type: 'boolean',
           describe: 'Reuse the results of unchanged tasks (default); --no-cache runs them again',
         })
+        .option('submission', {
+          type: 'string',
+          requiresArg: true,
+          describe: "With --isolated: find the tasks' files in this folder, and save nothing",
+        })
         .options(formatOptions)
+        .option('public-feedback', {
+          type: 'boolean',
+          describe: 'With --format gradescope: show only the public tests until grades are published',
+        })
         .options(pageOptions)
         .example([
           ['$0', 'Show your progress and the next task'],
@@ -49,6 +58,8 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
       const tasks = args.tasks.map(String);
       if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
       if (args.reference) throw new UsageError('Name the tasks to check, as in: npx grade all --reference');
+      if (args.submission !== undefined)
+        throw new UsageError('Name the tasks to grade, as in: npx grade task-03 --isolated --submission upload');
       if (resolveDocuments(session, args).length > 0) {
         throw new UsageError(
           'No tasks were given for the report. Name some, as in grade all --html, or run npx grade report for the last results.',

@@ -160,6 +160,24 @@ test("awards all or none of a test's points, with equal totals in every format",
   expect((await junitOf(graded)).attributes).toEqual({ tests: '3', failures: '2', errors: '0', time: '1.5' });
 });
 
+test('Gradescope’s visible output does not depend on the tests that it hides', async () => {
+  const write = async (verdict: Verdict) => {
+    const tests = [testResult('a', 'pass', 3), { ...testResult('secret', verdict), suite: 'cluster' }];
+    const text = await formatNamed('gradescope')?.write({
+      result: { tasks: [taskOf('task-03-commitment', tests)] },
+      root: '/book',
+      visibleSuites: new Map([['task-03-commitment', ['unit']]]),
+    });
+    const document = JSON.parse(text ?? '') as { score: number; output: string; tests: { visibility?: string }[] };
+    expect(validators['gradescope']?.(document)).toBe(true);
+    return { score: document.score, visible: [document.output, ...document.tests.filter((one) => !one.visibility)] };
+  };
+  const [passing, failing] = [await write('pass'), await write('fail')];
+  expect([passing.score, failing.score]).toEqual([5, 3]);
+  expect(failing.visible).toEqual(passing.visible);
+  expect(failing.visible).toMatchObject([expect.stringContaining('3 of 3 points'), { name: 'a (Raft §5)' }]);
+});
+
 test('gives the full grade when all tests pass', async () => {
   expect(await gradeOf('classroom50', perfect)).toMatchObject({ score: 5, 'max-score': 5 });
   expect(await gradeOf('github-classroom', perfect)).toMatchObject({ status: 'pass' });

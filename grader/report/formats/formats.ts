@@ -24,6 +24,8 @@ export interface FormatInput {
   readonly discovery?: Discovery;
   /** Duration of the grading, if known. */
   readonly seconds?: number;
+  /** Used only by Gradescope: by task id, the suites that students see before grades are published. By default all. */
+  readonly visibleSuites?: ReadonlyMap<string, readonly string[]>;
   /** Used only by Classroom 50. */
   readonly submission?: ClassroomSubmission;
 }
@@ -104,7 +106,7 @@ export const formats: readonly Format[] = [
     describe: 'results.json for Gradescope',
     extension: '.json',
     kind: 'grade',
-    write: (input) => json(gradescope(cardOf(input), input.seconds)),
+    write: (input) => json(gradescope(cardOf(input), input.seconds, input.visibleSuites)),
   },
   {
     name: 'prairielearn',

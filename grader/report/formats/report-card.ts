@@ -30,6 +30,8 @@ export interface ReportCard extends Points {
 }
 
 export interface CardTask {
+  /** Such as `task-03-commitment`. */
+  readonly fullId: string;
   /** Such as `task-03`. */
   readonly id: string;
   readonly title: string;
@@ -109,6 +111,7 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
   const { problem, cause, diagnoses: [mistake] = [] } = task;
   const id = shortId(task.task);
   return {
+    fullId: task.task,
     id,
     title: titleOfTask(task),
     file: escapeText(task.file),

@@ -20,7 +20,11 @@ function create(folder, shouldInstall) {
   for (const [packed, name] of Object.entries(PACKED_AS)) renameSync(join(folder, packed), join(folder, name));
   const { install, grade } = commandsOf(process.env['npm_config_user_agent'] ?? '');
   const isReady = shouldInstall && tryInstall(install, folder);
-  const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} ${firstTask(folder)}`];
+  const steps = [
+    `cd ${/\s/.test(folder) ? `"${folder}"` : folder}`,
+    ...(isReady ? [] : [install]),
+    `${grade} ${firstTask(folder)}`,
+  ];
   process.stdout.write(
     `\nYour workbook is in ${folder}. To start:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
   );
