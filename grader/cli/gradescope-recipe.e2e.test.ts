@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { TaskResult } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
@@ -46,6 +47,12 @@ test('the recipe grades a download, and shows nothing of the withheld tests', ()
     /^task-03 Commitment: 0 of 1 public test passed, 0 of \d points?\.\nYour course's tests are worth \d more points?\. [^.]+\.$/,
   );
   expect(existsSync(join(book.root, '.grade/progress.json'))).toBe(false);
+});
+
+test('diagnoses the submitted file, not the workbook’s starter', async () => {
+  const { out } = await grade('3', '--submission', 'submission', '--isolated', '--unsafe', '--seeds', '1', '--json');
+  const { tasks } = JSON.parse(out) as { tasks: [TaskResult] };
+  expect(faulty.split('\n')[(tasks[0].cause?.line ?? 0) - 1]).toContain('function nextCommitIndex');
 });
 
 test('the recipe reports different versions instead of choosing one', () => {

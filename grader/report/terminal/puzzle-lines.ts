@@ -14,6 +14,7 @@ export function puzzleListLines(
   bestStepsOf: BestStepsLookup,
   { paint, width }: ReportOptions,
 ): readonly string[] {
+  if (puzzles.length === 0) return ['There are no puzzles to list.'];
   const solved = puzzles.filter((puzzle) => bestStepsOf(puzzle) !== undefined).length;
   const lines = puzzles.flatMap((puzzle) => {
     const best = bestStepsOf(puzzle);
