@@ -26,9 +26,13 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      # Anyone who can open the site can download its tests and solutions. To withhold them, add --public-only,
-      # --no-solutions or --tasks. Keep --public-source: it fails the build if the repository gives them away.
-      - run: node grader/bin/grade.js site _site --public-source="$IS_PUBLIC"
+      # Anyone who can open the site can download its tests and solutions, so a private repository withholds them.
+      # Remove an option to publish more. Keep --public-source: it fails the build if a public repository gives away
+      # what its site withholds.
+      - run: |
+          options=(--public-only --no-solutions)
+          if [ "$IS_PUBLIC" = true ]; then options=(--public-source); fi
+          node grader/bin/grade.js site _site "${options[@]}"
         env:
           IS_PUBLIC: ${{ !github.event.repository.private }}
       - uses: actions/upload-pages-artifact@v5

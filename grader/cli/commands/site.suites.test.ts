@@ -109,7 +109,7 @@ test('the package builds a site, and updates it without touching other files', (
   for (const file of others) writeFileSync(join(project, 'site', file), 'mine');
 
   for (const folder of ['site', 'fresh'])
-    expect(runWorkflow(false, `${folder} --public-only --no-solutions`)).toEqual(
+    expect(runWorkflow(false, folder)).toEqual(
       outcome(0, 'and no readable solutions. The grader needs the minified reference'),
     );
   expect(contentsOf('site')).toEqual(WITHHELD);
