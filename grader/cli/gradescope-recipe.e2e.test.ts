@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { TaskResult } from '../results/model.ts';
@@ -56,10 +56,13 @@ test('diagnoses the submitted file, not the workbook’s starter', async () => {
 });
 
 test('the recipe reports different versions instead of choosing one', () => {
-  book.write('submission/commitment.ts', reference);
+  book.write(`submission/other/${FILE}`, reference);
+  renameSync(join(book.root, 'submission/tasks'), join(book.root, 'submission/old'));
   expect(runAutograder()).toMatchObject({
     score: 0,
-    output: expect.stringContaining(`different versions of commitment.ts: commitment.ts and ${FILE}.`) as string,
+    output: expect.stringContaining(
+      `different versions of commitment.ts: ${FILE.replace('tasks', 'old')}, other/${FILE}.`,
+    ) as string,
   });
 });
 

@@ -8,7 +8,6 @@ import { taskViewLines } from '../../report/terminal/task-lines.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { publicSuitesOf } from '../../workbook/manifest.ts';
-import { withSubmittedFiles } from './find-submitted-files.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasks } from './resolve-tasks.ts';
@@ -83,5 +82,7 @@ async function resolveFiles(session: Session, args: GradeArguments): Promise<rea
     throw new UsageError('Give --submission once, with a folder.');
   if (reference) throw new UsageError('--submission and --reference both choose the files. Use only one of them.');
   if (!isolated) throw new UsageError("--submission grades somebody else's code. Add --isolated.");
-  return withSubmittedFiles(tasks, resolve(session.cwd, submission));
+  // Imported on demand, because it loads the compiler.
+  const { withSubmittedFiles } = await import('./find-submitted-files.ts');
+  return withSubmittedFiles(session.root, (await session.loadTasks()).tasks, tasks, resolve(session.cwd, submission));
 }
