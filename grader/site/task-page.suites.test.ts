@@ -57,6 +57,10 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
     expect(await text(page, '.cm-suspect-line')).toContain('ctx.log.append');
 
+    const translatedCode = `[...document.querySelectorAll('.result :is(pre, code, .schedule, .counterexample dd)')]
+      .filter((element) => element.translate).map((element) => element.outerHTML)`;
+    expect(await page.evaluate(translatedCode)).toEqual([]);
+
     await click(page, 'Hint');
     await click(page, 'Next hint: the rule');
     expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the rule/);

@@ -62,7 +62,11 @@ export class Board {
     this.#steps.style.width = `${layout.width + SCROLLBAR_WIDTH}px`;
     this.#steps.replaceChildren(sequenceDiagram.element);
     this.element.replaceChildren(
-      html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, headers),
+      html(
+        'div',
+        { 'class': 'names', 'translate': 'no', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` },
+        headers,
+      ),
       this.#steps,
       renderStateTable(run, run.last, layout),
     );

@@ -1,13 +1,16 @@
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 type Content = string | Node | readonly (string | Node)[];
 
-/** Creates an HTML element. Strings become text nodes and are never parsed as markup. */
+const CODE_ELEMENTS: ReadonlySet<string> = new Set(['code', 'kbd', 'pre']);
+
+/** Creates an HTML element. Strings become text nodes and are never parsed as markup. Code is not translated. */
 export function html<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   attributes: Attributes = {},
   content: Content = [],
 ): HTMLElementTagNameMap[Name] {
-  return populate(document.createElement(name), attributes, content);
+  const translate = CODE_ELEMENTS.has(name) ? 'no' : undefined;
+  return populate(document.createElement(name), { translate, ...attributes }, content);
 }
 
 export function svg<Name extends keyof SVGElementTagNameMap>(

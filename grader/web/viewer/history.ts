@@ -22,7 +22,7 @@ function renderOperation(
   const [left, right] = [toPercent(from), to === null ? 100 : toPercent(to)];
   // Right-align labels in the right half, so that they stay on the page.
   const position = left > 50 ? `right: ${100 - right}%` : `left: ${left}%`;
-  return html('div', { class: `operation${isWrong ? ' wrong' : ''}` }, [
+  return html('div', { class: `operation${isWrong ? ' wrong' : ''}`, translate: 'no' }, [
     html('span', {}, client),
     html('div', {}, [
       html('span', { class: 'words', style: position }, `${isWrong ? '✗ ' : ''}${label}`),

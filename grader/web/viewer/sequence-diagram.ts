@@ -57,10 +57,11 @@ export class SequenceDiagram {
     this.#run = run;
     this.#layout = layout;
     this.#lines = svg('svg', { width: layout.width, height: this.topOf(run.last + 1) + layout.row / 2 });
-    this.element = html('div', { 'class': 'picture', 'aria-hidden': 'true', 'style': `width: ${layout.width}px` }, [
-      this.#lines,
-      this.#labels,
-    ]);
+    this.element = html(
+      'div',
+      { 'class': 'picture', 'translate': 'no', 'aria-hidden': 'true', 'style': `width: ${layout.width}px` },
+      [this.#lines, this.#labels],
+    );
   }
 
   /** A row's y offset, allowing for the extra "Reference:" line below the faulty call. */

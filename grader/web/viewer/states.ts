@@ -26,7 +26,7 @@ export function renderStateTable(run: DiagramIndex, rowIndex: number, { gutter, 
   const headers = ['Field', ...nodes.map(({ id }) => id)].map((text) =>
     html('th', { scope: 'col' }, html('span', { class: 'unseen' }, text)),
   );
-  return html('table', { class: 'states', style: `width: ${gutter + column * nodes.length}px` }, [
+  return html('table', { class: 'states', translate: 'no', style: `width: ${gutter + column * nodes.length}px` }, [
     html('caption', {}, html('span', { class: 'unseen' }, 'State of each node after this step')),
     html(
       'colgroup',

@@ -39,7 +39,7 @@ export class Viewer {
     'role': 'region',
     'aria-label': 'Transcript',
   });
-  readonly #headers = html('div', { 'class': 'heads', 'aria-hidden': 'true' });
+  readonly #headers = html('div', { 'class': 'heads', 'translate': 'no', 'aria-hidden': 'true' });
   readonly #rows = html('div', {
     class: 'rows',
     tabindex: 0,

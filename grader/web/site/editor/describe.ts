@@ -13,7 +13,7 @@ export function renderDescription({ signature, documentation }: Description, emp
   const paragraphs = documentation.split(/\n\s*\n/).filter((text) => text !== '');
   return html('div', { class: 'cm-description', tabindex: 0 }, [
     html('div', { class: 'cm-signature' }, code),
-    ...paragraphs.map((text) => html('p', {}, withCodeSpans(text))),
+    ...paragraphs.map((text) => html('p', { translate: 'yes' }, withCodeSpans(text))),
   ]);
 }
 
