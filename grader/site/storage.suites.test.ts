@@ -5,17 +5,18 @@ import type { BrowserContext, Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
-import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
+import { accessibilityProblems, hasBrowser, killBrowser, openProfileOnDisk } from '../testing/browser.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../testing/site.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import type { Book } from '../web/site/book.ts';
 import type { SiteServer } from './serve-site.ts';
-import { write } from './testing/workbench.ts';
+import { waitForResult, write } from './testing/workbench.ts';
 
 const [TASK, OTHER] = ['task-03-commitment', 'task-01-log-replication'];
 const [PAGE, FILE] = [`tasks/${TASK}/`, `tasks/${TASK}/commitment.ts`];
+const CODE = 'export const quorumOf = (servers: number): number => Math.floor(servers / 2) + 1;';
 const PREFIX = 'the-consensus /one/';
 
 /** It has the same site under `one/` and `two/`. */
@@ -32,6 +33,7 @@ async function open(path: string, profile?: BrowserContext): Promise<Page> {
 const editorText = (page: Page) => page.locator('.cm-content').innerText();
 const alertText = async (page: Page) => (await page.getByRole('alert').allInnerTexts()).join('');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
+const saveStatus = (page: Page) => page.locator('.save-status').innerText();
 
 async function grade(page: Page): Promise<void> {
   await page.keyboard.press('Control+Enter');
@@ -88,6 +90,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     await page.reload();
     expect(await editorText(page)).toBe('// first');
     await write(page, '// secon');
+    await expect.poll(() => saveStatus(page)).toBe('Saved in this browser');
     await page.keyboard.press('d');
     await page.close();
     const neighbour = await open(`two/${PAGE}`, page.context());
@@ -96,6 +99,68 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     await click(neighbour, 'Reset');
     expect(await editorText(await open(`one/${PAGE}`, page.context()))).toBe('// second');
     expect(backupsIn((await download(await open('one/work/', page.context()))).files)).toEqual([]);
+  });
+
+  test('survives a killed browser once it is shown as saved', async () => {
+    const folder = scratchFolder();
+    const page = await open(`one/${PAGE}`, await openProfileOnDisk(folder));
+    await write(page, CODE);
+    await write(page, '// last');
+    await expect.poll(() => saveStatus(page)).toBe('Saved in this browser');
+    await killBrowser(page.context());
+    const { files } = await download(await open('one/work/', await openProfileOnDisk(folder)));
+    expect([files[FILE], backupsIn(files)]).toEqual(['// last', [CODE]]);
+  });
+
+  test.each([
+    ['with', '', 'Saved in this browser'],
+    ['without', 'delete self.indexedDB', 'Not safe from a crash'],
+  ])('keeps the text before a large deletion through an immediate reload, %s a database', async (_, script, status) => {
+    const profile = await newProfile();
+    await profile.addInitScript(script);
+    const page = await open(`one/${PAGE}`, profile);
+    await write(page, CODE);
+    await page.keyboard.press('Control+a');
+    await page.keyboard.press('x');
+    await page.reload();
+    expect(await editorText(page)).toBe('x');
+    await expect.poll(() => saveStatus(page)).toBe(status);
+    await click(page, 'Versions');
+    await page.locator('.history-panel summary', { hasText: 'Before a large deletion' }).click();
+    await click(page, 'Restore this version');
+    expect(await editorText(page)).toBe(CODE);
+  });
+
+  test('reports a crash during a grading, but not a grading in another tab, a reload or a close', async () => {
+    const profile = await newProfile();
+    const markers = (page: Page) =>
+      page.evaluate(`Object.keys(localStorage).filter((key) => key.includes(' grading '))`);
+    // The compiler never loads, so a grading never ends.
+    await profile.route('**/*.wasm', () => {});
+    const startGrading = async (page: Page): Promise<void> => {
+      await click(page, 'Grade');
+      await expect.poll(() => markers(page)).toHaveLength(1);
+    };
+    const first = await open(`one/${PAGE}`, profile);
+    await startGrading(first);
+    await first.reload();
+    expect(await markers(first)).toEqual([]);
+    await startGrading(first);
+    const second = await open(`one/${PAGE}`, profile);
+    await write(second, CODE);
+    await expect.poll(() => saveStatus(second)).toBe('Saved in this browser');
+    expect(await markers(second)).toHaveLength(1);
+    await first.close();
+    await expect.poll(() => markers(second)).toEqual([]);
+    await waitForResult(second, 'idle');
+
+    await startGrading(second);
+    const session = await profile.newCDPSession(second);
+    void session.send('Page.crash').catch(() => {});
+    await second.waitForEvent('crash');
+    const third = await open(`one/${PAGE}`, profile);
+    await third.locator('.result .notice', { hasText: 'runs out of memory' }).waitFor();
+    expect([await editorText(third), await markers(third)]).toEqual([CODE, []]);
   });
 
   test('keeps each graded text once, and the text before a reset or restore', async () => {
@@ -181,7 +246,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     const text = `// ${'long'.repeat(20)}`;
     await write(page, text);
     await expect.poll(() => alertText(page)).toContain('storage is full');
-    expect(await page.locator('.save-status').innerText()).toBe('Not saved');
+    expect(await saveStatus(page)).toBe('Not saved');
     await grade(page);
     expect((await download(page)).files[FILE]).toBe(text);
     expect(await asksBeforeLeaving(page)).toBe(true);

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext, type BrowserContextOptions, type Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { onFileFinished } from './cleanup.ts';
 import { findChromium } from './find-browser.ts';
@@ -17,11 +17,12 @@ const DISABLED_FEATURES = [
   'PaintHolding,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
 ];
 const FLAGS = ['--disable-gpu', '--disable-software-rasterizer', `--disable-features=${DISABLED_FEATURES.join()}`];
+const LAUNCH_OPTIONS = { args: FLAGS, ...(executable !== undefined && { executablePath: executable }) };
 
 let started: Promise<Browser> | undefined;
 
 function launchBrowser(): Promise<Browser> {
-  const browser = chromium.launch({ args: FLAGS, ...(executable !== undefined && { executablePath: executable }) });
+  const browser = chromium.launch(LAUNCH_OPTIONS);
   onFileFinished(async () => {
     started = undefined;
     await (await browser).close();
@@ -38,6 +39,26 @@ export interface OpenedPage {
 /** Returns the browser that serves the current test file. */
 export function sharedBrowser(): Promise<Browser> {
   return (started ??= launchBrowser());
+}
+
+/** Starts another browser, which keeps its profile in `folder` and is closed when the test ends. */
+export async function openProfileOnDisk(folder: string): Promise<BrowserContext> {
+  const profile = await chromium.launchPersistentContext(folder, LAUNCH_OPTIONS);
+  onTestFinished(() => profile.close());
+  await profile.addInitScript('delete Navigator.prototype.serviceWorker');
+  return profile;
+}
+
+/** Sends SIGKILL to every process of a browser from `openProfileOnDisk`. */
+export async function killBrowser(profile: BrowserContext): Promise<void> {
+  const session = await (profile.browser() as Browser).newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  const main = processInfo.find(({ type }) => type === 'browser');
+  if (!main) throw new Error('The browser did not report its process.');
+  const closed = profile.waitForEvent('close');
+  // Playwright starts a browser as the leader of its own process group.
+  process.kill(-main.id, 'SIGKILL');
+  await closed;
 }
 
 /** Opens a page from disk and closes it when the test ends. */

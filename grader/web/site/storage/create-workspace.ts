@@ -4,16 +4,19 @@ import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
-import { databaseOpener } from './database.ts';
+import { databaseOpener, sourceDatabaseOpener } from './database.ts';
+import { openGradingMarkers } from './grading-marker.ts';
 import { LocalStore } from './local-store.ts';
 import { mergeRecords } from './merge-records.ts';
 import { requestPersistenceQuietly } from './persistence.ts';
+import { openSourceCopies } from './source-copies.ts';
+import { SourceMirror } from './source-mirror.ts';
 import { openSourceStore } from './source-store.ts';
 import { openVersionStore } from './version-store.ts';
 import { collectRecords, ENTRY_CHECKS, RECORD_NAMES, type RecordEntries, type RecordName } from './work.ts';
 import type { Grading, Workspace, WorkspaceChange } from './workspace-types.ts';
 
-/** `site` names the database and starts every key in `localStorage`. */
+/** `site` names the databases and starts every key in `localStorage`. */
 export function createWorkspace(site: string): Workspace {
   const listeners = new Set<(change: WorkspaceChange) => void>();
   const emit = (change: WorkspaceChange): void => {
@@ -30,10 +33,14 @@ export function createWorkspace(site: string): Workspace {
     // Some browsers count both kinds of storage against one quota.
     if (local.problem === 'full') void dropGradings().then(() => local.flush());
   });
-  const database = databaseOpener(site, () => !local.hasNewerFormat);
+  const isFormatKnown = (): boolean => !local.hasNewerFormat;
+  const database = databaseOpener(site, isFormatKnown);
   const dropGradings = (): Promise<void> => orUndefined(async () => (await database()).clear('gradings'));
   const versions = openVersionStore(local, database, emit);
   const sources = openSourceStore(local, (version) => void versions.keep(version), emit);
+  const copies = openSourceCopies(sourceDatabaseOpener(site, isFormatKnown), dropGradings);
+  const mirror = new SourceMirror(sources, copies, versions.settled, () => emit({ kind: 'durability' }));
+  const markers = openGradingMarkers(site, local);
   const unstoredGradings = new Map<string, Grading>();
 
   const read = <Name extends RecordName>(name: Name): ByTask<RecordEntries[Name]> =>
@@ -72,6 +79,7 @@ export function createWorkspace(site: string): Workspace {
   void versions.moveLeftovers();
 
   return {
+    recovered: mirror.opened,
     sources: () => Object.fromEntries(sources.files().map(({ task, text }) => [task, text])),
     saveSource: ({ id, manifest }, source) => sources.save(id, manifest.file, source),
     resetSource: ({ id, manifest }) => sources.replace(id, manifest.file, null, 'reset'),
@@ -87,6 +95,14 @@ export function createWorkspace(site: string): Workspace {
       if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: digestOf(text) }));
       requestPersistenceQuietly();
       await Promise.all([kept, score && storeGrading(grading)]);
+    },
+    markGrading: markers.mark,
+    takeGradingCrash: async (taskId) => {
+      const starts = await markers.takeAbandoned(taskId);
+      if (starts.length === 0) return false;
+      // A browser that is killed after a grading can lose the removal of its marker, but not its version.
+      const graded = (await versions.list(taskId)).filter(({ reason }) => reason === 'graded');
+      return starts.some((startedAt) => graded.every(({ savedAt }) => savedAt < startedAt));
     },
     lastGrading: async (taskId) =>
       unstoredGradings.get(taskId) ?? orUndefined(async () => (await database()).get('gradings', taskId)),
@@ -119,12 +135,15 @@ export function createWorkspace(site: string): Workspace {
     bestSteps: ({ task, name }) => getOwn(read('puzzles')[task], name),
     saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
 
-    exportWork: async () => ({
-      versions: await versions.list(),
-      files: sources.files(),
-      records: collectRecords(read),
-      damaged: local.damagedTexts(),
-    }),
+    exportWork: async () => {
+      await mirror.opened;
+      return {
+        versions: await versions.list(),
+        files: sources.files(),
+        records: collectRecords(read),
+        damaged: local.damagedTexts(),
+      };
+    },
     importWork: async (work) => {
       for (const { task, file, text } of work.files) sources.replace(task, file, text, 'import');
       const merged = mergeRecords(collectRecords(read), work.records);
@@ -134,7 +153,9 @@ export function createWorkspace(site: string): Workspace {
     },
 
     problem: () => local.problem,
+    durability: () => mirror.durability,
     hasDamagedRecords: () => local.hasFoundDamage,
+    divergedTasks: () => sources.divergedTasks,
     subscribe: (listener) => {
       listeners.add(listener);
       return () => void listeners.delete(listener);

@@ -1,5 +1,6 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase, type StoreNames } from 'idb';
 import { FORMAT } from './local-store.ts';
+import type { SourceRecord } from './source-record.ts';
 import type { Version } from './work.ts';
 import type { Grading } from './workspace-types.ts';
 
@@ -13,17 +14,38 @@ interface Schema extends DBSchema {
   gradings: { key: string; value: Grading };
 }
 
-export type Database = IDBPDatabase<Schema>;
+interface SourceSchema extends DBSchema {
+  /** Keyed by task id. */
+  sources: { key: string; value: SourceRecord };
+}
 
-/** Returns a function that gives the site's IndexedDB database, or rejects. It reconnects after a lost connection. */
+export type Database = IDBPDatabase<Schema>;
+export type SourceDatabase = IDBPDatabase<SourceSchema>;
+
 export function databaseOpener(site: string, isAllowed: () => boolean): () => Promise<Database> {
-  let connection: Promise<Database> | undefined;
+  return opener<Schema>(site, ['versions', 'gradings'], isAllowed);
+}
+
+/**
+ * Sources have their own database. A new store in the other would need an upgrade, which an open tab of an earlier
+ * release could block, and after which that tab could not store versions.
+ */
+export function sourceDatabaseOpener(site: string, isAllowed: () => boolean): () => Promise<SourceDatabase> {
+  return opener<SourceSchema>(`${site} sources`, ['sources'], isAllowed);
+}
+
+/** Returns a function that gives an IndexedDB database, or rejects. It reconnects after a lost connection. */
+function opener<Stores extends DBSchema>(
+  name: string,
+  stores: readonly StoreNames<Stores>[],
+  isAllowed: () => boolean,
+): () => Promise<IDBPDatabase<Stores>> {
+  let connection: Promise<IDBPDatabase<Stores>> | undefined;
   const forget = (): void => (connection = undefined);
-  const connect = async (): Promise<Database> => {
-    const database = await openDB<Schema>(site, FORMAT, {
+  const connect = async (): Promise<IDBPDatabase<Stores>> => {
+    const database = await openDB<Stores>(name, FORMAT, {
       upgrade: (created) => {
-        created.createObjectStore('versions');
-        created.createObjectStore('gradings');
+        for (const store of stores) created.createObjectStore(store);
       },
       blocking: () => {
         database.close();

@@ -9,6 +9,9 @@ const REASONS: Readonly<Record<Version['reason'], string>> = {
   import: 'Before an import',
   conflict: 'Edited in two tabs',
   backup: 'Imported backup',
+  deletion: 'Before a large deletion',
+  periodic: 'While you were typing',
+  recovered: 'Older copy, found on opening',
 };
 
 const timeFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
@@ -36,8 +39,13 @@ export function createHistoryPanel(workspace: Workspace, task: Task): HTMLElemen
     if (thisUpdate !== latestUpdate) return;
     help.textContent =
       versions.length === 0
-        ? 'There are no versions yet. Your code is kept here each time you grade it, and before a reset, restore or import replaces it.'
-        : 'Open a version to read or restore it. Restoring keeps your current text as a version.';
+        ? 'There are no versions yet. Your code is kept here when you grade it, every two minutes while you type, and before a large deletion, reset, restore or import.'
+        : 'Open a version to read or restore it. Restoring keeps your current text as a version. Only old versions marked “While you were typing” are ever deleted.';
+    for (const [text, row] of rows) {
+      if (versions.some((version) => version.text === text)) continue;
+      row.element.remove();
+      rows.delete(text);
+    }
     for (const [i, version] of versions.entries()) {
       const row = rows.get(version.text) ?? createRow(restore);
       rows.set(version.text, row);

@@ -7,7 +7,7 @@ const FORMAT_KEY = 'format';
 const DAMAGED = 'damaged ';
 
 /** A source must not be overwritten before the version that keeps it is stored, and code gets space before records. */
-const WRITE_ORDER = ['version ', 'source '];
+const WRITE_ORDER = ['queued version ', 'source '];
 
 /**
  * One site's part of `localStorage`, whose writes are synchronous and so survive an immediate reload. A value that

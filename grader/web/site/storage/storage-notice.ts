@@ -1,6 +1,5 @@
 import { shortId } from '../../../workbook/task-id.ts';
 import { html } from '../../viewer/elements.ts';
-import { siteUrl } from '../assets.ts';
 import { createDownloadButton } from './transfer/download-work.ts';
 import type { StorageProblem, Workspace } from './workspace-types.ts';
 
@@ -15,6 +14,8 @@ const PROBLEMS: Readonly<Record<StorageProblem, string>> = {
 const DAMAGED = 'Some of your stored work can’t be read. It is kept, and your download has it in .grade/damaged.';
 const LOW_SPACE =
   'This browser’s storage is almost full. Your code is still saved. Download your work, and free some disk space.';
+const NOT_DURABLE =
+  'This browser’s database is full or unavailable. Your code survives a reload, but a crash of the browser can lose your latest edits. Download your work before you stop.';
 
 /** Creates the alerts about storage and about conflicts between tabs. It is empty while all is well. Needs `storage.css`. */
 export function createStorageNotice(workspace: Workspace): HTMLElement {
@@ -37,7 +38,14 @@ export function createStorageNotice(workspace: Workspace): HTMLElement {
   let shownProblem: StorageProblem | null = null;
   const showProblem = (): void => {
     if (workspace.hasDamagedRecords()) announce(DAMAGED, [createDownloadButton(workspace)]);
+    for (const taskId of workspace.divergedTasks())
+      announce(
+        `This browser had two different copies of your code for ${shortId(taskId)}. The task’s editor has one, and the other is kept under Versions. Check which you want.`,
+        [],
+      );
     const problem = workspace.problem();
+    if (problem === null && workspace.durability() === 'failed')
+      announce(NOT_DURABLE, [createDownloadButton(workspace)]);
     if (problem === shownProblem) return;
     shownProblem = problem;
     problemArea.replaceChildren();
@@ -47,7 +55,7 @@ export function createStorageNotice(workspace: Workspace): HTMLElement {
   };
 
   workspace.subscribe((change) => {
-    if (change.kind === 'problem') showProblem();
+    if (change.kind === 'problem' || change.kind === 'durability') showProblem();
     if (change.kind === 'low-space') announce(LOW_SPACE, [createDownloadButton(workspace)]);
     if (change.kind === 'conflict') {
       const text = `You edited ${shortId(change.taskId)} in two tabs at once. The editor has one text, and the other is kept under Versions.`;
@@ -56,17 +64,4 @@ export function createStorageNotice(workspace: Workspace): HTMLElement {
   });
   showProblem();
   return notice;
-}
-
-/** Creates the link "Saved in this browser", which leads to the work page. */
-export function createSaveStatus(workspace: Workspace): HTMLElement {
-  const status = html('a', { class: 'save-status', href: siteUrl('work/').href });
-  const update = (): void => {
-    const isSaved = workspace.problem() === null;
-    status.textContent = isSaved ? 'Saved in this browser' : 'Not saved';
-    status.classList.toggle('is-problem', !isSaved);
-  };
-  workspace.subscribe(({ kind }) => kind === 'problem' && update());
-  update();
-  return status;
 }

@@ -1,14 +1,19 @@
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Database } from './database.ts';
 import { isQuotaError, type LocalStore } from './local-store.ts';
+import { expiredVersions, mergeVersions } from './version-rules.ts';
 import { isVersion, parseChecked, type Version } from './work.ts';
 import type { WorkspaceChange } from './workspace-types.ts';
 
-const KEY_START = 'version ';
+const KEY_START = 'queued version ';
+/** Only read. A tab of the first release would report a version with a newer reason under this key as damaged. */
+const LEGACY_KEY_START = 'version ';
 
 export interface VersionStore {
   /** Stores the version synchronously in the local store, and then moves it to the database, which has more room. */
   readonly keep: (version: Version) => Promise<void>;
+  /** Resolves when the versions kept so far are in the database, or could not be moved there. */
+  readonly settled: () => Promise<unknown>;
   /** The versions of one task or of all, newest first. */
   readonly list: (taskId?: string) => Promise<readonly Version[]>;
   /** Moves the versions that a closed page left in the local store. */
@@ -20,6 +25,9 @@ export function openVersionStore(
   database: () => Promise<Database>,
   emit: (change: WorkspaceChange) => void,
 ): VersionStore {
+  const moves = new Set<Promise<void>>();
+  const localKeys = (taskId?: string): readonly string[] =>
+    [LEGACY_KEY_START, KEY_START].flatMap((start) => local.keys(taskId === undefined ? start : `${start}${taskId} `));
   const readLocal = (key: string): Version | null => local.read(key, (text) => parseChecked(text, isVersion));
 
   const move = async (key: string): Promise<void> => {
@@ -33,36 +41,38 @@ export function openVersionStore(
     }
   };
 
-  const readDatabase = async (taskId?: string): Promise<readonly Version[]> => {
-    const range = taskId === undefined ? null : IDBKeyRange.bound([taskId], [taskId, []]);
-    return (await (await database()).getAll('versions', range)).filter(isVersion);
-  };
+  const readDatabase = async (taskId?: string): Promise<readonly Version[]> =>
+    (await (await database()).getAll('versions', taskId === undefined ? null : rangeOf(taskId))).filter(isVersion);
 
   local.watch((key) => {
-    if (key.startsWith(KEY_START)) emit({ kind: 'versions', taskId: key.split(' ')[1] ?? '' });
+    const start = [LEGACY_KEY_START, KEY_START].find((one) => key.startsWith(one));
+    if (start !== undefined) emit({ kind: 'versions', taskId: key.slice(start.length).split(' ')[0] ?? '' });
   });
 
   return {
     keep: (version) => {
-      const key = `${KEY_START}${version.task} ${digestOf(version.text)}`;
-      local.write(key, JSON.stringify(mergeVersions(readLocal(key), version)));
+      // Periodic versions share a key, so that they can't fill the local store while the database is unavailable.
+      const key = `${KEY_START}${version.task} ${version.reason === 'periodic' ? 'periodic' : digestOf(version.text)}`;
+      const queued = readLocal(key);
+      local.write(key, JSON.stringify(mergeVersions(queued?.text === version.text ? queued : null, version)));
       emit({ kind: 'versions', taskId: version.task });
-      return move(key);
+      const moved: Promise<void> = move(key).finally(() => moves.delete(moved));
+      moves.add(moved);
+      return moved;
     },
+    settled: () => Promise.all(moves),
     list: async (taskId) => {
       // Versions move from the local store to the database, so reading in that order misses none.
-      const waiting = local
-        .keys(taskId === undefined ? KEY_START : `${KEY_START}${taskId} `)
-        .flatMap((key) => readLocal(key) ?? []);
+      const queued = localKeys(taskId).flatMap((key) => readLocal(key) ?? []);
       const byText = new Map<string, Version>();
-      for (const version of [...(await readDatabase(taskId).catch(() => [])), ...waiting]) {
+      for (const version of [...(await readDatabase(taskId).catch(() => [])), ...queued]) {
         const key = `${version.task} ${version.text}`;
         byText.set(key, mergeVersions(byText.get(key), version));
       }
       return [...byText.values()].sort((a, b) => Date.parse(b.savedAt) - Date.parse(a.savedAt));
     },
     moveLeftovers: async () => {
-      for (const key of local.keys(KEY_START)) await move(key);
+      for (const key of localKeys()) await move(key);
     },
   };
 }
@@ -78,16 +88,23 @@ async function putMakingRoom(database: Database, version: Version): Promise<void
   }
 }
 
+/** Also deletes the task's expired versions. */
 async function put(database: Database, version: Version): Promise<void> {
-  const key: [string, string] = [version.task, digestOf(version.text)];
   const { store, done } = database.transaction('versions', 'readwrite', { durability: 'strict' });
-  const written = store.get(key).then((old) => store.put(mergeVersions(isVersion(old) ? old : null, version), key));
-  await Promise.all([written, done]);
+  const write = async (): Promise<void> => {
+    const old = await store.get(keyOf(version));
+    await store.put(mergeVersions(isVersion(old) ? old : null, version), keyOf(version));
+    if (version.reason !== 'periodic') return;
+    const all = (await store.getAll(rangeOf(version.task))).filter(isVersion);
+    for (const expired of expiredVersions(all, Date.now())) await store.delete(keyOf(expired));
+  };
+  await Promise.all([write(), done]);
 }
 
-/** Merges two versions of one text. The later one counts, but a score is never forgotten, and a backup adds nothing. */
-function mergeVersions(old: Version | null | undefined, added: Version): Version {
-  if (!old) return added;
-  const isAddedLater = added.reason !== 'backup' && Date.parse(added.savedAt) >= Date.parse(old.savedAt);
-  return isAddedLater ? { ...old, ...added } : { ...added, ...old };
+function keyOf({ task, text }: Version): [string, string] {
+  return [task, digestOf(text)];
+}
+
+function rangeOf(taskId: string): IDBKeyRange {
+  return IDBKeyRange.bound([taskId], [taskId, []]);
 }

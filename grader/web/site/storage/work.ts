@@ -22,8 +22,18 @@ export interface TaskFile {
   readonly text: string;
 }
 
-/** Why a text was kept: it was graded, it was about to be replaced, or it is an imported workbook's backup. */
-const VERSION_REASONS = ['graded', 'reset', 'restore', 'import', 'conflict', 'backup'] as const;
+/** Why a text was kept. `history-panel.ts` describes each reason. */
+const VERSION_REASONS = [
+  'graded',
+  'reset',
+  'restore',
+  'import',
+  'conflict',
+  'backup',
+  'deletion',
+  'periodic',
+  'recovered',
+] as const;
 
 /** An earlier text of a task's file. Identical texts are one version. */
 export interface Version extends TaskFile {

@@ -10,9 +10,11 @@ export type { Version } from './work.ts';
  * by `problem`, and makes the browser ask before the page is left.
  */
 export interface Workspace {
+  /** Resolves when `sources` has any newer text that only the database had, or when the database has failed. */
+  readonly recovered: Promise<void>;
   /** The edited files. A task without an entry has its starter. */
   readonly sources: () => Sources;
-  /** Saves synchronously. Call it on every change in the editor. */
+  /** Saves synchronously, and may keep the previous text as a version. Call it on every change in the editor. */
   readonly saveSource: (task: Task, source: string) => void;
   /** Keeps the current text as a version and returns to the starter. Emits a `source` change. */
   readonly resetSource: (task: Task) => void;
@@ -26,6 +28,10 @@ export interface Workspace {
    * the last result. It may be called again with the diagnosed result.
    */
   readonly recordGrading: (tasks: readonly Task[], grading: Grading) => Promise<void>;
+  /** Notes that a grading has started. Returns the function to call when it ends, however it ends. */
+  readonly markGrading: (taskId: string) => () => void;
+  /** Whether a page crashed while it graded this task. Each crash is reported once. */
+  readonly takeGradingCrash: (taskId: string) => Promise<boolean>;
   /** Last results are dropped when space runs out. */
   readonly lastGrading: (taskId: string) => Promise<Grading | undefined>;
   readonly progress: () => Progress;
@@ -50,8 +56,11 @@ export interface Workspace {
 
   /** Why work is not being saved, or null. */
   readonly problem: () => StorageProblem | null;
+  readonly durability: () => Durability;
   /** Whether a stored record could not be read. It is kept, and is part of `exportWork`. */
   readonly hasDamagedRecords: () => boolean;
+  /** Ids of the tasks that had two stored texts, neither edited from the other. One of them became a version. */
+  readonly divergedTasks: () => readonly string[];
   /** Returns a function that unsubscribes. */
   readonly subscribe: (listener: (change: WorkspaceChange) => void) => () => void;
 }
@@ -70,15 +79,19 @@ export interface PuzzleName {
 
 export type StorageProblem = 'full' | 'blocked' | 'newer-format';
 
+/** Whether the sources would survive a crash of the browser: `durable` once the database has written them to disk. */
+export type Durability = 'durable' | 'pending' | 'failed';
+
 export type WorkspaceChange =
-  /** Another tab, a reset, a restore or an import replaced the text. An editor must show `sources()[taskId] ?? starter`. */
+  /** Another tab, a reset, a restore, an import or a recovery replaced the text. An editor must show `sources()[taskId] ?? starter`. */
   | { readonly kind: 'source'; readonly taskId: string }
   /** Two tabs edited the task at once, and the overwritten text became a version. */
   | { readonly kind: 'conflict'; readonly taskId: string }
   | { readonly kind: 'versions'; readonly taskId: string }
   /** Progress, hint levels, reviews or puzzle scores changed, in this tab or another. */
   | { readonly kind: 'records' }
-  /** `problem` or `hasDamagedRecords` changed. */
+  /** `problem`, `hasDamagedRecords` or `divergedTasks` changed. */
   | { readonly kind: 'problem' }
+  | { readonly kind: 'durability' }
   /** The work is saved, but there was no room for a version in the database. */
   | { readonly kind: 'low-space' };

@@ -6,7 +6,8 @@ import { starterOf, taskOf, tasksOf, type Book, type Sources } from '../book.ts'
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
 import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
 import { createHistoryPanel } from '../storage/history-panel.ts';
-import { createSaveStatus, createStorageNotice } from '../storage/storage-notice.ts';
+import { createSaveStatus } from '../storage/save-status.ts';
+import { createStorageNotice } from '../storage/storage-notice.ts';
 import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
 import { createDialog } from './dialog.ts';
 import { gradeAndDiagnose } from './grade-and-diagnose.ts';
@@ -19,9 +20,14 @@ import { createSplitter } from './splitter.ts';
 import { Toolbar } from './toolbar.ts';
 import { messageOf } from '../../../support/message-of.ts';
 
+const CRASHED =
+  'Your last grading did not finish, because this tab crashed or the browser was forced to quit. A tab usually crashes when code runs out of memory. Before you grade again, look for a very large array or string, or one that grows without end. Your code and points are unchanged.';
+
 /** Fills `parent` with the toolbar, the editor and the task's last result. */
 export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
-  await new Workbench(parent, book, taskOf(book, taskId), await openWorkspace()).showLastGrading();
+  const workbench = new Workbench(parent, book, taskOf(book, taskId), await openWorkspace());
+  await workbench.showLastGrading();
+  await workbench.reportCrash();
 }
 
 /** Returns 0 if there is none. */
@@ -57,7 +63,7 @@ class Workbench {
       goToLine: (line) => this.#editor.goToLine(line),
       showHints: (element, result) => void showHints(element, result, workspace),
     });
-    const editorPane = html('div', { class: 'editor-pane' });
+    const editorPane = html('div', { class: 'editor-pane', translate: 'no' });
     const panes = html('div', { class: 'panes' });
     panes.append(editorPane, createSplitter(panes), this.#panel.element);
     parent.replaceChildren(this.#toolbar.element, createStorageNotice(workspace), panes, this.#panel.announcer);
@@ -86,6 +92,11 @@ class Workbench {
     } catch {
       // The stored result is damaged. The next grading replaces it.
     }
+  }
+
+  async reportCrash(): Promise<void> {
+    if (!(await this.#workspace.takeGradingCrash(this.#task.id)) || this.#currentRun) return;
+    this.#panel.failRun(CRASHED, html('p', { class: 'notice bad' }, CRASHED));
   }
 
   #listen(): void {
@@ -145,6 +156,7 @@ class Workbench {
     const source = this.#editor.getSource();
     const status = this.#panel.startRun();
     this.#toolbar.setRunning(true);
+    const endGrading = this.#workspace.markGrading(this.#task.id);
     try {
       const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
       const finished = await gradeAndDiagnose(this.#grader, this.#task, request, status);
@@ -164,6 +176,7 @@ class Workbench {
         retryNotice(message, () => void this.#grade()),
       );
     } finally {
+      endGrading();
       if (run === this.#currentRun) this.#toolbar.setRunning(false);
     }
   }
