@@ -355,6 +355,30 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     expect([files[FILE], files['.grade/damaged/1.txt']]).toEqual(['// typed', damaged]);
   });
 
+  test('an import shows what it would replace, and changes nothing until it is confirmed', async () => {
+    const editor = await open(`one/${PAGE}`);
+    await write(editor, '// mine');
+    const page = await open('one/work/', editor.context());
+    const zip = zipSync({ [FILE]: strToU8('// older'), [`tasks/${OTHER}/log-replication.ts`]: strToU8('// new') });
+    const before = await page.evaluate('({ ...localStorage })');
+    await importFile(page, 'work.zip', zip);
+    expect(await page.getByRole('dialog').innerText()).toMatch(/in 1 file\?[^]*− \/\/ mine\s+\+ \/\/ older/);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await click(page, 'Cancel the import');
+    await page.getByText('nothing was changed').waitFor();
+    expect(await page.evaluate('({ ...localStorage })')).toEqual(before);
+
+    await importFile(page, 'work.zip', zip);
+    await page.getByRole('dialog').waitFor();
+    await write(editor, '// meanwhile');
+    await expect.poll(() => page.evaluate('Object.values(localStorage).join()')).toContain('// meanwhile');
+    await click(page, 'Replace 1 file');
+    await page.getByRole('dialog').getByText('// meanwhile').waitFor();
+    await click(page, 'Replace 1 file');
+    await page.getByText('Imported 2 files.').waitFor();
+    await expect.poll(() => editorText(editor)).toBe('// older');
+  });
+
   test('refuses a bad import before anything changes, and runs no imported code', async () => {
     const editor = await open(`one/${PAGE}`);
     await write(editor, '// mine');
@@ -379,6 +403,7 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     const code = `new BroadcastChannel('ran').postMessage('');`;
     await page.evaluate(`(self.channel = new BroadcastChannel('ran')).onmessage = () => (self.hasRun = true)`);
     await importFile(page, 'commitment.ts', Buffer.from(`\ufeff${code}`, 'utf16le'));
+    await click(page, 'Replace 1 file');
     await expect.poll(() => editorText(editor)).toBe(code);
     await editor.reload();
     expect(await editorText(editor)).toBe(code);

@@ -4,8 +4,10 @@ import { html } from '../../../viewer/elements.ts';
 import { loadBook, taskPageUrl } from '../../assets.ts';
 import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
+import { findReplacements } from '../transfer/replacements.ts';
 import { RECORD_NAMES, type RecordName } from '../work.ts';
 import type { Workspace } from '../workspace-types.ts';
+import { confirmReplacements } from './import-confirmation.ts';
 import { messageOf } from '../../../../support/message-of.ts';
 
 const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
@@ -21,14 +23,19 @@ export function createImportSection(workspace: Workspace): HTMLElement {
   const outcome = html('div', { class: 'import-outcome', role: 'status' });
   const refusal = html('div', { class: 'import-outcome is-refusal', role: 'alert' });
 
+  let isImporting = false;
   const importFiles = async (files: readonly File[]): Promise<void> => {
     const [first] = files;
-    if (!first) return;
+    // A file can be dropped while the dialog is open.
+    if (!first || isImporting) return;
+    isImporting = true;
     refusal.replaceChildren();
     outcome.replaceChildren('Importing…');
     try {
-      const book = await loadBook();
+      const [book] = await Promise.all([loadBook(), workspace.recovered]);
       const found = await readImport(files, book.tasks, workspace.sources());
+      if (!(await mayReplace(found, book, workspace)))
+        return outcome.replaceChildren('The import was cancelled, and nothing was changed.');
       await workspace.importWork(found.work);
       outcome.replaceChildren(...describeImport(found, book));
     } catch (error) {
@@ -38,6 +45,8 @@ export function createImportSection(workspace: Workspace): HTMLElement {
         html('p', {}, html('strong', {}, `${name} not imported, and nothing was changed.`)),
         html('p', {}, messageOf(error)),
       );
+    } finally {
+      isImporting = false;
     }
   };
 
@@ -58,13 +67,24 @@ export function createImportSection(workspace: Workspace): HTMLElement {
     html(
       'p',
       {},
-      'Choose or drop a download, a zip of a workbook, or task files. Code that they replace is kept as a version. Imported code runs only when you grade or play it.',
+      'Choose or drop a download, a zip of a workbook, or task files. You are asked before they replace any of your code. Imported code runs only when you grade or play it.',
     ),
     button,
     input,
     outcome,
     refusal,
   ]);
+}
+
+/** Asks again if another tab has changed the code while the learner was deciding. */
+async function mayReplace({ work }: Import, { tasks }: Book, workspace: Workspace): Promise<boolean> {
+  let confirmed = '';
+  for (;;) {
+    const replacements = findReplacements(work.files, tasks, workspace.sources());
+    if (replacements.length === 0 || JSON.stringify(replacements) === confirmed) return true;
+    if (!(await confirmReplacements(replacements))) return false;
+    confirmed = JSON.stringify(replacements);
+  }
 }
 
 function describeImport({ work: { files, versions, records }, skipped }: Import, { tasks }: Book): readonly Node[] {
