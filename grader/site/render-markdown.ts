@@ -52,7 +52,7 @@ function createSiteParser(): MarkdownIt {
   rules['fence'] = (tokens, i) => {
     const { info = '', content = '' } = tokens[i] ?? {};
     const code = ['ts', 'js'].includes(info) ? highlightTypeScript(content) : markdown.utils.escapeHtml(content);
-    return `<pre><code>${code}</code></pre>\n`;
+    return `<pre translate="no"><code>${code}</code></pre>\n`;
   };
   // A wide table scrolls, so the keyboard must reach it.
   rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
