@@ -28,6 +28,8 @@ export interface ChoiceRules {
   readonly showPath: (path: string) => string;
 }
 
+const CHOOSE = 'To change that, use --only and --choose.';
+
 /** Compares the outcomes of a task's versions. `graded` is not empty, and has the order of `orderVersions`. */
 export function chooseVersion(
   { task, ungradedCount, isBuiltOn, isChosenByInstructor }: SubmittedTask,
@@ -35,11 +37,11 @@ export function chooseVersion(
   { takesBest, showPath }: ChoiceRules,
 ): Choice {
   const markOf = ({ points, timing }: GradedVersion): number => penalize(points, timing);
-  const list = (versions: readonly GradedVersion[]): string =>
-    versions.map((one) => `${showPath(one.copy.path)} (${plural(markOf(one), 'point')})`).join(', ');
+  const describe = (one: GradedVersion): string => `${showPath(one.copy.path)} (${plural(markOf(one), 'point')})`;
+  const list = (versions: readonly GradedVersion[]): string => versions.map(describe).join(', ');
   const latest = graded.filter(({ isLatest }) => isLatest);
   const best = latest.reduce((a, b) => (markOf(b) > markOf(a) ? b : a));
-  const { isInOwnPlace, isAmongSolutions } = best.copy;
+  const { isInOwnPlace, isAmongSolutions, isKnownSolution } = best.copy;
   const isFull = markOf(best) === maxPointsOf([task]);
   // Different faults may cost the same here, but not in a later task that runs this code.
   const isUnanimous = latest.every((one) => markOf(one) === markOf(best) && (one === best || isFull || !isBuiltOn));
@@ -55,13 +57,15 @@ export function chooseVersion(
     holds: [
       ...(isCertain
         ? []
-        : [isAmongSolutions ? holds.amongSolutions(id, list([best])) : holds.differentVersions(id, list(latest))]),
+        : [isAmongSolutions ? holds.amongSolutions(id, describe(best)) : holds.differentVersions(id, list(latest))]),
       ...(ungradedCount > 0 && !(isFull && isInOwnPlace) ? [holds.tooManyVersions(id, graded.length)] : []),
     ],
-    notes: isCertain && others.length > 0 ? [`${id}: ${list([best])} counts; there is also ${list(others)}.`] : [],
-    warnings:
-      better.length > 0
-        ? [`${id}: the later ${list([best])} counts, not ${list(better)}. To change that, use --only and --choose.`]
-        : [],
+    notes: isCertain && others.length > 0 ? [`${id}: ${describe(best)} counts; there is also ${list(others)}.`] : [],
+    warnings: [
+      ...(better.length > 0 ? [`${id}: the later ${describe(best)} counts, not ${list(better)}. ${CHOOSE}`] : []),
+      ...(isKnownSolution && !isInOwnPlace && !isUnanimous
+        ? [`${id}: ${describe(best)} counts, but has the same code as a solution of the workbook. ${CHOOSE}`]
+        : []),
+    ],
   };
 }

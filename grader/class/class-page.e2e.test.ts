@@ -118,9 +118,7 @@ test('the scores table has a row for everyone and escapes formulas', async () =>
     tasks,
     root,
   );
-  expect(scoresTable(onlyStarters)).toContain(
-    '"eve",0,"","","Nothing was submitted for these tasks, or only starters."',
-  );
+  expect(scoresTable(onlyStarters)).toContain('"eve",0,"","","Only starters were found, which earn 0."');
 });
 
 test.runIf(hasBrowser())(

@@ -33,6 +33,8 @@ export interface Copy {
   readonly savedAt: string | undefined;
   /** It is the file that the student's own runs graded. */
   readonly isInOwnPlace: boolean;
+  /** Its code is that of a solution of some release. */
+  readonly isKnownSolution: boolean;
   /** It lies among a clone's solutions without being a known one, so it may come from an unreleased commit. */
   readonly isAmongSolutions: boolean;
   /** The other files in its task's folder. */
@@ -46,6 +48,8 @@ export interface Doubt {
   readonly hold: Hold;
   /** It only resembles the task's file, so a real version takes precedence. */
   readonly isWeak?: boolean;
+  /** It was read, and has some of the task's functions. */
+  readonly hasCode?: boolean;
 }
 
 export interface Findings {
@@ -124,11 +128,10 @@ function classify(
     const isExplained =
       solutionPath !== null || isLessonFile(path) || scope.tasks.some((one) => one !== task && exportsAll(one));
     if (isExplained || facts?.isStarter || !declaresMost(source, task, facts)) return undefined;
-    return { attempt, task, hold: holds.lookalike(path, task), isWeak: true };
+    return { attempt, task, hold: holds.lookalike(path, task), isWeak: true, hasCode: true };
   }
-  const isShipped = (known: KnownSolution): boolean =>
-    known.path === solutionPath && known.codeHash === facts?.codeHash;
-  if (scope.wanted.get(task)?.some(isShipped)) return undefined;
+  const solutions = scope.wanted.get(task)?.filter(({ codeHash }) => codeHash === facts?.codeHash) ?? [];
+  if (solutions.some((known) => known.path === solutionPath)) return undefined;
 
   const isInOwnPlace = hasName && isOwnPlace(path, task, paths);
   return {
@@ -139,6 +142,7 @@ function classify(
     facts,
     savedAt: stamp?.checksums.includes(checksumOf(source)) ? stamp.savedAt : undefined,
     isInOwnPlace,
+    isKnownSolution: solutions.length > 0,
     isAmongSolutions: solutionPath !== null && taskIdOf(solutionPath) === task.id,
     neighbours: isInOwnPlace ? listNeighbours(path, paths) : [],
   };

@@ -179,6 +179,19 @@ test.each<[string, Files]>([
   expect(warnings).toContain('Look at it before you enter a zero');
 });
 
+test.each<[string, Files, RegExp]>([
+  ['a starter beside a document', { 'one.ts': STARTER, 'essay.docx': 'PK\x03\x04' }, /Only starters .* other files/],
+  [
+    'pasted code beside a faulty file',
+    { 'one.ts': 5, 'text.html': `<pre>${codeFor(9)}` },
+    /text\.html may be the work/,
+  ],
+  ['pasted code beside a correct file', { 'one.ts': 20, 'text.html': `<pre>${codeFor(9)}` }, /^$/],
+  ['a report beside a faulty file', { 'one.ts': 5, 'one.pdf': '%PDF-1.4' }, /^$/],
+])('checks a mark with %s', async (_, files, warning) => {
+  expect(await gradeAda(files)).toMatchObject({ held: '', warnings: expect.stringMatching(warning) as string });
+});
+
 test('work that Canvas marks as late is listed for checking if there is a deadline', async () => {
   const files = { 'ada_LATE_1_8_one.ts': 5, 'ben_2_9_one.ts': 6 };
   const { scores } = await runClass(files, { due: deadline.due });

@@ -53,7 +53,7 @@ export const holds = {
   refusedEntry: (name: string, why: string): Hold => ({ why: `${name} ${why}.`, remedy: 'Correct or remove it.' }),
   unopenedArchive: (path: string): Hold => ({
     why: `${path} may contain the work, but was not opened.`,
-    remedy: 'Unpack or remove it.',
+    remedy: 'Repack it as a zip with the same name and place, or remove it.',
   }),
   unreadableUpload: (problem: string): Hold => ({
     why: problem,
@@ -69,7 +69,7 @@ export const holds = {
   }),
   differentVersions: (task: string, versions: string): Hold => ({
     why: `${task} has different versions, in no known order: ${versions}.`,
-    remedy: 'Add --take-best for the whole class, or choose with --only <student> --choose <file>.',
+    remedy: 'Repeat the command with --take-best, or choose with --only <student> --choose <file>.',
   }),
   amongSolutions: (task: string, version: string): Hold => ({
     why: `The best code for ${task} is ${version}, which may have come with the workbook.`,

@@ -1,9 +1,11 @@
+import { shortId } from '../workbook/task-id.ts';
 import type { Warning } from './assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
 import { timingOf } from './marks.ts';
 import type { ClassSettings } from './settings.ts';
+import type { StoredSubmission } from './stored.ts';
 
 /* Groups repeated messages, for the screen and the page. */
 
@@ -55,8 +57,20 @@ export function collectWarnings(
       return [
         ...(submission.warnings ?? []),
         ...(problem !== null && !tooLate ? [NO_CODE] : []),
+        ...describeZeros(submission),
         ...(problem === null && isUnpenalized ? [MARKED_LATE] : []),
       ].map((text) => ({ submission: id, text }));
     }),
   ];
+}
+
+/** Zeros that say nothing about the student's understanding. */
+function describeZeros({ tasks, ignored }: StoredSubmission): readonly string[] {
+  if (tasks.length > 0 && tasks.every(({ isStarter }) => isStarter))
+    return [
+      `Only starters were found, which earn 0.${ignored.length > 0 ? ' The page lists other files: look at them first.' : ''}`,
+    ];
+  return tasks.flatMap(({ result: { task, problem } }) =>
+    problem ? `${shortId(task)} earns 0 because the file can’t be run. The report says why.` : [],
+  );
 }

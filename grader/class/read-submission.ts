@@ -28,7 +28,8 @@ export interface Submission {
   readonly ignored: readonly string[];
   /** Doubts that no comparison of the versions can remove. */
   readonly holds: readonly Hold[];
-  readonly warnings: readonly string[];
+  /** Weaker doubts, which matter only if the task doesn't get full points. */
+  readonly warnings: readonly { readonly task: string; readonly text: string }[];
   /** Why no assigned task can be graded, or null. */
   readonly problem: string | null;
 }
@@ -76,7 +77,7 @@ export async function readSubmission(
   const isEmpty = !tasks.some(({ task }) => assigned.includes(task.id));
 
   const doubts = chosenPaths.filter((path) => !copies.some((copy) => copy.path === path)).map(holds.missingChoice);
-  const warnings: string[] = [];
+  const warnings: Submission['warnings'][number][] = [];
   for (const task of wanted) {
     const submitted = tasks.find((one) => one.task === task);
     const written = submitted?.versions.filter(({ isLatest, copy }) => isLatest && isWritten(copy)) ?? [];
@@ -89,7 +90,8 @@ export async function readSubmission(
     for (const doubt of findings.flatMap((found) => found.doubts)) {
       if ((doubt.task ?? task) !== task || isSuperseded(doubt, written)) continue;
       if (!doubt.isWeak || (written.length === 0 && !isEmpty)) doubts.push(doubt.hold);
-      else if (written.every(({ copy }) => isResubmitted(copy.attempt, doubt.attempt))) warnings.push(doubt.hold.why);
+      else if (doubt.hasCode || written.every(({ copy }) => isResubmitted(copy.attempt, doubt.attempt)))
+        warnings.push({ task: task.id, text: doubt.hold.why });
     }
   }
   const absence = tooLate ? 'was submitted after the due date' : describeAbsence(assigned, ignored);

@@ -93,9 +93,6 @@ function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly 
     return decision.holds.map((hold) => `${isPending ? '' : 'Held: '}${describeHold(hold)}`);
   if (!submission) return [];
   return [
-    ...(tasks.some(({ id }) => resultOf(submission, id))
-      ? []
-      : ['Nothing was submitted for these tasks, or only starters.']),
     ...submission.tasks.flatMap(({ result }) => {
       const text = result.problem?.message ?? result.remark;
       return text === undefined ? [] : [`${shortId(result.task)}: ${text}`];

@@ -61,7 +61,7 @@ export function settleSubmission(
   if (tasks.length < submission.tasks.filter(({ task }) => assigned.includes(task.id)).length) return null;
   const position = ({ result }: StoredTask): number => assigned.indexOf(result.task);
   return {
-    ...metadataOf(entrant, submission, [...choices.values()], assigned),
+    ...metadataOf(entrant, submission, [...choices.values()], tasks, assigned),
     ...(compared.length > 0 && { compared }),
     tasks: tasks.sort((a, b) => position(a) - position(b)),
   };
@@ -95,12 +95,17 @@ function metadataOf(
   entrant: Entrant,
   submission: Submission,
   choices: readonly Choice[],
+  tasks: readonly StoredTask[],
   assigned: readonly string[],
 ): Omit<StoredSubmission, 'tasks'> {
   const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
   const notes = [...entrantNotes, ...choices.flatMap((choice) => choice.notes)];
   const holds = [...entrantHolds, ...submission.holds, ...choices.flatMap((choice) => choice.holds)];
-  const warnings = [...submission.warnings, ...choices.flatMap((choice) => choice.warnings)];
+  const solved = tasks.flatMap(({ result }) => (result.points === result.maxPoints ? result.task : []));
+  const warnings = [
+    ...submission.warnings.flatMap(({ task, text }) => (solved.includes(task) ? [] : text)),
+    ...choices.flatMap((choice) => choice.warnings),
+  ];
   const uploads = attempts.filter((attempt) =>
     choices.some(({ version: { copy } }) => copy.attempt === attempt && assigned.includes(copy.task.id)),
   );

@@ -46,6 +46,7 @@ test.runIf(sandbox)(
       said: expect.stringContaining('3 marked, 1 held.') as string,
     });
 
+    expect(stdout).toMatch(/Check @bob, eve: task-\d+ earns 0 because the file can’t be run/);
     // Without a TTY, the output must have no terminal control codes.
     expect(err).not.toMatch(/[\r\u001b]/);
 
@@ -222,6 +223,7 @@ test.runIf(sandbox)(
       expect(await run(...args)).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
     expect(await marksAfter('--only', 'ada', '--choose', 'ada-one.ts')).toBe('ada=0 ben=held');
     expect(await marksAfter('--take-best')).toBe('ada=0 ben=20');
+    expect(readScores(out)[1]?.['remark']).toContain('has the same code as a solution of the workbook');
     expect(await marksAfter('--only', 'ada', '--choose', 'none')).toBe('ada=20 ben=20');
     expect(await marksAfter('--no-take-best')).toBe('ada=held ben=held');
   },
