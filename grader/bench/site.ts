@@ -5,13 +5,17 @@ import { gzipSync } from 'node:zlib';
 import glob from 'fast-glob';
 import { chromium, type Page } from 'playwright-core';
 import { serveSite } from '../site/serve-site.ts';
+import { gradeInBrowser } from '../site/testing/grade-in-browser.ts';
 import { grade, waitForResult, write } from '../site/testing/workbench.ts';
+import { runCleanups } from '../testing/cleanup.ts';
 import { findChromium } from '../testing/find-browser.ts';
+import { hasFirefox, openInFirefox } from '../testing/firefox.ts';
+import { hasWebKit, openInWebKit } from '../testing/webkit.ts';
 import { discover } from '../workbook/discover.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { bareVitest, gradeCommand, measureCommand, solvedWorkbook, type Command } from './measure-command.ts';
 
-/* Measures the site's download sizes, and its grading times in Chromium. Run `npm run proof -- speed site`. */
+/* Measures the site's download sizes, and its grading times in three browsers. Run `npm run proof -- speed site`. */
 
 const ROUNDS = 3;
 /** A learner reads the result before grading again. Meanwhile the next workers start. */
@@ -73,6 +77,27 @@ function printTime(name: string, ms: number, baseline: string, baselineMs: numbe
   console.log(`${name.padEnd(48)} ${seconds(ms).padStart(9)}   ratio ${ratio} to ${baseline} (${seconds(baselineMs)})`);
 }
 
+/** Grades a task on a new page in each installed browser. They take turns, so that a change of load affects all alike. */
+async function compareBrowsers(id: string, source: string): Promise<void> {
+  const openers = {
+    Chromium: async (url: string) => (await browser.newPage()).goto(url, { waitUntil: 'commit' }),
+    ...(hasFirefox() && { Firefox: openInFirefox }),
+    ...(hasWebKit() && { WebKit: openInWebKit }),
+  };
+  const entries = [];
+  for (const [name, open] of Object.entries(openers))
+    entries.push({ name, inBrowser: await gradeInBrowser(process.cwd(), folder, open), ms: Infinity });
+  for (let round = 0; round < ROUNDS; round++)
+    for (const entry of entries) {
+      const startedAt = performance.now();
+      const { points, maxPoints } = await entry.inBrowser(id, { [id]: source });
+      if (points !== maxPoints) throw new Error(`The reference of ${id} failed in ${entry.name}.`);
+      entry.ms = Math.min(entry.ms, performance.now() - startedAt);
+    }
+  for (const { name, ms } of entries.slice(1))
+    printTime(`${name}, new page, ${id}`, ms, 'Chromium', entries[0]?.ms ?? NaN);
+}
+
 const solved = await solvedWorkbook();
 const folder = join(solved, 'site');
 const { executable } = findChromium();
@@ -120,7 +145,9 @@ try {
     const ms = await onTaskPage(id, (page) => gradingMs(page, referenceOf(id), '.result[data-state=done] .solved'));
     printTime(`passing, ${id}`, ms, 'the command line', await commandMs(gradeCommand(solved, id, '--no-cache')));
   }
+  await compareBrowsers(FIRST_TASK, referenceOf(FIRST_TASK));
 } finally {
+  await runCleanups();
   await Promise.all([browser.close(), server.close()]);
   rmSync(solved, { recursive: true, force: true });
 }

@@ -34,7 +34,8 @@ export const benchmarks: readonly Benchmark[] = [
   },
   {
     name: 'site',
-    description: 'The site’s download sizes, and grading in Chromium against the command line',
+    description:
+      'The site’s download sizes, grading in Chromium against the command line, and in other browsers against Chromium',
   },
 ];
 

@@ -5,9 +5,11 @@ import type { TaskResult } from '../results/model.ts';
 import { hasBrowser, sharedBrowser } from '../testing/browser.ts';
 import { hasFirefox, openInFirefox } from '../testing/firefox.ts';
 import { buildTestSite } from '../testing/site.ts';
+import { hasWebKit, openInWebKit } from '../testing/webkit.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
-import { gradeInBrowser, gradeInTerminal, type Grade } from './testing/grade-both-ways.ts';
+import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
+import { gradeInTerminal } from './testing/grade-in-terminal.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { tasks } = await discover(root);
@@ -15,6 +17,8 @@ const reference = (id: string) => readFileSync(referenceIn(root, id) ?? '', 'utf
 
 const COMMITMENT = 'task-03-commitment';
 const CAPSTONE = 'task-10-linearizable-kv';
+/** Further seeds repeat the same code, so only the bugs of task 3 get the default seeds. */
+const SEEDS = 1;
 const TERM_CHECK = 'if (termAt(quorumIndex) !== currentTerm) return commitIndex;';
 
 function commitmentWith(statement: string) {
@@ -40,26 +44,37 @@ let site: string;
 let inTerminal: Grade;
 const terminalResults = new Map<string, Promise<TaskResult>>();
 
-/** Grades each submission only once, for both browsers. */
-function terminalResult(task: string, sources: Record<string, string>): Promise<TaskResult> {
-  const key = JSON.stringify([task, sources]);
-  const result = terminalResults.get(key) ?? inTerminal(task, sources);
+/** Grades each submission only once, for all browsers. */
+function terminalResult(task: string, sources: Record<string, string>, seeds?: number): Promise<TaskResult> {
+  const key = JSON.stringify([task, sources, seeds]);
+  const result = terminalResults.get(key) ?? inTerminal(task, sources, seeds);
   terminalResults.set(key, result);
   return result;
 }
 
 /** Grades both ways, and compares everything that is stored: verdicts, hashes, counterexamples, lines and diagnoses. */
-async function expectSameResult(inBrowser: Grade, task: string, sources: Record<string, string>) {
-  const expected = await terminalResult(task, sources);
-  const result = await inBrowser(task, sources);
+async function expectSameResult(inBrowser: Grade, task: string, sources: Record<string, string>, seeds?: number) {
+  const expected = await terminalResult(task, sources, seeds);
+  const result = await inBrowser(task, sources, seeds);
   expect(result).toEqual(expected);
   return result;
 }
 
 async function expectReferenceToPass(inBrowser: Grade, id: string) {
-  const { points, maxPoints, tests } = await expectSameResult(inBrowser, id, { [id]: reference(id) });
+  const { points, maxPoints, tests } = await expectSameResult(inBrowser, id, { [id]: reference(id) }, SEEDS);
   expect(points).toBe(maxPoints);
   expect(tests.some(({ hash }) => hash !== undefined)).toBe(true);
+}
+
+/** Columns in stack traces differ between engines. */
+async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeof BUGS) {
+  const [statement, pattern] = BUGS[name];
+  const sources = commitmentWith(statement);
+  const [result, expected] = [await inBrowser(COMMITMENT, sources), await terminalResult(COMMITMENT, sources)];
+  const withoutColumns = (one: TaskResult) =>
+    JSON.parse(JSON.stringify(one).replace(/"column":\d+/g, '"column":0')) as unknown;
+  expect(withoutColumns(result)).toEqual(withoutColumns(expected));
+  expect(JSON.stringify(result)).toMatch(pattern);
 }
 
 beforeAll(async () => {
@@ -81,12 +96,17 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
   });
 
   test('for a capstone with a faulty, an unfinished and a correct earlier part', async () => {
-    const { standIns } = await expectSameResult(inChromium, CAPSTONE, {
-      [CAPSTONE]: reference(CAPSTONE),
-      ...commitmentWith('throw new Error("no");'),
-      'task-01-log-replication': reference('task-01-log-replication'),
-      'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
-    });
+    const { standIns } = await expectSameResult(
+      inChromium,
+      CAPSTONE,
+      {
+        [CAPSTONE]: reference(CAPSTONE),
+        ...commitmentWith('throw new Error("no");'),
+        'task-01-log-replication': reference('task-01-log-replication'),
+        'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
+      },
+      SEEDS,
+    );
     expect(standIns?.find(({ task }) => task === COMMITMENT)?.fails).toBeDefined();
     expect(standIns).toContainEqual({ task: 'task-02-log-matching' });
   });
@@ -106,14 +126,18 @@ describe.runIf(hasFirefox())('Firefox gives the result of the command line', () 
     'task-17-pbft',
   ])('for the reference of %s', (id) => expectReferenceToPass(inFirefox, id));
 
-  test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', async (name) => {
-    const [statement, pattern] = BUGS[name];
-    const sources = commitmentWith(statement);
-    const [result, expected] = [await inFirefox(COMMITMENT, sources), await terminalResult(COMMITMENT, sources)];
-    // Columns in stack traces differ between engines.
-    const withoutColumns = (one: TaskResult) =>
-      JSON.parse(JSON.stringify(one).replace(/"column":\d+/g, '"column":0')) as unknown;
-    expect(withoutColumns(result)).toEqual(withoutColumns(expected));
-    expect(JSON.stringify(result)).toMatch(pattern);
+  test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', (name) =>
+    expectSameBugApartFromColumns(inFirefox, name),
+  );
+});
+
+describe.runIf(hasWebKit())('WebKit gives the result of the command line', () => {
+  let inWebKit: Grade;
+  beforeAll(async () => {
+    inWebKit = await gradeInBrowser(root, site, openInWebKit);
   });
+
+  test(`for the reference of ${COMMITMENT}`, () => expectReferenceToPass(inWebKit, COMMITMENT));
+
+  test('for an unhandled rejection', () => expectSameBugApartFromColumns(inWebKit, 'an unhandled rejection'));
 });

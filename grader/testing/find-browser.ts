@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import glob from 'fast-glob';
 
 export interface InstalledBrowser {
   readonly executable: string | undefined;
@@ -8,30 +9,35 @@ export interface InstalledBrowser {
 }
 
 export function findChromium(): InstalledBrowser {
-  return findBrowser('Chromium', ['chromium', 'chromium-browser', 'google-chrome']);
+  return installedBrowser('Chromium', 'chromium', findOnPath('chromium', 'chromium-browser', 'google-chrome'));
 }
 
 export function findFirefox(): InstalledBrowser {
-  return findBrowser('Firefox', ['firefox-esr', 'firefox']);
+  return installedBrowser('Firefox', 'firefox-esr', findOnPath('firefox-esr', 'firefox'));
 }
 
-/**
- * Searches the PATH for these commands, the first of which is Debian's package. The browser's name in capitals is an
- * environment variable that overrides the search.
- */
-function findBrowser(name: string, commands: readonly [string, ...string[]]): InstalledBrowser {
+/** WebKitGTK's own browser, which is not on the PATH and needs `xvfb-run`. */
+export function findWebKit(): InstalledBrowser {
+  const [browser] = glob.sync('/usr/{lib/*,libexec}/webkit*gtk-*/MiniBrowser', { suppressErrors: true });
+  return installedBrowser('WebKit', 'webkit2gtk-driver xvfb xauth', findOnPath('xvfb-run') && browser);
+}
+
+function findOnPath(...commands: readonly string[]): string | undefined {
+  return (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .flatMap((folder) => commands.map((command) => join(folder, command)))
+    .find(existsSync);
+}
+
+/** The browser's name in capitals is an environment variable that overrides the executable that was `found`. */
+function installedBrowser(name: string, debianPackages: string, found: string | undefined): InstalledBrowser {
   const variable = name.toUpperCase();
-  const executable =
-    process.env[variable] ??
-    (process.env['PATH'] ?? '')
-      .split(delimiter)
-      .flatMap((folder) => commands.map((command) => join(folder, command)))
-      .find(existsSync);
+  const executable = process.env[variable] ?? found;
   return {
     executable,
     isAvailable: () => {
       if (executable !== undefined) return true;
-      const reason = `There is no ${name} on the PATH (apt-get install ${commands[0]}), and ${variable} names none.`;
+      const reason = `${name} was not found (apt-get install ${debianPackages}), and ${variable} names no executable.`;
       if (process.env['CI']) throw new Error(reason);
       process.stderr.write(`\nSkipped: tests of pages in a browser. ${reason}\n`);
       return false;

@@ -6,7 +6,7 @@ import { taskOf, WORKBOOK_ROOT, type Book, type Sources } from '../book.ts';
 import { loadWorkerBackend } from './worker-backend.ts';
 
 /** The defaults of `grade <task>`. */
-const OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1 };
+const DEFAULT_OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1 };
 
 export interface GradingRequest {
   /** Must include the earlier tasks that a capstone uses. */
@@ -28,7 +28,7 @@ export interface TaskGrader {
   readonly preload: (sources: Sources) => Promise<void>;
 }
 
-export function openGrader(book: Book, taskId: string): TaskGrader {
+export function openGrader(book: Book, taskId: string, options = DEFAULT_OPTIONS): TaskGrader {
   const task = taskOf(book, taskId);
   let latest: GradingRequest = { sources: {} };
   let runner: Runner | undefined;
@@ -37,8 +37,8 @@ export function openGrader(book: Book, taskId: string): TaskGrader {
     const result = queue.then(async () => {
       latest = request;
       runner ??= createRunner(
-        { root: WORKBOOK_ROOT, tasks: [task], options: OPTIONS, lastResults: () => latest.lastResult?.tests ?? [] },
-        await loadWorkerBackend({ book, task, options: OPTIONS, currentSources: () => latest.sources }),
+        { root: WORKBOOK_ROOT, tasks: [task], options, lastResults: () => latest.lastResult?.tests ?? [] },
+        await loadWorkerBackend({ book, task, options, currentSources: () => latest.sources }),
       );
       return use(runner);
     });

@@ -7,14 +7,21 @@ import { diagnoseRun } from '../language/client.ts';
 
 /** Grades the test server's next submission, posts the result and reloads. It needs no browser automation. */
 
-async function grade(task: string, sources: Sources): Promise<TaskResult> {
-  const run = await openGrader(await loadBook(), task).grade({ sources });
+interface Submission {
+  readonly task: string;
+  readonly sources: Sources;
+  readonly seeds?: number;
+}
+
+async function grade({ task, sources, seeds }: Submission): Promise<TaskResult> {
+  const options = seeds === undefined ? undefined : { seeds, firstSeed: 1 };
+  const run = await openGrader(await loadBook(), task, options).grade({ sources });
   const [result] = (await diagnoseRun(run, sources[task] ?? '')).tasks;
   if (!result || run.graderError !== undefined) throw new Error(run.graderError);
   return withDiagrams(result);
 }
 
-const { task, sources } = (await (await fetch('/submission')).json()) as { task: string; sources: Sources };
-const result = await grade(task, sources).catch((error: unknown) => ({ error: String(error) }));
+const submission = (await (await fetch('/submission')).json()) as Submission;
+const result = await grade(submission).catch((error: unknown) => ({ error: String(error) }));
 await fetch('/result', { method: 'POST', body: JSON.stringify(result) });
 location.reload();

@@ -1,39 +1,17 @@
 import { once } from 'node:events';
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import sirv from 'sirv';
-import { gradeIn } from '../../cli/testing/grade-in.ts';
-import { readLastRun } from '../../report/last-run.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { onFileFinished } from '../../testing/cleanup.ts';
-import { emptyWorkbook } from '../../testing/workbook.ts';
 import type { Sources } from '../../web/site/book.ts';
-import { discover } from '../../workbook/discover.ts';
 import { bundleForSite } from '../bundle-for-site.ts';
 
-/** Grades the learner's files for a task, and returns the result that would be stored. */
-export type Grade = (task: string, sources: Sources) => Promise<TaskResult>;
-
-/** Grades with the command line, in a copy of the workbook. */
-export async function gradeInTerminal(repository: string): Promise<Grade> {
-  const book = emptyWorkbook();
-  const restoreTasks = (): void => cpSync(join(repository, 'tasks'), join(book.root, 'tasks'), { recursive: true });
-  restoreTasks();
-  const { tasks } = await discover(book.root);
-  const { grade } = gradeIn(book);
-  return async (task, sources) => {
-    restoreTasks();
-    rmSync(join(book.root, '.grade'), { recursive: true, force: true });
-    for (const { id, submission } of tasks) if (sources[id] !== undefined) writeFileSync(submission, sources[id]);
-    const { out, err } = await grade(task, '--no-cache');
-    const last = await readLastRun(book.root, task);
-    if (!last) throw new Error(`No result was stored:\n${out}${err}`);
-    return JSON.parse(JSON.stringify(last.result).replaceAll(book.root, '/workbook')) as TaskResult;
-  };
-}
+/** Grades the learner's files for a task, and returns the result that would be stored. `seeds` is as in `--seeds`. */
+export type Grade = (task: string, sources: Sources, seeds?: number) => Promise<TaskResult>;
 
 /** Grades with a site's workers, under its content security policy. `open` shows a URL in a browser. */
 export async function gradeInBrowser(repository: string, site: string, open: (url: string) => unknown): Promise<Grade> {
@@ -50,10 +28,10 @@ export async function gradeInBrowser(repository: string, site: string, open: (ur
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onFileFinished(() => server.close().closeAllConnections());
   await open(`http://127.0.0.1:${(server.address() as AddressInfo).port}/driver.html`);
-  return async (task, sources) => {
+  return async (task, sources, seeds) => {
     const response = await waiting;
     waiting = nextRequest();
-    response.setHeader('cache-control', 'no-store').end(JSON.stringify({ task, sources }));
+    response.setHeader('cache-control', 'no-store').end(JSON.stringify({ task, sources, seeds }));
     const result = (await new Promise<unknown>((resolve) => (onResult = resolve))) as TaskResult | { error: string };
     if ('error' in result) throw new Error(result.error);
     return result;
