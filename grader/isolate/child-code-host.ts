@@ -1,7 +1,12 @@
 import { basename } from 'node:path';
 import type { NodeInit, HostedNode } from '../harness/cluster/hosted-node.ts';
 import { encode } from '../harness/kernel/codec.ts';
-import { failureOfTermination, notRunAfterLoading, notRunAfterStops } from '../harness/suite/termination.ts';
+import {
+  failureOfTermination,
+  notRunAfterLoading,
+  notRunAfterStops,
+  SLOW_START,
+} from '../harness/suite/termination.ts';
 import {
   swappableTasks,
   type CodeHost,
@@ -158,8 +163,11 @@ export class ChildCodeHost implements CodeHost {
    * Returns the error for the current test. Abandons the remaining tests if the process ended while loading, or has
    * ended too often.
    */
-  #handleDisconnect({ kind, protocolError }: DisconnectReason): Error {
+  #handleDisconnect({ kind, hasResponded, protocolError }: DisconnectReason): Error {
     if (kind === 'done') return new Error('The process that runs the code was terminated.');
+    // The submission is loaded only after the first response.
+    if (kind === 'silent' && !hasResponded)
+      return (this.#fatalError = new HostTerminated('grader-error', { summary: SLOW_START }));
     const { limits, code } = this.#options;
     const file = basename(code.submission.file);
     const isLoading = this.#pendingLoads > 0;

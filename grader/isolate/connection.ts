@@ -11,6 +11,7 @@ const ERROR_LENGTH_MAX = 500;
 /** Why the connection closed. */
 export interface DisconnectReason {
   readonly kind: TerminationKind | 'done';
+  readonly hasResponded: boolean;
   readonly protocolError?: string;
 }
 
@@ -30,6 +31,7 @@ export class Connection {
   #outbox: NumberedRequest[] = [];
   readonly #pending: PendingRequest[] = [];
   #lastNumber = 0;
+  #hasResponded = false;
   #protocolError: string | undefined;
   #closeError: Error | undefined;
 
@@ -84,6 +86,7 @@ export class Connection {
   }
 
   #handleLine(line: string): void {
+    this.#hasResponded = true;
     try {
       for (const response of requireArray(readJson(line), 'list of answers'))
         this.#handleResponse(requireArray(response, 'answer'));
@@ -112,6 +115,7 @@ export class Connection {
   #fail(kind: TerminationKind | 'done'): void {
     this.#closeError = this.#errorFor({
       kind,
+      hasResponded: this.#hasResponded,
       ...(this.#protocolError !== undefined && { protocolError: this.#protocolError }),
     });
     for (const { reject } of this.#pending.splice(0)) reject(this.#closeError);

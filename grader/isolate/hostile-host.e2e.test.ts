@@ -170,7 +170,13 @@ describe.runIf(host)('a compromised host process', () => {
       /ended the whole process/,
     ],
     ['closes the line', 'connection.destroy(); setInterval(() => {}, 1000);', 'crashed', /ended the whole process/],
-    ['loops', 'for (;;);', 'timeout', /The code did not respond/],
+    ['loops before it has the submission', 'for (;;);', 'grader-error', /The tests did not start in time/],
+    [
+      'loops after its first answer',
+      rewriteResponses("line.startsWith('[[1,') ? line : (() => { for (;;); })()"),
+      'timeout',
+      /The code did not respond/,
+    ],
     [
       'falls silent after its first answer',
       rewriteResponses("line.startsWith('[[1,') ? line : ''"),

@@ -2,7 +2,7 @@ import { execFile, type ExecFileException } from 'node:child_process';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 
-const PROBE_MS_MAX = 20_000;
+const PROBE_MS_MAX = 60_000;
 const EXCERPT_LENGTH = 400;
 const ALLOWED_VARIABLES = ['TZ', 'LC_ALL', 'PWD', 'LD_LIBRARY_PATH'];
 
@@ -27,7 +27,7 @@ export interface SandboxProblem {
   readonly advice: string;
 }
 
-/** Runs a command that starts Node.js in a sandbox, and verifies that it sees nothing but the `mounted` files. */
+/** Runs a command that starts Node.js in a sandbox, and verifies that it sees nothing but the `mounted` files. Throws on a timeout. */
 export async function probeSandbox(
   command: string,
   args: readonly string[],
@@ -61,7 +61,9 @@ function findLeak([files, interfaces, pid, variables]: Observation, allowed: Rea
 
 function explainFailure({ stderr = '', killed, signal, code }: ExecFileException): SandboxProblem {
   if (killed)
-    return { cause: `no answer in ${PROBE_MS_MAX / 1000} seconds`, advice: 'Try again when the machine is less busy.' };
+    throw new Error(
+      `The sandbox did not start in ${PROBE_MS_MAX / 1000} seconds. Try again when the machine is less busy.`,
+    );
   // An `execvp` error means that the sandbox was ready, and Node.js failed to start.
   const [bwrapError] = /^bwrap: (?!execvp).*/m.exec(stderr) ?? [];
   if (bwrapError !== undefined)

@@ -19,3 +19,15 @@ test.each<[string, (ms: number) => number, boolean, number]>([
   while (!watchdog.hasTimedOut() && nowMs < 1e7) nowMs += 1000;
   expect(nowMs / 1000).toBe(seconds);
 });
+
+test('the time that the machine sleeps is not idle time', () => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => clock.mockRestore());
+  const watchdog = createWatchdog(
+    { cpuTimeMs: () => 0, isRunnable: () => false },
+    { startMsMax: 10_000, heartbeatTimeoutMs: 10_000 },
+  );
+  watchdog.setArmed(true);
+  for (nowMs of [0, 3_600_000, 3_600_200, 3_600_400]) expect(watchdog.hasTimedOut()).toBe(false);
+});

@@ -2,6 +2,8 @@ import type { ProcessUsage } from './process-usage.ts';
 
 /** A process counts as idle if its CPU time is below this fraction of the time limit. Reporting usage takes less. */
 const IDLE_SHARE = 0.05;
+/** A longer gap between polls means that the machine slept or stalled, which is not the process's idle time. */
+const POLL_GAP_MS_MAX = 1000;
 
 /**
  * Limits on the CPU time between heartbeats, which is independent of machine load. For a process that is idle and not
@@ -36,9 +38,11 @@ export function createWatchdog(
   let isOverdue = false;
   let heartbeatCpuMs = 0;
   let lastActive = { atMs: 0, cpuMs: 0 };
+  let lastPollMs = performance.now();
+  let awakeMs = 0;
   const exceedsLimit = (): boolean => {
     const msMax = hasStarted ? heartbeatTimeoutMs : startMsMax;
-    const now = { atMs: performance.now(), cpuMs: usage.cpuTimeMs() };
+    const now = { atMs: awakeMs, cpuMs: usage.cpuTimeMs() };
     if (now.cpuMs - heartbeatCpuMs > msMax) return true;
     if (now.cpuMs - lastActive.cpuMs > msMax * IDLE_SHARE) lastActive = now;
     return now.atMs - lastActive.atMs > msMax && !usage.isRunnable();
@@ -54,9 +58,12 @@ export function createWatchdog(
       needsReset = true;
     },
     hasTimedOut: () => {
+      const nowMs = performance.now();
+      awakeMs += Math.min(nowMs - lastPollMs, POLL_GAP_MS_MAX);
+      lastPollMs = nowMs;
       if (needsReset) {
         heartbeatCpuMs = usage.cpuTimeMs();
-        lastActive = { atMs: performance.now(), cpuMs: heartbeatCpuMs };
+        lastActive = { atMs: awakeMs, cpuMs: heartbeatCpuMs };
         needsReset = false;
       }
       // Require two consecutive overdue polls, so that a busy caller can first read any buffered heartbeats.

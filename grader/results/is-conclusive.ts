@@ -9,6 +9,13 @@ export function isConclusive({ tests, problem }: TaskResult): boolean {
   return tests.every(({ verdict }) => verdict !== 'grader-error') && tests.some(({ verdict }) => verdict !== 'not-run');
 }
 
+/** Whether no test has judged the submission, for example because the grader could not start. */
+export function isUngraded({ tests, problem }: TaskResult): boolean {
+  return (
+    !problem && tests.length > 0 && tests.every(({ verdict }) => verdict === 'not-run' || verdict === 'grader-error')
+  );
+}
+
 /** Whether every test ran and passed. */
 export function isSolved({ tests, problem }: TaskResult): boolean {
   return !problem && tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass');

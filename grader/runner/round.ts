@@ -1,4 +1,5 @@
 import type { TestLine } from '../harness/suite/outcome.ts';
+import { SLOW_START } from '../harness/suite/termination.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
 import type { SuiteProcess, ChildExit } from './backend.ts';
@@ -253,6 +254,7 @@ function countPending(units: readonly Unit[]): number {
 }
 
 function describeStartFailure({ kind, output }: ChildExit): string {
+  if (kind === 'silent') return SLOW_START;
   const details = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
   return `The process that runs the tests ended (${kind}) before any of them began.${details}`;
 }

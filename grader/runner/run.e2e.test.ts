@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { runView } from '../report/views/view.ts';
 import { discover } from '../workbook/discover.ts';
 import type { RunResult } from '../results/model.ts';
 import { run, type RunRequest } from './run.ts';
@@ -164,6 +165,16 @@ test('a suite that does not compile is a grader error', async () => {
     { id: 'task-01-fixture', testNames: ['a'], suite: 'test(', submission: 'export const part = 1;' },
   ]);
   expect(graded.result.graderError).toContain('unit.test.ts');
+});
+
+test('a start that runs out of time is a grader error, and gives no score', async () => {
+  const task = { id: 'task-01-fixture', testNames: ['a'], suite: 'for (;;);', submission: 'export const part = 1;' };
+  const { result, book, verdicts } = await grade([task], { limits: { startMsMax: 300, hangReportMsMax: 300 } });
+  expect(verdicts).toEqual(['a: grader-error']);
+  expect(runView(result, book.root)).toMatchObject({
+    tasks: [{ points: 'no score' }],
+    graderError: expect.stringMatching(/did not start in time.*grade again/) as string,
+  });
 });
 
 test('a file that cannot be loaded runs no test, and the others run', async () => {

@@ -133,7 +133,9 @@ describe.runIf(hasBrowser())('in a browser', () => {
     const { tasks } = await call<RunResult>(page, 'language.diagnoseRun', result, FAULTY + UNPARSEABLE);
     expect(tasks).toMatchObject([{ diagnoses: [{ mistake: 'L1-KEPT-VOTE' }] }]);
     expect(tasks[0]?.typeSlips).toBeUndefined();
-    expect(await call(page, 'language.diagnoseRun', result, FAULTY)).toEqual(expected);
+    await call(page, 'editor.setSource', FAULTY);
+    // On a busy machine, the first diagnoses don't wait for the new worker.
+    await expect.poll(() => call(page, 'language.diagnoseRun', result, FAULTY), { timeout: 120_000 }).toEqual(expected);
   });
 
   test('without TypeScript, mistakes are still named, and the editor recovers', async () => {

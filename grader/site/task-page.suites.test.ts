@@ -148,6 +148,17 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '.counterexample')).toContain('indexedDB is not defined');
   });
 
+  test('waits for a slow compiler without giving a result, and replaces it when the code has changed', async () => {
+    const { page } = await openSitePage(site, PATH, { viewport });
+    // The compiler takes exponential time for this.
+    await write(page, `${reference}\nvoid (${'a ? (b) : c => '.repeat(40)}1);`);
+    await page.keyboard.press('Control+Enter');
+    await page.getByText('You can keep waiting').waitFor();
+    expect(await page.locator('.result').getAttribute('data-state')).toBe('running');
+    await grade(page, 'export const restarted = ;');
+    expect(await text(page, '#panel-summary')).toContain('does not compile');
+  });
+
   test('shows markup in prints, errors, values and code as text', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     for (const source of [

@@ -8,12 +8,20 @@ export function analyzeSource<T>(
   analyze: (file: ts.SourceFile) => T,
 ): T | undefined {
   try {
-    return withTimeout(timeoutMs, () => analyze(parse(source)));
+    return withTimeout(timeoutMs, () => {
+      // An earlier attempt may have been interrupted.
+      resetParser();
+      return analyze(parse(source));
+    });
   } catch {
-    // The parser clears its global state only when it finishes a file.
-    parse('');
+    resetParser();
     return undefined;
   }
+}
+
+/** The parser clears its global state only when it finishes a file. */
+function resetParser(): void {
+  parse('');
 }
 
 function parse(source: string): ts.SourceFile {

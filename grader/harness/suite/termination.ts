@@ -20,6 +20,10 @@ export interface Termination {
   readonly hangReport?: HangReport;
 }
 
+/** The grader error for a process that timed out before it ran any of the submission. */
+export const SLOW_START =
+  'The tests did not start in time. The machine may be busy: close other programs, then grade again.';
+
 /** Returns the verdict and failure for the test that was running when the process ended. */
 export function failureOfTermination({
   kind,

@@ -201,7 +201,7 @@ export class ServerGroup {
     if (reply === null)
       this.#fail(
         server,
-        `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}.`,
+        `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}. If the machine is busy, try fewer --nodes.`,
       );
     else if (reply.type !== 'init_ok')
       this.#fail(server, `answered init with ${excerpt(JSON.stringify(reply))}; it must answer with init_ok.`);

@@ -42,7 +42,7 @@ test('terminal, page and Markdown agree on verdicts and points', () => {
   ).toEqual([...verdicts].sort());
   expect(matches(markdown, /^\| ([✓✗·!]) \| (.*?)(?:<br>.*| \(.*\))? \| Raft/gm)).toEqual(verdicts);
 
-  const points = matches(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, \d+ of \d+ points)$/gm);
+  const points = matches(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, (?:\d+ of \d+ points|no score))$/gm);
   expect(points).toHaveLength(5);
   expect(matches(html, /<h3 id="(task-\d+)">.*?<span class="count">(.*?)<\/span>/g)).toEqual(points);
   expect(matches(markdown, /^### (task-\d+) .*: (\d.*)$/gm)).toEqual(points);

@@ -1,6 +1,7 @@
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { gradesReferences, REFERENCES_NOTICE } from '../../results/grades-references.ts';
+import { isUngraded } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -130,11 +131,13 @@ const notes: Readonly<Record<Verdict, string>> = {
   'grader-error': 'grader error',
 };
 
+const NO_SCORE = 'no score';
+
 export function runView(result: Results, root: string): RunView {
   const { tasks, interrupted, graderError } = result;
   const tests = tasks.flatMap((task) => task.tests);
   return {
-    title: pointsOf(totalPoints(result)),
+    title: tasks.length > 0 && tasks.every(isUngraded) ? NO_SCORE : pointsOf(totalPoints(result)),
     tally: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')} passed`,
     hasManyTasks: tasks.length > 1,
     tasks: tasks.map((task) => taskView(task, root)),
@@ -162,7 +165,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     title: titleOfTask(task),
     file: escapeText(task.file),
     tests: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')}`,
-    points: pointsOf(task),
+    points: isUngraded(task) ? NO_SCORE : pointsOf(task),
     percent: maxPoints === 0 ? 0 : Math.round((100 * points) / maxPoints),
     isComplete: points === maxPoints,
     isCached: task.cached === true,

@@ -5,13 +5,20 @@ import { compileSubmission, type SubmissionTarget } from './compile-submission.t
 /** The compiler process's reply for one submission. */
 export type CompilerReply = CompileResult | { readonly error: string };
 
+export type CompilerMessage = 'ready' | CompilerReply;
+
 // Entry point of the process that compiles untrusted submissions. The parent sends one file at a time, so it knows
 // which one caused a crash.
 process.on('message', (target: SubmissionTarget) => void handleRequest(target));
 process.on('disconnect', () => process.exit());
+// The first call starts esbuild's process, which must not count towards a file's time.
+void transform('').then(() => send('ready'));
+
+function send(message: CompilerMessage): void {
+  process.send?.(message);
+}
 
 async function handleRequest(target: SubmissionTarget): Promise<void> {
-  const send = (reply: CompilerReply): void => void process.send?.(reply);
   try {
     send(await compileSubmission(target));
   } catch (error) {

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Task } from '../../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -20,7 +20,8 @@ writeFileSync(
        full: () => process.send({ error: 'ENOSPC' }),
      }[task.handedIn.source] ?? (() => process.send({ problem: null }));
      does();
-   });`,
+   });
+   setTimeout(() => process.send('ready'), Number(process.env.START_MS ?? 0));`,
 );
 
 const compile = (source: string, compiler: Compiler): Promise<CompileResult> => {
@@ -40,14 +41,26 @@ test('reports a file that crashes the compiler and still compiles the others', a
       value: { problem: { kind: 'syntax', message: expect.stringContaining(message) as string } },
     });
   expect(deep).toEqual(syntaxProblem("part.ts can't be compiled: it nests too deeply"));
-  expect(die).toEqual(syntaxProblem('the compiler crashed twice'));
-  // A full disk is not the submission's fault.
+  // A crash or a full disk need not be the submission's fault.
+  expect(die).toMatchObject({
+    reason: { message: expect.stringMatching(/^The compiler crashed on .*part\.ts/) as string },
+  });
   expect(full).toMatchObject({ status: 'rejected', reason: new Error('ENOSPC') });
   compiler.close();
 });
 
-test('kills a compiler that hangs', async () => {
-  const compiler = openCompiler(file, 300);
-  expect((await compile('hang', compiler)).problem?.message).toContain('had not finished after');
+test('a compiler that hangs is a grader error, and is replaced', async () => {
+  const compiler = openCompiler(file, { startMsMax: 60_000, compileMsMax: 1500 });
+  await expect(compile('hang', compiler)).rejects.toThrow(/did not finish .*part\.ts in 1\.5 seconds.*grade again/);
+  expect(await compile('good', compiler)).toEqual({ problem: null });
   compiler.close();
+});
+
+test('a slow start has its own limit', async () => {
+  vi.stubEnv('START_MS', '1500');
+  const patient = openCompiler(file, { startMsMax: 60_000, compileMsMax: 1000 });
+  const impatient = openCompiler(file, { startMsMax: 100, compileMsMax: 60_000 });
+  await expect(compile('good', impatient)).rejects.toThrow('The compiler did not start');
+  expect(await compile('good', patient)).toEqual({ problem: null });
+  for (const compiler of [patient, impatient]) compiler.close();
 });

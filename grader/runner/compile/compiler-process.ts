@@ -1,16 +1,29 @@
 import { fork, type ChildProcess } from 'node:child_process';
+import { pathIn } from '../../support/path-in.ts';
 import { killTree, processTreeOptions } from '../../support/platform.ts';
-import type { CompilerReply } from './compile-child.ts';
+import type { CompilerMessage, CompilerReply } from './compile-child.ts';
 import type { CompileResult } from './compile-source.ts';
 import type { SubmissionTarget } from './compile-submission.ts';
-import { COMPILE_MS_MAX, compilerFailure, type CompilerFailure } from './compiler-failure.ts';
+import { tooDeepResult } from './too-deep.ts';
 
 /** A crash or timeout is retried, since the machine may have caused it. */
 const ATTEMPTS_MAX = 2;
 const STDERR_LENGTH_MAX = 10_000;
 
+/** In wall-clock time, because esbuild works in a process of its own. Both are over a hundred times the usual. */
+export interface CompilerLimits {
+  readonly startMsMax: number;
+  /** For one file, once the compiler has started. */
+  readonly compileMsMax: number;
+}
+
+const defaultCompilerLimits: CompilerLimits = { startMsMax: 60_000, compileMsMax: 15_000 };
+
+type Failure = 'too deep' | 'too slow' | 'died' | 'not started';
+
 /** Compiles untrusted submissions. */
 export interface Compiler {
+  /** Rejects if the compiler crashes or runs out of time, which says nothing certain about the file. */
   readonly compile: (target: SubmissionTarget) => Promise<CompileResult>;
   readonly close: () => void;
 }
@@ -19,7 +32,7 @@ export interface Compiler {
  * Compiles files one at a time in a child process, which is replaced if it dies. A crafted file can crash or hang the
  * compiler, and that must not affect other submissions.
  */
-export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
+export function openCompiler(file: string, limits = defaultCompilerLimits): Compiler {
   let running: ChildProcess | null = null;
   let queue: Promise<unknown> = Promise.resolve();
   let isOpen = true;
@@ -28,41 +41,30 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
     running = null;
   };
 
-  const attempt = async (target: SubmissionTarget): Promise<CompilerReply | CompilerFailure> => {
+  const attempt = async (target: SubmissionTarget): Promise<CompilerReply | Failure> => {
+    const isNew = running === null;
     const child = (running ??= start(file));
-    let stderr = '';
-    const collectStderr = (chunk: string): void => {
-      if (stderr.length < STDERR_LENGTH_MAX) stderr += chunk;
-    };
-    child.stderr?.on('data', collectStderr);
-    const ended = new Promise<CompilerReply | CompilerFailure>((resolve) => {
-      const timer = setTimeout(() => resolve('too slow'), msMax);
-      const finish = (result: CompilerReply | CompilerFailure): void => {
-        clearTimeout(timer);
-        resolve(result);
-      };
-      child.once('message', (message) => finish(message as CompilerReply));
-      child.once('error', () => finish('died'));
-      child.once('close', () => finish(/stack (?:overflow|exceeds)/.test(stderr) ? 'too deep' : 'died'));
-    });
+    if (isNew && (await nextMessage(child, limits.startMsMax)) !== 'ready') return 'not started';
     child.send(target, () => undefined);
-    const result = await ended;
-    if (typeof result === 'string') stopProcess();
-    child.stderr?.off('data', collectStderr);
-    child.removeAllListeners().on('error', () => undefined);
-    return result;
+    return (await nextMessage(child, limits.compileMsMax)) as CompilerReply | Failure;
   };
 
   const compile = async ({
     task: { own: _earlierTasks, ...task },
     ...settings
   }: SubmissionTarget): Promise<CompileResult> => {
-    let result: CompilerReply | CompilerFailure = 'died';
-    for (let i = 0; i < ATTEMPTS_MAX && isOpen && (result === 'died' || result === 'too slow'); i++)
-      result = await attempt({ ...settings, task });
-    if (typeof result === 'string') return compilerFailure(result, settings.root, task);
-    if ('error' in result) throw new Error(result.error);
-    return result;
+    let failure: Exclude<Failure, 'too deep'> = 'not started';
+    for (let i = 0; i < ATTEMPTS_MAX && isOpen; i++) {
+      const result = await attempt({ ...settings, task });
+      if (typeof result !== 'string') {
+        if ('error' in result) throw new Error(result.error);
+        return result;
+      }
+      stopProcess();
+      if (result === 'too deep') return tooDeepResult(settings.root, task);
+      failure = result;
+    }
+    throw new Error(describeFailure(failure, pathIn(settings.root, task.submission), limits));
   };
 
   return {
@@ -76,6 +78,35 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
       stopProcess();
     },
   };
+}
+
+function nextMessage(child: ChildProcess, msMax: number): Promise<CompilerMessage | Failure> {
+  let stderr = '';
+  const collectStderr = (chunk: string): void => {
+    if (stderr.length < STDERR_LENGTH_MAX) stderr += chunk;
+  };
+  child.stderr?.on('data', collectStderr);
+  return new Promise((resolve) => {
+    const finish = (result: CompilerMessage | Failure): void => {
+      clearTimeout(timer);
+      child.stderr?.off('data', collectStderr);
+      child.removeAllListeners().on('error', () => undefined);
+      resolve(result);
+    };
+    const timer = setTimeout(() => finish('too slow'), msMax);
+    child.once('message', (message) => finish(message as CompilerMessage));
+    child.once('error', () => finish('died'));
+    child.once('close', () => finish(/stack (?:overflow|exceeds)/.test(stderr) ? 'too deep' : 'died'));
+  });
+}
+
+function describeFailure(failure: Exclude<Failure, 'too deep'>, file: string, limits: CompilerLimits): string {
+  const event = {
+    'not started': 'did not start',
+    'too slow': `did not finish ${file} in ${limits.compileMsMax / 1000} seconds`,
+    'died': `crashed on ${file}`,
+  }[failure];
+  return `The compiler ${event}, in ${ATTEMPTS_MAX} attempts. The machine may be busy or short of memory: close other programs, then grade again.`;
 }
 
 /** Forks the compiler so that esbuild's own process can be killed with it. */

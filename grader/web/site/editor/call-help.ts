@@ -31,7 +31,7 @@ export function callHelp(path: string): Extension {
     const request = ++requests;
     const file = { path, source: view.state.doc.toString() };
     const pos = view.state.selection.main.head;
-    const found = await askWorker(async (worker) =>
+    const found = await askWorker(file.source, async (worker) =>
       request === requests ? worker.callHelp(file, pos) : undefined,
     ).catch(() => undefined);
     if (request !== requests) return;

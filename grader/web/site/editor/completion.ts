@@ -15,10 +15,14 @@ async function complete(path: string, context: CompletionContext): Promise<Compl
   if (!context.explicit && !context.matchBefore(TRIGGER)) return null;
   const { pos, state } = context;
   const file = { path, source: state.doc.toString() };
-  const found = await askWorker(async (worker) => (context.aborted ? undefined : worker.completions(file, pos)));
+  const found = await askWorker(file.source, async (worker) =>
+    context.aborted ? undefined : worker.completions(file, pos),
+  );
   if (!found) return null;
   const describe = async (name: string): Promise<HTMLElement | null> => {
-    const description = await askWorker((worker) => worker.describeCompletion(file, pos, name)).catch(() => undefined);
+    const description = await askWorker(file.source, (worker) => worker.describeCompletion(file, pos, name)).catch(
+      () => undefined,
+    );
     return description ? renderDescription(description) : null;
   };
   return {

@@ -20,7 +20,7 @@ export function hover(path: string): Extension {
   const describe = async (view: EditorView, position: number): Promise<(Description & Span) | undefined> => {
     const { doc } = view.state;
     const file = { path, source: doc.toString() };
-    const found = await askWorker((worker) => worker.hover(file, position)).catch(() => undefined);
+    const found = await askWorker(file.source, (worker) => worker.hover(file, position)).catch(() => undefined);
     return view.state.doc === doc ? found : undefined;
   };
 

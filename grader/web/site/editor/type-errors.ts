@@ -2,7 +2,7 @@ import { linter, lintKeymap } from '@codemirror/lint';
 import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { keymap, showPanel, type Panel } from '@codemirror/view';
 import { html } from '../../viewer/elements.ts';
-import { askWorker } from '../language/connection.ts';
+import { askWorker, setEditorSource } from '../language/connection.ts';
 
 /** Long enough not to underline a word that is still being typed. */
 const PAUSE_MS = 500;
@@ -28,11 +28,13 @@ export function typeErrors(path: string): Extension {
     linter(
       async (view) => {
         const { doc } = view.state;
+        const source = doc.toString();
+        setEditorSource(source);
         // Requests pile up while TypeScript loads, and only the last one matters.
-        const errors = await askWorker(async (worker) =>
-          view.state.doc === doc ? worker.errors({ path, source: doc.toString() }) : [],
+        const errors = await askWorker(source, async (worker) =>
+          view.state.doc === doc ? worker.errors({ path, source }) : [],
         ).catch(() => undefined);
-        view.dispatch({ effects: setFailed.of(!errors) });
+        if (view.state.doc === doc) view.dispatch({ effects: setFailed.of(!errors) });
         return errors?.map((error) => ({ ...error, severity: 'error' })) ?? [];
       },
       { delay: PAUSE_MS },

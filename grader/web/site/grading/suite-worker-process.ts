@@ -1,9 +1,8 @@
-import { createWatchdog } from '../../../isolate/watchdog.ts';
 import type { ChildExit, SuiteProcess } from '../../../runner/backend.ts';
 import { GO, parseLine, WARM_UP, type ChildLine, type GateCommand, type Job } from '../../../runner/job.ts';
 import type { Limits } from '../../../runner/limits.ts';
-
-const POLL_MS = 200;
+import { createHangDetector } from './hang-detector.ts';
+import { startWorkClock } from './work-clock.ts';
 
 /** A message to the worker. It stores the modules first. */
 export interface WorkerRequest {
@@ -25,19 +24,16 @@ export interface WorkerOptions {
 /** Starts a web worker that runs suites, and terminates it when it stops sending heartbeats. */
 export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptions): SuiteProcess {
   const worker = new Worker(scriptUrl, { type: 'module' });
-  // A worker's CPU time is unknown. Counting polls instead of reading a clock leaves out the time that the tab sleeps.
-  let polledMs = 0;
-  const watchdog = createWatchdog({ cpuTimeMs: () => polledMs, isRunnable: () => true }, limits);
-  const poll = setInterval(() => {
-    polledMs += POLL_MS;
-    if (watchdog.hasTimedOut()) end({ kind: 'silent', output: '' });
-  }, POLL_MS);
+  const hangDetector = createHangDetector(limits.heartbeatTimeoutMs, startWorkClock, () =>
+    end({ kind: 'silent', output: '' }),
+  );
+  let hasBegunTests = false;
   let resolveExit: (exit: ChildExit) => void;
   const ended = new Promise<ChildExit>((resolve) => {
     resolveExit = resolve;
   });
   const end = (exit: ChildExit): void => {
-    clearInterval(poll);
+    hangDetector.stop();
     worker.onmessage = null;
     worker.terminate();
     resolveExit(exit);
@@ -45,7 +41,9 @@ export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptio
   worker.onmessage = ({ data }: MessageEvent<unknown>) => {
     const line = parseLine(String(data));
     if (line === null) return;
-    watchdog.recordHeartbeat(line.kind === 'test');
+    // None of the learner's code runs before the first test, so the start has no time limit.
+    hasBegunTests ||= line.kind === 'test';
+    if (hasBegunTests) hangDetector.recordHeartbeat();
     onLine(line);
     if (line.kind === 'final') end({ kind: 'over', output: '', finalMessage: line });
   };
@@ -53,16 +51,10 @@ export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptio
   const post = (request: Omit<WorkerRequest, 'modules'>): void =>
     worker.postMessage({ modules, ...request } satisfies WorkerRequest);
   return {
-    run: (job) => {
-      watchdog.setArmed(true);
-      post({ job });
-    },
+    run: (job) => post({ job }),
     preload: (job) => post({ job: { ...job, waitsForStart: true } }),
     warmUp: () => post({ command: WARM_UP }),
-    start: () => {
-      watchdog.setArmed(true);
-      post({ command: GO });
-    },
+    start: () => post({ command: GO }),
     stop: () => end({ kind: 'stopped', output: '' }),
     ended,
   };

@@ -3,6 +3,7 @@ import type { TestLine } from '../../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult } from '../../../results/model.ts';
 import { createRunner, type Runner } from '../../../runner/runner.ts';
 import { taskOf, WORKBOOK_ROOT, type Book, type Sources } from '../book.ts';
+import { abandonOtherSources } from './compiler-client.ts';
 import { loadWorkerBackend } from './worker-backend.ts';
 
 /** The defaults of `grade <task>`. */
@@ -34,6 +35,7 @@ export function openGrader(book: Book, taskId: string, options = DEFAULT_OPTIONS
   let runner: Runner | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   const enqueue = <T>(request: GradingRequest, use: (runner: Runner) => Promise<T>): Promise<T> => {
+    abandonOtherSources(request.sources);
     const result = queue.then(async () => {
       latest = request;
       runner ??= createRunner(

@@ -4,22 +4,22 @@ import { askSpareWorker, askWorker } from './connection.ts';
 
 export { mistakesOf } from './mistakes.ts';
 
-/** On a slow connection, a diagnosis without TypeScript is better than a long wait for the download. */
+/** After this, the diagnosis does without TypeScript. The worker carries on, so it is ready for the next grading. */
 const WAIT_MS_MAX = 12_000;
 
 /** Whether a file still has stubs. As in the CLI, a file that can't be parsed counts as written. */
 export async function hasStubs(source: string): Promise<boolean> {
-  return source.includes('notWritten') && askWorker((worker) => worker.hasStubs(source)).catch(() => false);
+  return source.includes('notWritten') && askWorker(undefined, (worker) => worker.hasStubs(source)).catch(() => false);
 }
 
 /** Whether every function of the source is a stub. */
 export async function isStarter(source: string): Promise<boolean> {
-  return source.includes('notWritten') && askWorker((worker) => worker.isStarter(source)).catch(() => false);
+  return source.includes('notWritten') && askWorker(undefined, (worker) => worker.isStarter(source)).catch(() => false);
 }
 
 /** Starts the type check that `diagnoseRun` may need, so that it overlaps with the tests. */
 export function prepareDiagnosis(task: Task, source: string): void {
-  askWorker((worker) => worker.typeCheck({ path: task.submission, source })).catch(() => undefined);
+  askWorker(source, (worker) => worker.typeCheck({ path: task.submission, source })).catch(() => undefined);
 }
 
 /**
@@ -33,7 +33,7 @@ export async function diagnoseRun(result: RunResult, source: string): Promise<Ru
 async function diagnoseTask(result: TaskResult, source: string): Promise<TaskResult> {
   if (!result.tests.some(({ failure }) => failure)) return result;
   if (!failureToDiagnose(result) && !needsTypeCheck(result.tests)) return { ...result, diagnoses: [] };
-  return withinTime(askWorker((worker) => worker.diagnose(result, source)))
+  return withinTime(askWorker(source, (worker) => worker.diagnose(result, source)))
     .catch(() => askSpareWorker((worker) => worker.diagnose(result)))
     .catch(() => result);
 }

@@ -1,5 +1,6 @@
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { withDiagrams } from '../../../report/diagram/with-diagrams.ts';
+import { isUngraded } from '../../../results/is-conclusive.ts';
 import { knownFailure } from '../../../results/known-failure.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import type { GradingRequest, TaskGrader } from '../grading/task-grader.ts';
@@ -13,7 +14,7 @@ export interface FinishedRun {
 
 /**
  * Resolves to null as soon as the tests are stopped. If only the diagnosis is stopped or fails, the result stands
- * without it.
+ * without it. Rejects if the grader failed, so that there is no result.
  */
 export async function gradeAndDiagnose(
   grader: TaskGrader,
@@ -38,6 +39,7 @@ export async function gradeAndDiagnose(
   };
   const run = await Promise.race([stopped, grader.grade({ ...request, onTest, onPreview })]);
   if (!run || run.interrupted) return null;
+  if (run.tasks.every(isUngraded) && run.graderError !== undefined) throw new Error(run.graderError);
   status.showDiagnosing();
   const {
     tasks: [result],

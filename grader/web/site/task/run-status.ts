@@ -7,6 +7,10 @@ import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
 import { earlyFailureView } from './result-view.ts';
 
+const SLOW_START_MS = 15_000;
+const SLOW_START =
+  'Starting is taking longer than usual; the device or the connection may be slow. You can keep waiting, or reload the page and grade again.';
+
 /** Shows a run's progress, and its first failure as soon as there is one. */
 export class RunStatus {
   readonly element = html('div', { class: 'run-status' });
@@ -16,6 +20,8 @@ export class RunStatus {
   readonly #bar: HTMLProgressElement;
   /** Test names. A capstone may run a test more than once. */
   readonly #ended = new Set<string>();
+  readonly #slowStart = html('p', { role: 'status' }, SLOW_START);
+  readonly #slowStartTimer = setTimeout(() => this.element.append(this.#slowStart), SLOW_START_MS);
   #currentTest: string | undefined;
   #hasFailure = false;
 
@@ -27,6 +33,7 @@ export class RunStatus {
 
   showProgress(line: TestLine): void {
     const { tests } = this.#task.manifest;
+    this.#endStart();
     if (line.kind === 'end') this.#ended.add(line.test);
     this.#currentTest = line.kind === 'end' ? undefined : titleNamed(line.test, tests);
     this.#bar.value = this.#ended.size;
@@ -46,15 +53,22 @@ export class RunStatus {
   }
 
   showDiagnosing(): void {
+    this.#endStart();
     this.#activity.textContent = 'Looking for the cause…';
   }
 
   /** Returns the sentences that it shows. */
   showStopped(): string {
+    this.#endStart();
     const during = this.#currentTest === undefined ? '' : `The test “${this.#currentTest}” was running. `;
     this.#heading.textContent = 'Stopped';
     this.#activity.textContent = `${during}Your points are unchanged.`;
     this.#bar.remove();
     return `Stopped. ${this.#activity.textContent}`;
+  }
+
+  #endStart(): void {
+    clearTimeout(this.#slowStartTimer);
+    this.#slowStart.remove();
   }
 }
