@@ -63,7 +63,15 @@ export interface Entrant {
   /** The instructor takes the best of the versions that have no known order. */
   readonly takesBest?: true;
   /** The files that the instructor has chosen to grade. */
-  readonly chosenPaths?: readonly string[];
+  readonly choices?: readonly FileChoice[];
+}
+
+/** A file that the instructor has chosen among a task's versions. */
+export interface FileChoice {
+  readonly submission: string;
+  readonly task: string;
+  /** Relative to the folder of submissions. */
+  readonly path: string;
 }
 
 /** An entry of the download that is not a submission, and why. */

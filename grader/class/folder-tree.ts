@@ -15,7 +15,10 @@ export function folderTree(root: string): SubmissionTree {
       return readdir(join(root, ...path)).catch(() => null);
     },
     read: (path, displayPath) => readUntrustedFile(join(root, ...path), displayPath),
-    sizeOf: async (path) => (await lstat(join(root, ...path)).catch(() => null))?.size ?? 0,
+    sizeOf: async (path) => {
+      const found = await lstat(join(root, ...path)).catch(() => null);
+      return found && !found.isDirectory() ? found.size : null;
+    },
     openZip: (path) => zipTree(join(root, ...path)),
     close: () => undefined,
   };

@@ -1,3 +1,4 @@
+import { realpath } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { DOWNLOAD_INDEX, isForeignFolder, readDownloadStamp, type DownloadStamp } from '../progress/download-layout.ts';
 import type { LoadProblem } from '../results/model.ts';
@@ -38,6 +39,7 @@ export async function* listFiles(attempt: Attempt): Listing {
     if (names) return yield* visitFolder(tree, inTree, names, entry);
     if (OTHER_ARCHIVE.test(name)) return yield holds.unopenedArchive(path);
     const [size, isZip] = [await tree.sizeOf(inTree), /\.zip$/i.test(name)];
+    if (size === null) return yield holds.unreadableUpload(`${path} can’t be opened: check its name and permissions.`);
     used.bytes += size <= SOURCE_BYTES_MAX ? size : 0;
     if (used.bytes > BYTES_MAX) throw new RangeError('256 MiB of files');
     if (!isZip) return yield { ...entry, source: await tree.read(inTree, path) };
@@ -69,7 +71,7 @@ export async function* listFiles(attempt: Attempt): Listing {
 
   try {
     const entry = { path: attempt.name, name: attempt.file ?? basename(attempt.path), stamp: null };
-    yield* visit(folderTree(dirname(attempt.path)), [basename(attempt.path)], entry);
+    yield* visit(folderTree(await realpath(dirname(attempt.path))), [basename(attempt.path)], entry);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     yield holds.searchLimit(attempt.name, error.message);

@@ -46,8 +46,8 @@ export function planClass(
     findColumns(roster?.table.header ?? [], 'submitted').length > 0 || 2 * timed.length >= matched.entrants.length;
   const entrants = matched.entrants.map((entrant) => {
     const own = dates?.get(entrant.id) ?? [];
-    const chosenPaths = choices.filter(({ submission }) => submission === entrant.id).map(({ path }) => path);
-    const withChoices = { ...entrant, ...(takesBest && { takesBest }), ...(chosenPaths.length > 0 && { chosenPaths }) };
+    const chosen = choices.filter(({ submission }) => submission === entrant.id);
+    const withChoices = { ...entrant, ...(takesBest && { takesBest }), ...(chosen.length > 0 && { choices: chosen }) };
     return applyDeadline(withRefusedNamesakes(withChoices, matched.refused), deadline, {
       extensions: own.flatMap(({ extensions }) => extensions),
       unreadCells: own.flatMap(({ unreadCells }) => unreadCells),

@@ -166,9 +166,24 @@ test.skipIf(process.platform === 'win32')('refuses links, special files and docu
   expect(pathsOf(await read(withSetuid, 'folder'))).toHaveLength(1);
 });
 
+test.runIf(process.platform === 'linux')(
+  'reads a linked folder of submissions, and reports a folder that it can’t open',
+  async () => {
+    const download = fillFolder((path) => writeFileSync(path(`ada/${ONE}`), CODE));
+    symlinkSync(download, `${download}-link`);
+    mkdirSync(Buffer.concat([Buffer.from(`${download}/ada/`), Buffer.from('Übung', 'latin1')]));
+    const found = await read(`${download}-link/ada`, 'folder');
+    expect([pathsOf(found), reasonsOf(found)]).toEqual([
+      [`ada/${ONE}`],
+      expect.stringContaining('bung can’t be opened'),
+    ]);
+  },
+);
+
 test('reads zips like folders, at any depth, and ignores operating system files', async () => {
   const entries = [
     { name: 'my work/', mode: 0o40755 },
+    { name: 'my work/tasks/task-02-two/', mode: 0o40755 },
     { name: `my work/${ONE}`, text: 'ä' },
     { name: 'my work/tasks/task-01-one/.DS_Store' },
     { name: '__MACOSX/my work/tasks/task-01-one/._one.ts', text: 'x' },

@@ -57,7 +57,7 @@ function isBuiltOn(id: string, tasks: readonly Task[], assigned: readonly string
 
 /** Finds the versions of each task in all uploads (attempts) of one student or team. */
 export async function readSubmission(
-  { attempts, tooLate, chosenPaths = [] }: Pick<Entrant, 'attempts' | 'tooLate' | 'chosenPaths'>,
+  { attempts, tooLate, choices = [] }: Pick<Entrant, 'attempts' | 'tooLate' | 'choices'>,
   scope: SearchScope,
   assigned: readonly string[],
 ): Promise<Submission> {
@@ -66,20 +66,23 @@ export async function readSubmission(
   const copies = findings.flatMap((found) => found.copies);
   const ignored = sortAndTruncate(findings.flatMap(({ others }) => others));
   const wanted = [...scope.wanted.keys()];
+  const chosenPathOf = ({ id }: Task): string | undefined => choices.find(({ task }) => task === id)?.path;
   const tasks = wanted.flatMap((task) => {
     const found = selectVersions(
       copies.filter((copy) => copy.task === task),
-      chosenPaths,
+      chosenPathOf(task),
       assigned.includes(task.id),
     );
     return found ? { ...found, task, isBuiltOn: isBuiltOn(task.id, scope.tasks, assigned) } : [];
   });
   const isEmpty = !tasks.some(({ task }) => assigned.includes(task.id));
 
-  const doubts = chosenPaths.filter((path) => !copies.some((copy) => copy.path === path)).map(holds.missingChoice);
+  const doubts: Hold[] = [];
   const warnings: Submission['warnings'][number][] = [];
   for (const task of wanted) {
     const submitted = tasks.find((one) => one.task === task);
+    const chosenPath = chosenPathOf(task);
+    if (chosenPath !== undefined && !submitted?.isChosenByInstructor) doubts.push(holds.missingChoice(chosenPath));
     const written = submitted?.versions.filter(({ isLatest, copy }) => isLatest && isWritten(copy)) ?? [];
     // An earlier part that is missing is replaced by its reference, which costs no points.
     if (written.length === 0 && !assigned.includes(task.id)) continue;
@@ -100,10 +103,10 @@ export async function readSubmission(
 
 function selectVersions(
   copies: readonly Copy[],
-  chosenPaths: readonly string[],
+  chosenPath: string | undefined,
   isAssigned: boolean,
 ): Omit<SubmittedTask, 'task' | 'isBuiltOn'> | null {
-  const chosen = copies.find(({ path }) => chosenPaths.includes(path));
+  const chosen = copies.find(({ path }) => path === chosenPath);
   if (chosen) {
     const first = copies.find(({ facts }) => facts && facts.versionHash === chosen.facts?.versionHash) ?? chosen;
     const version = { copy: chosen, copies: [chosen], isLatest: true, timing: first.attempt.timing };

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Outcome, Warning } from './assign.ts';
 import type { Deadline } from './deadline.ts';
-import type { RefusedEntry } from './download.ts';
+import type { FileChoice, RefusedEntry } from './download.ts';
 import { putFile } from './put-file.ts';
 import type { RosterTable } from './roster-table.ts';
 import type { Shard } from './shard.ts';
@@ -40,14 +40,6 @@ export interface ClassSettings {
    * a different fingerprint is out of date.
    */
   readonly entrantPrints?: readonly string[];
-}
-
-/** A file that the instructor has chosen among a task's versions. */
-export interface FileChoice {
-  readonly submission: string;
-  readonly task: string;
-  /** Relative to the folder of submissions. */
-  readonly path: string;
 }
 
 /** The file given as `--people`, and the options that say how to use it. */

@@ -6,8 +6,8 @@ export interface SubmissionTree {
   readonly names: (path: readonly string[]) => Promise<readonly string[] | null>;
   /** Returns a file's text, or the reason for refusing it. `displayPath` names the file in messages. */
   readonly read: (path: readonly string[], displayPath: string) => Promise<string | LoadProblem>;
-  /** A file's size in bytes; 0 if it is missing. */
-  readonly sizeOf: (path: readonly string[]) => Promise<number>;
+  /** A file's size in bytes. Returns null for a folder, or if the path can't be opened. */
+  readonly sizeOf: (path: readonly string[]) => Promise<number | null>;
   /** Opens a file as a zip. Throws a user-facing error if it can't be read. */
   readonly openZip: (path: readonly string[]) => Promise<SubmissionTree>;
   readonly close: () => void;

@@ -87,6 +87,8 @@ test('a hold shows each version’s points, and the instructor settles it withou
   const choices = [{ submission: 'ada', task: 'task-01-one', path: 'ada/one.ts' }];
   expect(await outcomeOf(files, { out, choices })).toBe('5,held');
   expect((await runClass({ 'ada/b.ts': 5 }, { choices })).held).toContain('You chose ada/one.ts, which is no longer');
+  const otherWeek = [{ submission: 'ada', task: 'task-02-two', path: 'ada/two.ts' }];
+  expect(await outcomeOf({ 'ada/b.ts': 5 }, { choices: otherWeek })).toBe('5');
 });
 
 test('taking the best never counts code that may have come with a clone', async () => {

@@ -76,8 +76,10 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
   const folders = foldersOf([...entries.values()].flat().map(({ fileName }) => fileName));
   const entriesAt = (path: readonly string[]): readonly Entry[] => entries.get(keyOf(path.join('/'))) ?? [];
   return {
-    names: async (path) =>
-      Promise.resolve([...(folders.get(path.join('/')) ?? [])]).then((names) => (names.length > 0 ? names : null)),
+    names: async (path) => {
+      const names = folders.get(path.join('/'));
+      return Promise.resolve(names ? [...names] : null);
+    },
     read: async (path, displayPath) => {
       const [entry, another] = entriesAt(path);
       if (!entry) return missingFileProblem(displayPath, 'does not exist');
@@ -86,7 +88,7 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
         return missingFileProblem(displayPath, 'has a different name: file names are case-sensitive');
       return readEntry(zip, entry, displayPath);
     },
-    sizeOf: async (path) => Promise.resolve(entriesAt(path)[0]?.uncompressedSize ?? 0),
+    sizeOf: async (path) => Promise.resolve(entriesAt(path)[0]?.uncompressedSize ?? null),
     openZip: (path) => innerZipTree(zip, entriesAt(path)),
     close,
   };
@@ -110,6 +112,7 @@ function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<st
   const folders = new Map<string, Set<string>>();
   for (const path of paths) {
     const parts = pathSegments(path).slice(0, DEPTH_MAX);
+    if (path.endsWith('/') && !folders.has(parts.join('/'))) folders.set(parts.join('/'), new Set());
     for (let depth = 0; depth < parts.length; depth++) {
       const folder = parts.slice(0, depth).join('/');
       const names = folders.get(folder) ?? new Set();

@@ -1,7 +1,6 @@
-import type { Entrant } from '../../../class/download.ts';
+import type { Entrant, FileChoice } from '../../../class/download.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { createSearchScope, readSubmission } from '../../../class/read-submission.ts';
-import type { FileChoice } from '../../../class/settings.ts';
 import type { Task } from '../../../results/model.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
@@ -17,11 +16,12 @@ interface ChoiceContext {
 
 /** Applies `--choose` to the stored choices. Throws a UsageError unless it names one file of one submission. */
 export async function resolveChoices(
-  argument: string,
+  argument: string | readonly string[],
   stored: readonly FileChoice[],
   { root, tasks, assigned, entrants: [entrant, another] }: ChoiceContext,
 ): Promise<readonly FileChoice[] | undefined> {
   if (!entrant || another) throw new UsageError('--choose needs one submission. Name it with --only.');
+  if (typeof argument !== 'string') throw new UsageError('Give --choose once, and repeat the command for each task.');
   const submission = entrant.id;
   if (argument === NONE) {
     const others = stored.filter((choice) => choice.submission !== submission);
@@ -33,14 +33,17 @@ export async function resolveChoices(
     path === wanted || entrant.attempts.some(({ name }) => path === `${name.normalize('NFC')}/${wanted}`);
   const exact = copies.filter(({ path }) => isExact(path.normalize('NFC')));
   const fitting = exact.length > 0 ? exact : copies.filter(({ path }) => path.normalize('NFC').endsWith(`/${wanted}`));
-  const [copy, other] = fitting;
-  if (!copy || other) {
-    const paths = sortAndTruncate((copy ? fitting : copies).map(({ path }) => path)).join(', ');
+  // One file may have the code of several tasks.
+  const [copy] = fitting;
+  if (!copy || fitting.some(({ path }) => path !== copy.path)) {
+    const paths = sortAndTruncate([...new Set((copy ? fitting : copies).map(({ path }) => path))]).join(', ');
     const advice = paths === '' ? 'It has no code for the assigned tasks.' : `Name one of these: ${paths}.`;
     throw new UsageError(
       escapeText(`--choose \`${argument}\` fits ${copy ? 'several files' : 'no file'} of ${submission}. ${advice}`),
     );
   }
-  const kept = stored.filter((choice) => choice.submission !== submission || choice.task !== copy.task.id);
-  return [...kept, { submission, task: copy.task.id, path: copy.path }];
+  const added = fitting.map(({ task, path }) => ({ submission, task: task.id, path }));
+  const isReplaced = (old: FileChoice): boolean =>
+    old.submission === submission && added.some(({ task }) => task === old.task);
+  return [...stored.filter((old) => !isReplaced(old)), ...added];
 }

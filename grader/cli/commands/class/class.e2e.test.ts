@@ -218,6 +218,7 @@ test.runIf(sandbox)(
     for (const [args, message] of [
       [['--choose', 'final.ts'], '--choose needs one submission'],
       [['--only', 'ada', '--choose', 'fnal.ts'], 'Name one of these: ada-one.ts, ada.zip/final.ts.'],
+      [['--only', 'ada', '--choose', 'a', '--choose', 'b'], 'once'],
       [['--only', 'ada', '--take-best'], 'would affect 1 other submission'],
     ] as const)
       expect(await run(...args)).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
