@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hasBrowser } from '../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../testing/site.ts';
-import { grade } from './testing/workbench.ts';
+import { editorText, grade } from './testing/workbench.ts';
 
 const TASK = 'task-03-commitment';
 const DRAFT =
@@ -13,6 +13,6 @@ test.runIf(hasBrowser())('the site grades a draft, and still has it after a relo
   await grade(page, DRAFT);
   expect(await page.locator('.counterexample').innerText()).toMatch(/threw Error: first draft[^]*commitment\.ts:1/);
   await page.reload();
-  expect(await page.locator('.cm-content').innerText()).toBe(DRAFT);
+  expect(await editorText(page)).toBe(DRAFT);
   expect(problems).toEqual([]);
 });

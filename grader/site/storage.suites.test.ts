@@ -12,7 +12,7 @@ import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import type { Book } from '../web/site/book.ts';
 import type { SiteServer } from './serve-site.ts';
-import { waitForResult, write } from './testing/workbench.ts';
+import { editorText, waitForResult, write } from './testing/workbench.ts';
 
 const [TASK, OTHER] = ['task-03-commitment', 'task-01-log-replication'];
 const [PAGE, FILE] = [`tasks/${TASK}/`, `tasks/${TASK}/commitment.ts`];
@@ -30,7 +30,6 @@ async function open(path: string, profile?: BrowserContext): Promise<Page> {
   return page;
 }
 
-const editorText = (page: Page) => page.locator('.cm-content').innerText();
 const alertText = async (page: Page) => (await page.getByRole('alert').allInnerTexts()).join('');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
 const saveStatus = (page: Page) => page.locator('.save-status').innerText();

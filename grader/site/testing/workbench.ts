@@ -17,3 +17,9 @@ export async function grade(page: Page, source: string): Promise<void> {
   await page.keyboard.press('Control+Enter');
   await waitForResult(page, 'done');
 }
+
+/** The editor's visible lines, without the notes that a result puts between them. */
+export async function editorText(page: Page): Promise<string> {
+  await page.locator('.cm-content').waitFor();
+  return (await page.locator('.cm-line').allTextContents()).join('\n');
+}
