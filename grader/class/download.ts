@@ -146,7 +146,7 @@ export async function readDownload(
       isLate: systemName?.isLate ?? false,
       ...(parsedName?.file != null && { file: parsedName.file }),
       ...(feedbackFile !== undefined && { feedbackFile }),
-      ...(plainFolders.includes(entry) && { entries: await readdir(join(folder, name)).catch(() => []) }),
+      ...(kind === 'folder' && !systemName && { entries: await readdir(join(folder, name)).catch(() => []) }),
     };
     if (why === null)
       entries.push({

@@ -1,6 +1,7 @@
 import { ts } from 'ts-morph';
+import { digestOf } from '../harness/trace/trace.ts';
 import { analyzeSource } from '../support/analyze-source.ts';
-import { inspectFile, PARSE_MS_MAX, sha256, type SourceFacts } from '../workbook/inspect-source.ts';
+import { inspectFile, PARSE_MS_MAX, type SourceFacts } from '../workbook/inspect-source.ts';
 
 export interface CodeFacts extends SourceFacts {
   readonly exports: readonly string[];
@@ -28,8 +29,8 @@ export function inspectCode(source: string): CodeFacts | undefined {
       exports: exportsIn(file),
       declarations: file.statements.flatMap(declaredNames),
       hasSyntaxErrors,
-      versionHash: sha256(JSON.stringify([facts.codeHash, restText])),
-      shapeHash: sha256(shapeOf(file)),
+      versionHash: digestOf(JSON.stringify([facts.codeHash, restText])),
+      shapeHash: digestOf(shapeOf(file)),
     };
   });
 }

@@ -3,6 +3,7 @@ import type { Task } from '../results/model.ts';
 import { archiveKey } from '../workbook/archive.ts';
 import { designsIn, designText, REFERENCE } from '../workbook/designs-in.ts';
 import { minifyModule } from './minify-module.ts';
+import { inspectSource } from '../workbook/inspect-source.ts';
 import { releasedDesignsIn } from '../workbook/released-designs.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 import { inspectCode } from './inspect-code.ts';
@@ -13,7 +14,7 @@ export interface KnownSolution {
   /** Relative to the workbook. */
   readonly path: string;
   readonly source: string;
-  readonly codeHash: string | undefined;
+  readonly codeHash: string;
 }
 
 export async function loadKnownSolutions(root: string, { id, manifest }: Task): Promise<readonly KnownSolution[]> {
@@ -22,13 +23,13 @@ export async function loadKnownSolutions(root: string, { id, manifest }: Task): 
   );
   return [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
     const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
-    return sources.map((source) => ({ name, path, source, codeHash: inspectCode(source)?.codeHash }));
+    return sources.map((source) => ({ name, path, source, codeHash: inspectSource(source).codeHash }));
   });
 }
 
 /** Returns the solutions' names by `codeHash`, and by the `shapeHash` of the reference that learners get minified. */
 export async function solutionNamesByHash(solutions: readonly KnownSolution[]): Promise<ReadonlyMap<string, string>> {
-  const names = new Map(solutions.toReversed().map(({ codeHash = '', name }) => [codeHash, name]));
+  const names = new Map(solutions.toReversed().map(({ codeHash, name }) => [codeHash, name]));
   const once = await minifyModule(solutions.find(({ name }) => name === REFERENCE)?.source ?? '');
   // A site that is built from a hand-out minifies it again.
   for (const minified of once === '' ? [] : [once, await minifyModule(once)])

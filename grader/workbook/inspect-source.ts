@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { ts } from 'ts-morph';
+import { digestOf } from '../harness/trace/trace.ts';
 import { analyzeSource } from '../support/analyze-source.ts';
 
 /** Facts from the syntax tree of a task's file. The code is parsed, never run. */
@@ -21,7 +21,9 @@ export const PARSE_MS_MAX = 5000;
  * hashed.
  */
 export function inspectSource(source: string, timeout = PARSE_MS_MAX): SourceFacts {
-  return analyzeSource(source, timeout, inspectFile) ?? { hasStubs: false, isStarter: false, codeHash: sha256(source) };
+  return (
+    analyzeSource(source, timeout, inspectFile) ?? { hasStubs: false, isStarter: false, codeHash: digestOf(source) }
+  );
 }
 
 export function inspectFile(file: ts.SourceFile): SourceFacts {
@@ -42,7 +44,7 @@ export function inspectFile(file: ts.SourceFile): SourceFacts {
   };
   const bodies = nodes.filter(ts.isFunctionLike).flatMap((node) => ('body' in node ? (node.body ?? []) : []));
   const hasStubs = nodes.some(isStubCall);
-  return { hasStubs, isStarter: hasStubs && bodies.every(isStubBody), codeHash: sha256(serialize(file)) };
+  return { hasStubs, isStarter: hasStubs && bodies.every(isStubBody), codeHash: digestOf(serialize(file)) };
 }
 
 /** Collects a node and its descendants, except statements that follow a `return` or `throw`. */
@@ -67,8 +69,4 @@ function serialize(node: ts.Node): string {
     serialized += serialize(child);
   });
   return `(${serialized})`;
-}
-
-export function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }
