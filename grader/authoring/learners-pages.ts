@@ -57,7 +57,7 @@ export function createStatementAdapter({ points, allPoints }: HandoutPoints): (t
 }
 
 /** Reads the withheld points from an adapted statement. Hand-outs of earlier releases record them nowhere else. */
-export function withheldPointsIn(statement: string): number {
+export function parseWithheldPoints(statement: string): number {
   const [, points = 0, allPoints = 0] = /gives (\d+) of \1 here, and (\d+) of \2 with all tests/.exec(statement) ?? [];
   return Number(allPoints) - Number(points);
 }

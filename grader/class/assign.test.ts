@@ -126,7 +126,7 @@ test.each<[string, string, Files, string, RegExp?]>([
     'Name\nAda King\nBen Ng\nCem Öz\nDee Roy',
     { 'w-20 - Ada King/one.ts': 5, 'w-19 - BenNg v2/one.ts': 6, 'Öz_Cem_hw3/one.ts': 7, 'one - Dee Roy.ts': 8 },
     'Ada King=5 Ben Ng=6 Cem Öz=7 Dee Roy=8',
-    /Matched to Ben Ng by the full name within its name only/,
+    /Matched to Ben Ng by a full name among other words only/,
   ],
   [
     'two names among other words',

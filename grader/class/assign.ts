@@ -136,7 +136,7 @@ interface Unassigned {
   readonly refusals: readonly RefusedEntry[];
   /** The submissions without a known name or any id. */
   readonly unknown: readonly string[];
-  /** Those of them that mention the person in their name, or in the name of something directly inside. */
+  /** The `unknown` submissions that mention the person in their name, or in the name of something directly inside. */
   readonly mentioning: readonly string[];
   readonly isAnonymousClass: boolean;
 }
@@ -144,7 +144,9 @@ interface Unassigned {
 function outcomeOf(person: Person, claims: readonly Claim[], unassigned: Unassigned): Outcome {
   const { refusals, unknown, mentioning } = unassigned;
   const { claim, doubts } = chooseClaim(claims);
-  const similar = claim ? unknown.filter((name) => mayRepeat(name, claim.submission, mentioning.includes(name))) : [];
+  const similar = claim
+    ? unknown.filter((name) => mayBeResubmission(name, claim.submission, mentioning.includes(name)))
+    : [];
   const all = [
     ...doubts,
     ...refusals.filter(({ name }) => mayContainWork(name)).map(({ name, why }) => holds.refusedEntry(name, why)),
@@ -160,10 +162,10 @@ function outcomeOf(person: Person, claims: readonly Claim[], unassigned: Unassig
 }
 
 /** Whether the unidentified submission `name` may be by the author of `own`. */
-function mayRepeat(name: string, own: string, mentionsAuthor: boolean): boolean {
-  const titleOf = (label: string): string | undefined => /^[^_-]+-\d*/.exec(label)?.[0];
+function mayBeResubmission(name: string, own: string, mentionsAuthor: boolean): boolean {
+  const assignmentPrefixOf = (label: string): string | undefined => /^[^_-]+-\d*/.exec(label)?.[0];
   // GitHub follows the assignment's title with a whole login: week-3-mary-ann is not by ann.
-  const isOtherLogin = titleOf(own) !== undefined && titleOf(name) === titleOf(own);
+  const isOtherLogin = assignmentPrefixOf(own) !== undefined && assignmentPrefixOf(name) === assignmentPrefixOf(own);
   return extendsName(name, own) || (mentionsAuthor && !isOtherLogin);
 }
 

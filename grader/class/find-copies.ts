@@ -63,7 +63,7 @@ export interface Findings {
 type Candidate = ListedFile & { readonly task: Task; readonly facts: CodeFacts | undefined };
 
 const SCRIPT = /\.[cm]?[jt]sx?(?:\.\w+)?$/i;
-/** Both bound the time that parsing takes. */
+/** These two limits bound the time spent on parsing one upload. */
 const PARSED_FILES_MAX = 1000;
 const PARSER_FAILURES_MAX = 2;
 
@@ -85,7 +85,7 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
     candidates.push(...tasks.map((task) => ({ ...file, task, facts })));
     if (!isParsed) continue;
     if (parsed.push(facts) > PARSED_FILES_MAX || parsed.filter((one) => !one).length > PARSER_FAILURES_MAX) {
-      doubts.push({ attempt, hold: holds.searchLimit(attempt.name, 'a limited amount of code') });
+      doubts.push({ attempt, hold: holds.searchLimit(attempt.name, 'parsing the maximum amount of code') });
       break;
     }
   }
@@ -98,7 +98,7 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
   return { copies, doubts, others: listOthers(attempt, paths, copies, scope) };
 }
 
-/** A quick test, so that few files are parsed. */
+/** Whether a file may be the task's, by its name and text alone. Only such files are parsed. */
 function isCandidate(file: ListedFile, task: Task, scope: SearchScope): boolean {
   const { source, name } = file;
   if (typeof source !== 'string') return name.toLowerCase().includes(basename(task.manifest.file, '.ts'));
@@ -125,9 +125,9 @@ function classify(
     exportsOf(one).length > 0 && exportsOf(one).every((exported) => facts?.exports.includes(exported));
   const solutionPath = solutionPathOf(path, paths);
   if (!hasName && !(exportsAll(task) && (SCRIPT.test(name) || !facts?.hasSyntaxErrors))) {
-    const isExplained =
+    const hasOtherPurpose =
       solutionPath !== null || isLessonFile(path) || scope.tasks.some((one) => one !== task && exportsAll(one));
-    if (isExplained || facts?.isStarter || !declaresMost(source, task, facts)) return undefined;
+    if (hasOtherPurpose || facts?.isStarter || !declaresMost(source, task, facts)) return undefined;
     return { attempt, task, hold: holds.lookalike(path, task), isWeak: true, hasCode: true };
   }
   const solutions = scope.wanted.get(task)?.filter(({ codeHash }) => codeHash === facts?.codeHash) ?? [];
@@ -164,7 +164,7 @@ function declaresMost(source: string, task: Task, facts?: CodeFacts): boolean {
   return declared.length > 0 && 2 * declared.length >= names.length;
 }
 
-/** Such a file is graded whatever it exports, as in the student's own runs. */
+/** A file with the task's file name is graded whatever it exports, as in the student's own runs. */
 function hasTaskFileName({ path, name }: ListedFile, task: Task, { tasks }: SearchScope): boolean {
   const isShared = tasks.some((other) => other !== task && other.manifest.file === task.manifest.file);
   return name.toLowerCase() === task.manifest.file.toLowerCase() && (!isShared || basename(dirname(path)) === task.id);

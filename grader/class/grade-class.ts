@@ -58,8 +58,8 @@ interface Job {
   readonly print: string;
 }
 
-/** Both are keyed by `fingerprintResult`. */
-interface Work {
+/** The jobs and results of a class, keyed by `fingerprintResult`. */
+interface GradingState {
   readonly jobs: Map<string, Job>;
   /** From this run or an earlier one. */
   readonly results: Map<string, TaskResult>;
@@ -89,11 +89,12 @@ export async function gradeClass(
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
-  const work: Work = { jobs: new Map(), results: new Map() };
-  const isDone = ({ print }: Job): boolean => work.results.has(print);
+  const state: GradingState = { jobs: new Map(), results: new Map() };
+  const isDone = ({ print }: Job): boolean => state.results.has(print);
   const pending = new Set<PendingSubmission>();
   const scope = await createSearchScope(root, request.tasks, request.chosen, request.rootNames);
-  for (const entrant of entrants) if (!signal.aborted) pending.add(await openSubmission(request, scope, entrant, work));
+  for (const entrant of entrants)
+    if (!signal.aborted) pending.add(await openSubmission(request, scope, entrant, state));
 
   const storeComplete = async (submissions: Iterable<PendingSubmission>): Promise<void> => {
     for (const submission of submissions) {
@@ -111,7 +112,7 @@ export async function gradeClass(
     const stopwatch = new Stopwatch(out);
     const finish = async (job: Job | undefined, result: TaskResult | undefined): Promise<void> => {
       if (!job || isDone(job) || !result || !isConclusive(result)) return;
-      work.results.set(job.print, await addExplanations(request, job.task, result));
+      state.results.set(job.print, await addExplanations(request, job.task, result));
       await stopwatch.appendRows([...job.owners].map(({ id }) => ({ id, task: job.task })));
       await storeComplete(job.owners);
     };
@@ -149,7 +150,7 @@ export async function gradeClass(
   };
   // Results can add jobs: a task that runs earlier ones waits until their versions are compared.
   while (!signal.aborted) {
-    const queue = [...work.jobs.values()].filter((job) => !isDone(job) && !failedJobs.has(job));
+    const queue = [...state.jobs.values()].filter((job) => !isDone(job) && !failedJobs.has(job));
     if (queue.length === 0) break;
     // If one worker fails, for example because it can't store a result, stop the others.
     const outcomes = await Promise.allSettled(
@@ -173,7 +174,7 @@ async function openSubmission(
   { out, chosen, suiteFingerprints, options }: ClassRequest,
   scope: SearchScope,
   entrant: Entrant,
-  { jobs, results }: Work,
+  { jobs, results }: GradingState,
 ): Promise<PendingSubmission> {
   const submission = await readSubmission(entrant, scope, chosen);
   const { tasks: earlier = [], compared = [] } = (await readStored(out, entrant.id)) ?? {};

@@ -168,7 +168,7 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   if (parts.every(({ kind }) => kind === 'match'))
     return { kind: 'match', people: parts.flatMap(({ people }) => people) };
   const named = new Set(phrasesOf(name, 2).flatMap(index.byName));
-  if (named.size > 0) return asGuess(matchOne(name, [...named]), 'the full name within its name');
+  if (named.size > 0) return asGuess(matchOne(name, [...named]), 'a full name among other words');
   return asGuess(matchOne(name, index.byNamePart(name)), 'a part of the name');
 }
 

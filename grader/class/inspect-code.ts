@@ -10,7 +10,7 @@ export interface CodeFacts extends SourceFacts {
   readonly hasSyntaxErrors: boolean;
   /** Equal for files that differ only in comments and layout, and therefore behave alike. */
   readonly versionHash: string;
-  /** Also equal if a minifier has chosen other names. */
+  /** Equal for two minified files that differ only in the names that the minifier chose. */
   readonly shapeHash: string;
 }
 
@@ -35,7 +35,7 @@ export function inspectCode(source: string): CodeFacts | undefined {
   });
 }
 
-/** Also looks inside functions, where a missing brace puts the declarations that follow it. */
+/** Returns the exported names. Looks inside functions too, where a missing brace puts the declarations that follow it. */
 function exportsIn(node: ts.Node, names: string[] = []): readonly string[] {
   const modifiers = (ts.canHaveModifiers(node) && ts.getModifiers(node)?.map(({ kind }) => kind)) || [];
   if (ts.isExportSpecifier(node)) names.push(node.name.text);

@@ -64,7 +64,7 @@ export function collectWarnings(
   ];
 }
 
-/** Zeros that say nothing about the student's understanding. */
+/** Returns warnings about zeros that come from a starter, or from a file that can't be run. */
 function describeZeros({ tasks, ignored }: StoredSubmission): readonly string[] {
   if (tasks.length > 0 && tasks.every(({ isStarter }) => isStarter))
     return [

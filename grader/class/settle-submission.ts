@@ -36,6 +36,7 @@ export function settleSubmission(
     if (task.own?.some(isUndecided)) continue;
     const isCompared = versions.length > 1 || versions.some(({ copy }) => copy.isAmongSolutions);
     const graded = versions.flatMap((version): readonly GradedVersion[] => {
+      // A single version counts whatever its points, so the choice doesn't wait for them.
       if (!isCompared) return [{ ...version, points: 0 }];
       const outcome = outcomes.pointsOf(withSources(task, version.copy.source, choices));
       if (outcome) compared.push({ task: task.id, path: version.copy.path, ...outcome });

@@ -47,7 +47,7 @@ export interface StoredTask {
   readonly print: string;
   /** Hash of the code without comments, layout and imports; absent if the file could not be read. */
   readonly codeHash?: string | undefined;
-  /** Like `codeHash`, but also without the names that a minifier chooses. */
+  /** Recognizes a minified reference, whichever names the minifier chose. */
   readonly shapeHash?: string | undefined;
   /** Whether the file is still the unimplemented stub. */
   readonly isStarter?: boolean | undefined;

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { withPublicTests } from '../authoring/hand-out.ts';
-import { createStatementAdapter, withheldPointsIn } from '../authoring/learners-pages.ts';
+import { createStatementAdapter, parseWithheldPoints } from '../authoring/learners-pages.ts';
 import { taskStatuses } from '../progress/task-status.ts';
 import type { Progress, Task, TaskResult, Verdict } from '../results/model.ts';
 import { taskResult } from '../runner/task-result.ts';
@@ -86,5 +86,5 @@ test('the task list shows the untested points, and moves on all the same', () =>
 
 test('finds the withheld points in the lesson of an earlier hand-out', () => {
   const lesson = (points: number) => createStatementAdapter({ points, allPoints: 20 })('It gives 20 of 20.');
-  expect([11, 20].map((points) => withheldPointsIn(lesson(points)))).toEqual([9, 0]);
+  expect([11, 20].map((points) => parseWithheldPoints(lesson(points)))).toEqual([9, 0]);
 });

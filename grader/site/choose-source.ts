@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withPointsWithheld, withPublicTests, type HandoutOptions } from '../authoring/hand-out.ts';
-import { createStatementAdapter, withheldPointsIn } from '../authoring/learners-pages.ts';
+import { createStatementAdapter, parseWithheldPoints } from '../authoring/learners-pages.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { UsageError } from '../support/usage-error.ts';
@@ -37,7 +37,7 @@ export async function sourceOfHandout(root: string, folder: string): Promise<Sit
 async function upgradeManifest(task: Task): Promise<Task> {
   if (task.manifest.withheldPoints !== undefined) return task;
   const statement = await readFile(join(task.folder, 'README.md'), 'utf8').catch(() => '');
-  return withPointsWithheld(task, withheldPointsIn(statement));
+  return withPointsWithheld(task, parseWithheldPoints(statement));
 }
 
 function readArchive(folder: string): WorkbookArchive {
