@@ -5,7 +5,7 @@ import * as tendermint from '../../solutions/task-20-tendermint/tendermint.ts';
 import type { Scenario } from '../harness/cluster/scenario.ts';
 import { runScenario } from '../harness/cluster/simulation.ts';
 import { explainStall } from '../harness/localize/explain-stall.ts';
-import { selectKeyEvents } from '../harness/localize/key-events.ts';
+import { selectKeyEvents } from '../harness/localize/events/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { connect, crash, restart, wait } from '../harness/suite/script.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
@@ -60,7 +60,9 @@ describe('Raft', () => {
     expect(text).toMatchInlineSnapshot(
       `"S1, the leader of term 2, has last log index 2, commitIndex 0. Its matchIndex is 0 for S2, 0 for S3; nextIndex is 2 for S2. S2, a follower in term 2, has last log index 2, commitIndex 0."`,
     );
-    expect(new Set(keyEvents.map(({ nodes }) => nodes[0]))).toEqual(new Set(['S1']));
+    const texts = keyEvents.map(({ text }) => text);
+    expect(texts).toContainEqual(expect.stringMatching(/^client ──put x──▶ S1$/));
+    expect(texts.at(-1)).toMatch(/──success.*▶ S1$/);
   });
 
   test('shows a server that does not apply its committed entries', async () => {

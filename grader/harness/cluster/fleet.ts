@@ -7,6 +7,7 @@ import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Message, type Milliseconds, type NodeEvent, type NodeId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { currentBreakpoint, type Breakpoint } from './calls.ts';
 import { EffectDispatcher } from './effect-dispatcher.ts';
 import { shapeFault, type Fault } from './fault.ts';
@@ -52,6 +53,8 @@ export interface NodeError {
   readonly fault: Fault;
   /** Console output of the failing step. */
   readonly output: readonly string[];
+  /** If the code threw: the step as far as it got. */
+  readonly progress?: Pick<StepEvent, 'before' | 'after' | 'changed'>;
   /** Set only when debugging. */
   readonly stopBefore?: Breakpoint;
 }
@@ -370,19 +373,22 @@ export class Fleet {
   }
 
   #finish(host: NodeHost, event: NodeEvent, { effects, after, digest, output, fault }: StepOutput): void {
-    if (fault) return this.#fail(host, event, fault, output);
     const before = host.recorded;
-    host.recorded = after;
     const changed = changedFields(before, after);
+    if (fault)
+      return this.#fail(host, event, fault, { output, ...(fault.error && { progress: { before, after, changed } }) });
+    host.recorded = after;
+    const effectsAhead = host.outbox.length;
     for (const effect of effects) this.#dispatcher.enqueue(host, effect);
     const at = this.#now;
     const node = host.id;
     // Hot path: two literals are much faster than one with a conditional spread.
-    this.#record(
+    const step: Mutable<StepEvent> =
       digest === undefined
         ? { kind: 'step', at, node, event, before, after, changed, output }
-        : { kind: 'step', at, node, event, before, after, changed, digest, output },
-    );
+        : { kind: 'step', at, node, event, before, after, changed, digest, output };
+    if (effectsAhead > 0) step.effectsAhead = effectsAhead;
+    this.#record(step);
     this.#dispatcher.flush(host);
   }
 
@@ -403,8 +409,13 @@ export class Fleet {
     this.schedule.push({ id: this.nextStep++, at: this.#now, choice });
   }
 
-  #fail(host: NodeHost, event: NodeEvent, fault: Fault, output: readonly string[] = []): void {
-    this.error ??= { node: host.id, event, fault, output, ...currentBreakpoint() };
+  #fail(
+    host: NodeHost,
+    event: NodeEvent,
+    fault: Fault,
+    step: Pick<NodeError, 'output' | 'progress'> = { output: [] },
+  ): void {
+    this.error ??= { node: host.id, event, fault, ...step, ...currentBreakpoint() };
   }
 
   #record(event: TraceEvent): void {

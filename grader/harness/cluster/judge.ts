@@ -10,6 +10,7 @@ export interface RunViolation {
   readonly step: number;
   /** True if a checker found it. False for a failed expectation or a missed deadline. */
   readonly isInvariant: boolean;
+  readonly checker?: Checker;
   /** For a script's failed expectation, the path in the node's state that it tests. */
   readonly field?: string;
   /** Set only when debugging. */

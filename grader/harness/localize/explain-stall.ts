@@ -15,6 +15,7 @@ import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';
 import { describeMessage, describeReply } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
+import { attempt } from './attempt.ts';
 import { describePrivateFields } from './private-fields.ts';
 
 /** Four lines of the report at 80 columns, or five with many servers. */
@@ -55,26 +56,17 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     attempt(() => describeInactivity(waiting, events.at(-1)?.at ?? 0));
   const node = stuck && nodes.get(stuck.node);
   if (!node) return undefined;
-  const privateFields = attempt(() => describePrivateFields(node.id, node.changes));
+  const values = stuck.values ?? attempt(() => describePrivateFields(node.id, node.changes));
   const unreachable = servers
     .filter(({ id, isDown }) => isDown || cut.some(([from, to]) => from === node.id && to === id))
     .map(({ id }) => id);
   const outage = unreachable.length > 0 ? [`${node.id} can’t reach ${unreachable.join(', ')}.`] : [];
   return {
     node: node.id,
-    lines: [clip([...stuck.situation, ...outage].join(' ')), ...(privateFields === undefined ? [] : [privateFields])],
+    lines: [clip([...stuck.situation, ...outage].join(' ')), ...(values === undefined ? [] : [clip(values)])],
     evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };
-}
-
-/** A malformed message or state may be impossible to describe, and that must not change the verdict. */
-function attempt<T>(describe: () => T | undefined): T | undefined {
-  try {
-    return describe();
-  } catch {
-    return undefined;
-  }
 }
 
 function clip(text: string): string {

@@ -1,5 +1,6 @@
 import type { Message } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
+import type { Subject } from '../trace/subject.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { DiagramAdapter } from './diagram-adapter.ts';
@@ -36,12 +37,14 @@ export interface Presentation {
   readonly diagram: DiagramAdapter;
   /** Describes the node at which a run is stuck. Without it, reports show the waiting node's last message. */
   readonly explainStall?: StallExplainer;
-  /** If events are slow to describe: a stalled run's key events are chosen among this many at its end. */
+  /** @deprecated Has no effect, because only the selected events are described. */
   readonly stallEventsMax?: number;
   /**
-   * Selects the events that explain the violation with which `events` end, the most telling first. Without it, reports
-   * show the latest changes at the nodes involved.
+   * Returns the values that the violation or stall at the end of `events` is about, if its checker can't name them.
+   * Reports show the events that stored and lost them.
    */
+  readonly subjectsOf?: (events: readonly TraceEvent[], isStall: boolean) => readonly Subject[];
+  /** Selects events to show for the violation with which `events` end, before those that the harness selects. */
   readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
   /**
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.

@@ -50,6 +50,8 @@ export interface StuckNode {
   readonly node: NodeId;
   /** Two or three short sentences. Each states a fact from the run or a requirement, never a guess at the cause. */
   readonly situation: readonly string[];
+  /** A line with the values in its state, if the protocol doesn't keep private fields in `state.own`. */
+  readonly values?: string;
   /** The deliveries to `node` that `situation` refers to. Reports show the last of them. */
   readonly evidence?: readonly Pick<Delivery, 'number'>[];
 }

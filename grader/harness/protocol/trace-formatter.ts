@@ -27,6 +27,8 @@ export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   readonly isDiskless?: true;
   /** Describes a step's state changes, one per line. */
   readonly changes: (event: StepEvent<Types>) => string[];
+  /** Describes fewer changes for a short report, but all those of the fields and keys in `names`. */
+  readonly briefChanges?: (event: StepEvent<Types>, names: readonly string[]) => string[];
   /**
    * Describes the changes that `changes` omits, for a full transcript. A summary then skips a step that has only these.
    * The default is the raw value of each changed field that is not in `toldFields`.

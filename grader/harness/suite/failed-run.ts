@@ -7,7 +7,7 @@ import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.t
 import type { RunSetup } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { explainStall, type Stall } from '../localize/explain-stall.ts';
-import { selectKeyEvents } from '../localize/key-events.ts';
+import { selectKeyEvents } from '../localize/events/key-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';

@@ -1,2 +1,2 @@
 // Deprecated import path, kept for third-party protocols.
-export * from '../localize/key-events.ts';
+export * from '../localize/events/key-events.ts';

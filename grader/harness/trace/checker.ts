@@ -1,4 +1,5 @@
 import type { TraceEvent } from './events.ts';
+import type { Subject } from './subject.ts';
 
 /** Describes how a run violated a rule. */
 export interface Violation {
@@ -8,6 +9,8 @@ export interface Violation {
   readonly expected?: string;
   /** The servers involved. The run's summary focuses on them where possible. */
   readonly nodes: readonly string[];
+  /** The values that the violation is about. Reports show the events that stored and lost them. */
+  readonly subjects?: readonly Subject[] | undefined;
 }
 
 /** Returned by a checker's `step`, instead of its next state, to report a violation. */
@@ -16,12 +19,19 @@ export class Broken implements Violation {
   readonly nodes: readonly string[];
   readonly got?: string;
   readonly expected?: string;
+  /** Private, so that a violation can be copied and compared as plain data. */
+  readonly #subjects: Violation['subjects'];
 
-  constructor({ summary, nodes, got, expected }: Violation) {
+  constructor({ summary, nodes, got, expected, subjects }: Violation) {
+    this.#subjects = subjects;
     this.summary = summary;
     this.nodes = nodes;
     if (got !== undefined) this.got = got;
     if (expected !== undefined) this.expected = expected;
+  }
+
+  get subjects(): Violation['subjects'] {
+    return this.#subjects;
   }
 }
 
@@ -77,13 +87,15 @@ export class CheckerSet {
     return indexes;
   }
 
-  step(event: TraceEvent): { readonly rule: Rule; readonly violation: Violation } | undefined {
+  step(
+    event: TraceEvent,
+  ): { readonly rule: Rule; readonly violation: Violation; readonly checker: Checker } | undefined {
     for (const index of this.#indexesFor(event.kind)) {
       const checker = this.#checkers[index] as Checker;
       const memory = checker.step(this.#memories[index], event);
       if (memory instanceof Broken) {
         const { id, name, source } = checker;
-        return { rule: { id, name, source }, violation: memory };
+        return { rule: { id, name, source }, violation: memory, checker };
       }
       this.#memories[index] = memory;
     }

@@ -68,7 +68,7 @@ test('reports a violation under the rule', () => {
   });
   const set = new CheckerSet([checker]);
   expect(trace.flatMap((event) => set.step(event) ?? [])).toEqual([
-    { rule, violation: { summary: 'decided', nodes: [node] } },
+    { rule, checker, violation: { summary: 'decided', nodes: [node] } },
   ]);
   expect(checker.about).toEqual(['disk']);
 });

@@ -50,6 +50,8 @@ export type TraceEvent =
       /** A fingerprint of the replicated state, if the protocol defines one. */
       readonly digest?: string;
       readonly output: readonly string[];
+      /** How many effects of earlier steps were still waiting for a write, if any. It is not hashed. */
+      readonly effectsAhead?: number;
     }
   /** A node emitted the effect in `departure`. For a persist, the write began. */
   | { readonly kind: 'leave'; readonly at: Milliseconds; readonly node: NodeId; readonly departure: EmittedEffect }
@@ -77,6 +79,11 @@ export type TraceEvent =
   /** Connectivity changed. `cut` and `up` list all links by their new status. */
   | { readonly kind: 'links'; readonly at: Milliseconds; readonly cut: readonly Link[]; readonly up: readonly Link[] }
   | { readonly kind: 'note'; readonly at: Milliseconds; readonly text: string };
+
+/** Whether the event stops or starts a node, or changes the links. */
+export function isFaultEvent({ kind }: TraceEvent): boolean {
+  return kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume' || kind === 'links';
+}
 
 // Deprecated, kept for third-party protocols.
 export { type EmittedEffect as Departure };

@@ -48,7 +48,7 @@ export function digestOf(text: string): string {
 /** Returns the hashed form of an event. A step contributes its changes, but not its full states or its prints. */
 function contentOf(event: TraceEvent): object {
   if (event.kind !== 'step') return event;
-  const { before, after, changed, output: _output, ...rest } = event;
+  const { before, after, changed, output: _output, effectsAhead: _effectsAhead, ...rest } = event;
   // An empty `output` keeps the hashes in saved schedules valid.
   return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), output: [], ...rest };
 }

@@ -72,3 +72,29 @@ test('repeats a delayed reply at the end if it is the last event', () => {
   const scenes = condenseTrace([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
   expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— plan: meanwhile', 'S2 replies vote(term 1) to S1']);
 });
+
+test('keeps effects with their own event if another event arrives during the write', async () => {
+  const put = (key: string) => ({ do: 'ask', node: 'S1', message: { command: { op: 'put', key, value: 1 } } }) as const;
+  const run = await runScenario({
+    scenario: {
+      ...scenario,
+      script: [...(scenario.script ?? []).slice(0, 2), put('x'), put('y'), { do: 'wait', ms: 7 }],
+    },
+    seed: 1,
+    open: openWith(raftNode()),
+    protocol: raftView as unknown as ProtocolView,
+    checkers: [],
+  });
+  const requests = condenseTrace(run.trace.events).filter(({ text }) => text.startsWith('client'));
+  expect(
+    requests.map(({ more }) =>
+      more
+        .at(-1)
+        ?.match(/sends AppendEntries|writes to disk/g)
+        ?.sort(),
+    ),
+  ).toEqual([
+    ['sends AppendEntries', 'writes to disk'],
+    ['sends AppendEntries', 'writes to disk'],
+  ]);
+});

@@ -1,5 +1,6 @@
 import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { describeDisk, describeMessage, formatterOf } from './describe.ts';
 import { narrate, narrateChanges } from './narrate.ts';
 import {
@@ -9,6 +10,7 @@ import {
   formatEmittedEffect,
   formatTraceEvent,
 } from './transcript.ts';
+import { EffectOwners } from '../trace/effect-owners.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 
 /** One entry of a condensed transcript: an event with its state changes and effects. */
@@ -24,6 +26,8 @@ export interface CondensedEvent {
   readonly changed?: readonly string[];
   /** Detail lines: the state changes, then the effects. */
   readonly more: readonly string[];
+  /** For a key event: facts about the value that the failure concerns, such as who has it now. */
+  readonly notes?: readonly string[];
   /** The event changed nothing that the protocol's formatter reports. */
   readonly isQuiet?: true;
 }
@@ -34,9 +38,15 @@ export interface UnfinishedEvent {
   readonly event?: NodeEvent | undefined;
 }
 
+type ChangesDescriber = (step: StepEvent) => readonly string[];
+
 /** Groups each event with the effects that it caused, even if they waited for a write. */
-export function condenseTrace(events: readonly TraceEvent[], failed?: UnfinishedEvent): readonly CondensedEvent[] {
-  const builder = new TraceCondenser();
+export function condenseTrace(
+  events: readonly TraceEvent[],
+  failed?: UnfinishedEvent,
+  describeChanges: ChangesDescriber = narrateChanges,
+): readonly CondensedEvent[] {
+  const builder = new TraceCondenser(describeChanges);
   for (const event of events) builder.add(event);
   return builder.finish(events.at(-1), failed);
 }
@@ -53,13 +63,19 @@ interface Draft extends Pick<CondensedEvent, 'number' | 'at' | 'nodes' | 'text' 
 
 class TraceCondenser {
   readonly #drafts: Draft[] = [];
-  /** Each node's latest draft. */
-  readonly #latest = new Map<NodeId, Draft>();
+  readonly #owners = new EffectOwners<Draft>();
+  /** The draft to which the latest effect or completed write belongs. */
+  #lastOwner: Draft | undefined;
   readonly #states = new Map<NodeId, StateCopy>();
   /** Each node's latest write. `#written` holds the writes that completed. */
   readonly #writing = new Map<NodeId, EmittedEffect>();
   readonly #written = new Set<EmittedEffect | undefined>();
+  readonly #describeChanges: ChangesDescriber;
   #number = 0;
+
+  constructor(describeChanges: ChangesDescriber) {
+    this.#describeChanges = describeChanges;
+  }
 
   add(event: TraceEvent): void {
     switch (event.kind) {
@@ -75,10 +91,12 @@ class TraceCondenser {
       case 'step':
         return this.#step(event);
       case 'leave':
-        this.#latest.get(event.node)?.effects.push(event.departure);
+        this.#lastOwner = this.#owners.take(event);
+        this.#lastOwner?.effects.push(event.departure);
         if (event.departure.kind === 'persist') this.#writing.set(event.node, event.departure);
         return;
       case 'written':
+        this.#lastOwner = this.#owners.writerOf(event.node);
         this.#written.add(this.#writing.get(event.node));
         return;
       case 'crash':
@@ -105,7 +123,7 @@ class TraceCondenser {
   finish(last: TraceEvent | undefined, failed: UnfinishedEvent | undefined): readonly CondensedEvent[] {
     // A final delayed effect or write is listed separately if other events came in between.
     const isLate =
-      last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#drafts.at(-1);
+      last && (last.kind === 'leave' || last.kind === 'written') && this.#lastOwner !== this.#drafts.at(-1);
     if (isLate) this.#drafts.push({ ...emptyDraftAt(last), nodes: [last.node], text: textOf(last), changes: [] });
     if (failed?.event) {
       const number = isNumberedNodeEvent(failed.event) ? { number: this.#number + 1 } : {};
@@ -124,15 +142,16 @@ class TraceCondenser {
       .map((draft) => finishDraft(draft, this.#written));
   }
 
-  #step(event: Extract<TraceEvent, { kind: 'step' }>): void {
+  #step(event: StepEvent): void {
     const { node, event: cause, after } = event;
     const changes = [
-      ...joinChanges(node, narrateChanges(event)),
+      ...joinChanges(node, this.#describeChanges(event)),
       ...event.output.map((line) => `${node} prints: ${line}`),
     ];
     this.#states.set(node, after);
     // A completed write that changes no state is merged into the event that started it.
-    if (cause.kind === 'durable' && changes.length === 0 && this.#latest.has(node)) return;
+    const writer = cause.kind === 'durable' && changes.length === 0 ? this.#owners.writerOf(node) : undefined;
+    if (writer) return this.#owners.addStep(event, writer);
     const nodes = 'from' in cause ? [node, cause.from] : [node];
     const request = cause.kind === 'message' ? { request: cause.message } : {};
     this.#addDraft(
@@ -154,7 +173,7 @@ class TraceCondenser {
   #addDraft(draft: Draft, event?: TraceEvent): void {
     const added = event && isNumberedEvent(event) ? { ...draft, number: ++this.#number } : draft;
     this.#drafts.push(added);
-    if (event && 'node' in event) this.#latest.set(event.node, added);
+    if (event?.kind === 'step') this.#owners.addStep(event, added);
   }
 }
 

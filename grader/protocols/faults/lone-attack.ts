@@ -1,4 +1,4 @@
-import { selectEventfulSteps } from '../../harness/localize/key-events.ts';
+import { selectEventfulSteps } from '../../harness/localize/events/key-events.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';

@@ -2,6 +2,7 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
 import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
+import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { raftDiagram } from '../raft/diagram.ts';
 import { raftFormatter } from '../raft/formatter.ts';
@@ -13,6 +14,9 @@ import type { MembershipTypes } from './trace-types.ts';
 const configurationOf = (state: StateCopy): Configuration => state['configuration'] as Configuration;
 
 const storedConfigurationOf = (disk: StateCopy): Configuration => configurationAt(disk as MembershipTypes['disk']);
+
+/** Which servers count depends on the configurations of the servers involved, whatever the violation. */
+export const configurationSubject: Subject = { read: (state) => storedConfigurationOf(state).servers };
 
 /** Whether the configuration changed, other than by loading the initial one at startup. */
 function isReconfiguration({ event, changed, after }: StepEvent): boolean {

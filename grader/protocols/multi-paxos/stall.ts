@@ -2,7 +2,6 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import {
   describeReceived,
-  describeSent,
   labelByType,
   type Content,
   type FinalNode,
@@ -58,8 +57,9 @@ function describeLeader(leader: Replica, slot: number): StuckNode {
     node: leader.id,
     situation: [
       describeProgress(leader),
-      describeReceived(leader, `slot ${slot} under this ballot`, replies),
-      ...(replies.length === 0 ? [describeSent(leader, ['accept'], leader.sent.filter(isProposal))] : []),
+      leader.sent.some(isProposal)
+        ? describeReceived(leader, `slot ${slot} under this ballot`, replies)
+        : `It has sent no accept for slot ${slot} under this ballot.`,
       'It has not learned a chosen value for that slot.',
     ],
     evidence: replies,

@@ -32,6 +32,12 @@ const operationKept = defineChecker<VrTypes, readonly Committed[]>({
         got: `log ${formatLog(log)}`,
         expected: `a log that starts with ${formatLog(committed.slice(0, at + 1).map(({ command }) => command))}`,
         nodes: [...new Set([lost.by, node])],
+        subjects: [
+          {
+            name: `operation ${at + 1}`,
+            read: (state) => isEqual((state['log'] as readonly Command[])[at], lost.command) || undefined,
+          },
+        ],
       });
     const added = log.slice(committed.length, commitNumber).map((command) => ({ command, by: node, view }));
     return added.length === 0 ? committed : [...committed, ...added];

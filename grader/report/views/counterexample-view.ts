@@ -126,10 +126,10 @@ function stepsOf(
       isFaulty: false,
       isCited: call !== undefined && call === frame?.marks[0]?.at,
     }));
-  return keyEvents.map(({ number, text, more }) => ({
+  return keyEvents.map(({ number, text, more, notes = [] }) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(text),
-    changes: more.map(escapeText),
+    changes: [...more, ...notes.map((note) => `(${note})`)].map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
     isCited: false,
   }));

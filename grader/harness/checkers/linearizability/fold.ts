@@ -12,6 +12,7 @@ import { formatAlternatives, callNoun, resultText, resultTexts } from './format.
 import { registerSpecification, type Specification } from './specification.ts';
 import type { ProtocolTypes } from '../../trace/typed-events.ts';
 import { defineChecker } from '../../trace/define-checker.ts';
+import { membersNamed } from '../../trace/subject.ts';
 
 /**
  * The checker's state for one key: pending operations (`open`), operations with an unknown outcome that may still take
@@ -94,7 +95,7 @@ export function linearizability({
       if (frontier.configurations.length > 0 || frontier.isTruncated) return;
       broken =
         clientEvent.kind === 'return'
-          ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions)
+          ? wrongResultViolation(client, before, slot, clientEvent.result, codec.transitions, memory.at[client])
           : falseFailureViolation(client, callAt(before, slot));
     });
     return broken ?? next;
@@ -153,6 +154,7 @@ function wrongResultViolation(
   slot: number,
   result: Plain,
   transitions: TransitionTable,
+  key: string | undefined,
 ): Broken {
   const expected = formatAlternatives(resultTexts(possibleResultsAt(before, slot, transitions)));
   const operation = callNoun(callAt(before, slot));
@@ -168,6 +170,7 @@ function wrongResultViolation(
     got: resultText(result),
     expected,
     nodes: [client],
+    subjects: key ? [membersNamed(key)] : [],
   });
 }
 

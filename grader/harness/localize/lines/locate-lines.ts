@@ -3,7 +3,7 @@ import { isEndlessLoop } from '../../cluster/fault.ts';
 import type { RerunOutcome } from '../cause/trials.ts';
 import { findFaultyTurn, type FaultyTurn } from '../faulty-event.ts';
 import type { Cause, LineFindings } from '../findings.ts';
-import { selectKeyEvents } from '../key-events.ts';
+import { selectKeyEvents } from '../events/key-events.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
 import { bestRepairs, chooseLines } from './choose-lines.ts';

@@ -4,6 +4,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { PbftTypes } from '../trace-types.ts';
+import { presenceOf } from '../../../harness/trace/subject.ts';
 
 /** For each view and sequence number, the first digest prepared and the replica that prepared it. */
 type CheckerState = Readonly<Record<string, { readonly digest: string; readonly by: NodeId }>>;
@@ -30,6 +31,10 @@ export const preparedAgreement = ofCorrect(
         got: 'two digests prepared for the same view and sequence number',
         expected: 'one digest, because any two certificates of 2f + 1 replicas share a correct replica',
         nodes: [...new Set([first.by, node])],
+        subjects: [
+          { nodes: [node], ...presenceOf(vote.digest) },
+          { nodes: [first.by], ...presenceOf(first.digest) },
+        ],
       });
     },
   }),

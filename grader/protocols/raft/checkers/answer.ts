@@ -14,6 +14,7 @@ import {
   recordApplied,
 } from './committed-history.ts';
 import type { ApplyTypes } from './apply-state.ts';
+import { commandSubject } from './subjects.ts';
 
 /**
  * Checks that an ok reply is sent only for a committed command, and carries the result that the command has in the
@@ -46,6 +47,7 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
         got: canonicalText(reply),
         expected: 'no reply before the entry is committed and applied',
         nodes: [node],
+        subjects: [commandSubject(command)],
       });
     }
     return new Broken({
@@ -53,6 +55,7 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
       got: canonicalText(reply),
       expected: outcomeText(first.outcome),
       nodes: [node],
+      subjects: [commandSubject(command)],
     });
   },
 });

@@ -10,6 +10,7 @@ import {
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
+import { indexSubject } from './subjects.ts';
 
 interface SeenEntry {
   readonly command: string;
@@ -79,6 +80,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         got: command,
         expected: known.command,
         nodes: [known.node, node],
+        subjects: [indexSubject(index, [known.node, node])],
       });
     } else if (known.prevTerm !== prevTerm && prevTerm !== undefined && known.prevTerm !== undefined) {
       return new Broken({
@@ -86,6 +88,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         got: `entry ${index - 1} of ${node} has term ${prevTerm}`,
         expected: `term ${known.prevTerm}, as in the log of ${known.node}`,
         nodes: [known.node, node],
+        subjects: [indexSubject(index - 1, [known.node, node])],
       });
     }
   }

@@ -3,6 +3,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
 import { diskTracking, type Disks } from './disks.ts';
+import { entrySubject } from './subjects.ts';
 
 /**
  * Checks that an entry is on a majority of disks when the leader commits it. A later leader cannot have overwritten
@@ -25,6 +26,7 @@ export const commitMajority = defineChecker<RaftTypes, Disks>({
       got: `${storedOn.length} of ${servers.length} disks have the entry`,
       expected: `${Math.floor(servers.length / 2) + 1} or more`,
       nodes: [node],
+      subjects: [{ ...entrySubject(index, term), nodes: servers }],
     });
   },
 });

@@ -12,6 +12,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
+import { indexSubject } from './subjects.ts';
 
 /** Each server's disk and current term, and each leader's log and matchIndex. */
 interface CheckerState {
@@ -96,6 +97,7 @@ function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderStat
     got: `matchIndex[${peer}] = ${believed}`,
     expected: `at most ${persistedThrough}`,
     nodes: [leader, peer],
+    subjects: [indexSubject(persistedThrough + 1, [leader, peer])],
   });
 }
 

@@ -11,6 +11,7 @@ import {
   recordApplied,
 } from './committed-history.ts';
 import type { ApplyTypes } from './apply-state.ts';
+import { commandSubject } from './subjects.ts';
 
 /**
  * Checks each applied command's result against a sequential execution of the committed log, on every server and after
@@ -35,6 +36,7 @@ export const applyResultChecker = defineChecker<ApplyTypes, CommittedHistory>({
       got: canonicalText(applied.result),
       expected: outcomeText(executed.outcome),
       nodes: [node],
+      subjects: [commandSubject(executed.command)],
     });
   },
 });

@@ -4,6 +4,7 @@ import type { Index, LogEntry } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
+import { entrySubject, indexSubject } from './subjects.ts';
 
 /** For each index: the first entry that a server committed or applied there. */
 type CommittedEntries = Readonly<
@@ -60,5 +61,6 @@ function recordEntry(
     got: text,
     expected: known.text,
     nodes: [known.node, node],
+    subjects: [...(isSameTerm ? [] : [entrySubject(index, known.term)]), indexSubject(index, [node, known.node])],
   });
 }

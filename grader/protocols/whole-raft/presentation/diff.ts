@@ -17,15 +17,22 @@ export interface Change {
 interface Member {
   readonly path: readonly unknown[];
   readonly name: string;
+  /** The keys that must not be part of a bulk change. */
+  readonly keys: readonly string[];
 }
 
 /** Stands for a member that doesn't exist, as opposed to one that is undefined. */
 const absent = Symbol('absent');
 
-/** Lists the innermost members that differ between two values of a state's field. */
-export function diffField(field: string, before: object, after: object): readonly Change[] {
+/** Lists the innermost members that differ between two values of a state's field. One whose key is in `keys` is always listed by itself. */
+export function diffField(
+  field: string,
+  before: object,
+  after: object,
+  keys: readonly string[] = [],
+): readonly Change[] {
   const [old, current] = [before, after].map((state) => memberOf(new Map(Object.entries(state)), field));
-  return diff({ path: [field], name: field }, old, current);
+  return diff({ path: [field], name: field, keys }, old, current);
 }
 
 function diff(member: Member, before: unknown, after: unknown): readonly Change[] {
@@ -46,11 +53,11 @@ function diff(member: Member, before: unknown, after: unknown): readonly Change[
       ? diffMembers(member, new Map(before.entries()), new Map(after.entries()), nameInBrackets)
       : change(...describeArrayChange(before, after));
   if (before instanceof Set && after instanceof Set) return change('items', describeSetChange(before, after));
-  if (before instanceof Map && after instanceof Map && !isBulkChange(before, after))
+  if (before instanceof Map && after instanceof Map && !isBulkChange(before, after, member.keys))
     return diffMembers(member, before, after, nameInBrackets);
   if (isRecord(before) && isRecord(after)) {
     const [old, current] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-    if (!isBulkChange(old, current)) return diffMembers(member, old, current, nameAfterDot);
+    if (!isBulkChange(old, current, member.keys)) return diffMembers(member, old, current, nameAfterDot);
   }
   return change('set', `${formatValue(before)} → ${formatValue(after)}`);
 }
@@ -60,7 +67,9 @@ type Members = ReadonlyMap<unknown, unknown>;
 function diffMembers(parent: Member, before: Members, after: Members, nameOf: (key: unknown) => string): Change[] {
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((key) => {
     const [old, current] = [memberOf(before, key), memberOf(after, key)];
-    return old === current ? [] : diff({ path: [...parent.path, key], name: parent.name + nameOf(key) }, old, current);
+    return old === current
+      ? []
+      : diff({ ...parent, path: [...parent.path, key], name: parent.name + nameOf(key) }, old, current);
   });
 }
 
@@ -69,7 +78,8 @@ const nameInBrackets = (key: unknown): string => `[${formatValue(key)}]`;
 const nameAfterDot = (key: unknown): string => `.${formatKey(String(key))}`;
 
 /** Whether several keys appear or disappear while hardly any stay. The two whole values are then easier to read. */
-function isBulkChange(before: Members, after: Members): boolean {
+function isBulkChange(before: Members, after: Members, keys: readonly string[]): boolean {
+  if (keys.some((key) => before.has(key) || after.has(key))) return false;
   const kept = [...before.keys()].filter((key) => after.has(key)).length;
   return kept <= 1 && before.size + after.size - 2 * kept > 1;
 }

@@ -9,7 +9,19 @@ import {
 } from '../trace-types.ts';
 import { diffField } from './diff.ts';
 import { countOf, formatMessage, formatValue } from './format-value.ts';
-import { CHANGES_PER_FIELD_MAX, changesOf, isElection } from './step-changes.ts';
+import {
+  briefChangesOf,
+  CHANGES_PER_FIELD_MAX,
+  changesOf,
+  isElection,
+  type Step,
+  type StepChanges,
+} from './step-changes.ts';
+
+function linesOf({ node }: Step, { shown, overflowCount }: Omit<StepChanges, 'omitted'>): string[] {
+  const lines = shown.map(({ text }) => `  ${node} ${text}`);
+  return overflowCount === 0 ? lines : [...lines, `  … ${countOf(overflowCount, 'more change')}`];
+}
 
 export const wholeRaftFormatter = defineFormatter<WholeRaftTypes>({
   toldFields: [],
@@ -22,11 +34,8 @@ export const wholeRaftFormatter = defineFormatter<WholeRaftTypes>({
     (state.$durable ?? [])
       .flatMap((field) => diffField(field, disk, state).slice(0, CHANGES_PER_FIELD_MAX))
       .map(({ text }) => text),
-  changes: (step) => {
-    const { shown, overflowCount } = changesOf(step);
-    const lines = shown.map(({ text }) => `  ${step.node} ${text}`);
-    return overflowCount === 0 ? lines : [...lines, `  … ${countOf(overflowCount, 'more change')}`];
-  },
+  changes: (step) => linesOf(step, changesOf(step)),
+  briefChanges: (step, names) => linesOf(step, briefChangesOf(step, names)),
   rawChanges: (step) => changesOf(step).omitted.map(({ text }) => `${step.node} ${text}`),
   headlineField: (step) => changesOf(step).shown[0]?.path[0] as string | undefined,
   isTurningPoint: isElection,

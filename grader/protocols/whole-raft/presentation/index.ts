@@ -3,9 +3,10 @@ import type { Presentation } from '../../../harness/protocol/protocol.ts';
 import { isWrappedMessage } from '../trace-types.ts';
 import { wholeRaftDiagram } from './diagram.ts';
 import { wholeRaftFormatter } from './formatter.ts';
-import { explainViolation } from './key-events.ts';
 import { observeWholeRaft } from './observations.ts';
+import { explainWrongResult } from './request-history.ts';
 import { explainWholeRaftStall } from './stall.ts';
+import { subjectsOf } from './subjects.ts';
 
 /** Shows the states and messages of any design. No message type and no top-level field has a meaning here. */
 export const wholeRaftPresentation = {
@@ -14,7 +15,7 @@ export const wholeRaftPresentation = {
   formatter: wholeRaftFormatter,
   diagram: wholeRaftDiagram,
   explainStall: defineStallExplainer(explainWholeRaftStall),
-  stallEventsMax: 3000,
-  explainViolation,
+  subjectsOf,
+  explainViolation: explainWrongResult,
   observe: observeWholeRaft,
 } satisfies Presentation;

@@ -6,19 +6,20 @@ import {
   type StuckNode,
   type TimedDelivery,
 } from '../../../harness/protocol/stall.ts';
-import { describeRequest } from '../../../harness/transcript/describe.ts';
+import { describeDisk, describeRequest } from '../../../harness/transcript/describe.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
 import type { WholeRaftTypes } from '../trace-types.ts';
 import { leaderOf } from '../view.ts';
-import { formatValue } from './format-value.ts';
+import { countOf, formatValue } from './format-value.ts';
 
 type Node = FinalNode<WholeRaftTypes>;
 
-/** States what the waiting server reported, received and sent. For a client, the server is the leader, if any. */
+/** States what the server that must act next reported, stored, received and sent. */
 export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRaftTypes>): StuckNode | undefined {
-  const node = isClient(waiting.id) ? leaderAmong(reachable) : waiting;
+  const leader = leaderAmong(reachable);
+  const node = leader ? (isClient(waiting.id) ? leader : waiting) : furthestAmong(reachable, waiting);
   if (!node) return undefined;
-  const request = node.state.$status?.isLeader ? node.received.findLast(({ from }) => isClient(from)) : undefined;
+  const request = node === leader ? node.received.findLast(({ from }) => isClient(from)) : undefined;
   const delivery = node.received.findLast(({ from }) => !isClient(from));
   return {
     node: node.id,
@@ -26,8 +27,9 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
       describeStatus(node),
       ...(request ? describeRequestHandling(node, request.content) : [describeLastTimer(node)]),
       describeLastReceived(node, delivery),
-      describeLastSent(node),
+      leader && leader !== node ? describeLeaderContact(leader, node) : describeLastSent(node),
     ],
+    ...(node.state.$durable?.length && { values: `Persistent fields: ${describeDisk(node.state)}` }),
     evidence: [delivery ?? [], request ?? []].flat(),
   };
 }
@@ -35,6 +37,20 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
 function leaderAmong(servers: readonly Node[]): Node | undefined {
   const leader = leaderOf(new Map(servers.map(({ id, state }) => [id, state])));
   return servers.find(({ id }) => id === leader);
+}
+
+/** Without a leader, the server with the highest term began the last election. Ties go to the waiting one. */
+function furthestAmong(servers: readonly Node[], waiting: Node): Node | undefined {
+  const termOf = ({ state }: Node): number => state.$status?.term ?? 0;
+  return [...(isClient(waiting.id) ? [] : [waiting]), ...servers].sort((a, b) => termOf(b) - termOf(a))[0];
+}
+
+function describeLeaderContact({ id, state, emitted, hasRestarted }: Node, follower: Node): string {
+  const last = emitted.findLast(({ effect }) => effect.kind === 'send' && effect.to === follower.id);
+  const leader = `${id}, which leads term ${state.$status?.term},`;
+  return last?.effect.kind === 'send'
+    ? `${leader} last sent it ${last.effect.message.type} at ${last.at} ms.`
+    : `${leader} has sent it no request${sinceRestart(hasRestarted)}.`;
 }
 
 function describeStatus({ id, state: { $status } }: Node): string {
@@ -57,10 +73,12 @@ function describeRequestHandling({ emitted, state }: Node, request: unknown): re
     : [handling];
 }
 
-function describeLastTimer({ lastTimerAt, hasRestarted }: Node): string {
+function describeLastTimer({ lastTimerAt, hasRestarted, received }: Node): string {
+  const requestCount = received.filter(({ from, at }) => isClient(from) && at > (lastTimerAt ?? -1)).length;
+  const requests = countOf(requestCount, 'request');
   return lastTimerAt === undefined
-    ? `No timer of its own has fired${sinceRestart(hasRestarted)}.`
-    : `Its last timer fired at ${lastTimerAt} ms.`;
+    ? `No timer of its own has fired${sinceRestart(hasRestarted)}${requestCount > 0 ? `, while it got ${requests} from clients` : ''}.`
+    : `Its last timer fired at ${lastTimerAt} ms${requestCount > 1 ? `, and since then it got ${requests} from clients` : ''}.`;
 }
 
 function describeLastReceived({ hasRestarted }: Node, last: TimedDelivery | undefined): string {

@@ -11,6 +11,8 @@ import { diffField, type Change } from './diff.ts';
 export type Step = StepEvent<WholeRaftTypes>;
 
 const CHANGES_MAX = 8;
+/** About two lines of a short report. */
+const BRIEF_LENGTH_MAX = 135;
 export const CHANGES_PER_FIELD_MAX = 3;
 
 export interface StepChanges {
@@ -44,6 +46,29 @@ export function changesOf(step: Step): StepChanges {
     omitted: all.filter((one) => !shown.includes(one)),
     overflowCount: byPriority.size - shown.length,
   };
+}
+
+/** Returns the changes of the fields and keys in `names`, and as many others as fit: the shortest, durable ones first. */
+export function briefChangesOf(step: Step, names: readonly string[]): Omit<StepChanges, 'omitted'> {
+  const isNamed = ({ path }: Change): boolean => path.some((key) => names.includes(String(key)));
+  const isDurable = ({ path }: Change): boolean => step.after.$durable?.includes(path[0] as string) === true;
+  const all = step.changed
+    .filter((field) => !nodeFieldNames.includes(field))
+    .flatMap((field) => diffField(field, step.before, step.after, names))
+    .filter((change) => !isMessageQueue(change));
+  if (!all.some(isNamed) && changesOf(step).shown.length === 0) return { shown: [], overflowCount: 0 };
+  const shown = new Set(all.filter(isNamed).slice(0, CHANGES_PER_FIELD_MAX));
+  const rank = (change: Change): number =>
+    isDurable(change) && change.path.length <= 2 && isCounterOrFlag(change.after)
+      ? 0
+      : change.text.length * change.path.length;
+  let room = BRIEF_LENGTH_MAX - [...shown].reduce((sum, { text }) => sum + text.length / 2, 0);
+  for (const change of all.toSorted((a, b) => rank(a) - rank(b))) {
+    if (shown.has(change) || (change.text.length > room && shown.size > 0)) continue;
+    shown.add(change);
+    room -= change.text.length + ' · '.length;
+  }
+  return { shown: all.filter((change) => shown.has(change)), overflowCount: all.length - shown.size };
 }
 
 export function isElection({ before, after }: Step): boolean {

@@ -15,6 +15,7 @@ export const traps: readonly Trap[] = [
     brokenIn: 5,
     test: 'loses no update when a holder pauses',
     shows: [
+      /C2 ──read a with token/,
       /C2 with token \d+ overwrites the increment of C1/,
       /C1 ──write a = 1 with token 2──▶ S4.* C2 ──write a = 1 with token 7──▶ S4/,
       /accepts a stale token/,

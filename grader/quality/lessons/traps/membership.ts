@@ -16,6 +16,9 @@ export const traps: readonly Trap[] = [
     writtenIn: 5,
     brokenIn: 6,
     test: 'loses no entry when two leaders start different changes',
-    shows: [/S1 is the leader of term 3, but lacks entry \d+ of term 2, which S2 committed/, /members \{S1 S3 S4\}/],
+    shows: [
+      /S1 is the leader of term 3, but lacks entry \d+ of term 2, which S2 committed/,
+      /configuration \{S1 S3 S4\}.*configuration \{S2 S3 S4\}/,
+    ],
   },
 ];

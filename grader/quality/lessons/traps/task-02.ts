@@ -18,6 +18,11 @@ export const traps: readonly Trap[] = [
     writtenIn: 2,
     brokenIn: 3,
     test: 'loses no committed entry to messages that arrive late',
-    shows: [/truncated from entry 3/, /S2 is the leader of term 3, but lacks entry 3/],
+    shows: [
+      /log \[1\] → \[1 2 2\]/,
+      /S2 no longer has entry 3 of term 2/,
+      /truncated from entry 3/,
+      /S2 is the leader of term 3, but lacks entry 3/,
+    ],
   },
 ];

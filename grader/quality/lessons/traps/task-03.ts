@@ -7,6 +7,10 @@ export const traps: readonly Trap[] = [
     writtenIn: 2,
     brokenIn: 3,
     test: 'survives Figure 8 when the old entry is overwritten',
-    shows: [/S5 is the leader of term 5, but lacks entry 2 of term 2/, /log \[1 3\]/],
+    shows: [
+      /RequestVote\(term 5, last entry 2 of term 3\).*has entry 2 of term 2, and S5 doesn’t/,
+      /S5 is the leader of term 5, but lacks entry 2 of term 2/,
+      /S5 log \[1\] → \[1 3\]/,
+    ],
   },
 ];

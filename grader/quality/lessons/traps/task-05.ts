@@ -14,6 +14,11 @@ export const traps: readonly Trap[] = [
     writtenIn: 1,
     brokenIn: 4,
     test: 'elects nobody who lacks a committed entry',
-    shows: [/is the leader of term 3, but lacks entry 1 of term 2/, /last entry 2 of term 1/, /the longer log wins/],
+    shows: [
+      /has entry 1 of term 2, and S\d doesn’t/,
+      /is the leader of term 3, but lacks entry 1 of term 2/,
+      /last entry 2 of term 1/,
+      /the longer log wins/,
+    ],
   },
 ];

@@ -13,6 +13,6 @@ export const traps: readonly Trap[] = [
     writtenIn: 1,
     brokenIn: 3,
     test: 'knows a retry that comes to another leader',
-    shows: [/cas x \(c1, request 1\)/, /duplicate requests are not detected/],
+    shows: [/cas x \(c1, request 1\)──▶ S1.*cas x \(c1, request 1\)──▶ S2/, /duplicate requests are not detected/],
   },
 ];

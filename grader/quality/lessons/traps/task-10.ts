@@ -15,6 +15,11 @@ export const traps: readonly Trap[] = [
     writtenIn: 2,
     brokenIn: 5,
     test: 'reads nothing stale from a server that is cut off',
-    shows: [/every valid order of the operations gives 1/, /S1 ──.* for read x/, /serves reads from local state/],
+    shows: [
+      /leads term 3.*finishes write x = 1/,
+      /every valid order of the operations gives 1/,
+      /S1 ──.* for read x/,
+      /serves reads from local state/,
+    ],
   },
 ];

@@ -13,6 +13,10 @@ export const traps: readonly Trap[] = [
     writtenIn: 4,
     brokenIn: 5,
     test: 'learns nothing before it is chosen',
-    shows: [/learns "v", but no value is chosen yet/, /under different ballots are counted together/],
+    shows: [
+      /accepted\(1.C1, "v"\)──▶ C1.*accepted\(2.C1, "v"\)──▶ C1/,
+      /learns "v", but no value is chosen yet/,
+      /under different ballots are counted together/,
+    ],
   },
 ];

@@ -11,6 +11,7 @@ export const traps: readonly Trap[] = [
     brokenIn: 6,
     test: 'recovers without losing what it acknowledged',
     shows: [
+      /S3 crashes.*S3 no longer has operation 1/,
       /S2 is in view 1 but lacks operation 1/,
       /S3 ──PrepareOk/,
       /S3 ──DoViewChange\(view 1, log \[\]/,

@@ -1,0 +1,88 @@
+import type { Run } from '../../cluster/simulation.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { withoutOutput } from '../../transcript/clip-output.ts';
+import { condenseTrace, type CondensedEvent } from '../../transcript/scenes.ts';
+import { traceTail } from '../../transcript/trace-tail.ts';
+import { isNumberedEvent } from '../../transcript/transcript.ts';
+import { attempt } from '../attempt.ts';
+import { explainStall } from '../explain-stall.ts';
+import { describeLoneEffect, describeUnfinishedEvent } from './describe-evidence.ts';
+import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence } from './evidence.ts';
+import { Selection } from './selection.ts';
+import { stallEvidence } from './stall-evidence.ts';
+import { Timeline } from './timeline.ts';
+import { violationEvidence } from './violation-evidence.ts';
+
+/** Enough for two votes, two wins and a crash, or for a value's storing, use, loss and replacement. */
+const KEY_EVENTS_MAX = 6;
+/** With less evidence than this, the latest changes at the nodes involved are added. */
+const KEY_EVENTS_MIN = 4;
+/** Background events are added while the text is shorter than this, which is about ten lines of a report. */
+const BACKGROUND_LENGTH_MAX = 620;
+/** A run that exceeds a limit repeats itself, so only its end is read. */
+const STORM_EVENTS_MAX = 600;
+
+/** Selects and describes the few events that explain a failing run. They include the `faultyEvents`, by number. */
+export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []): readonly CondensedEvent[] {
+  const { trace, broken, error, ceiling } = run;
+  const timeline = new Timeline(traceTail(trace.events.slice(0, broken?.step), ceiling ? STORM_EVENTS_MAX : Infinity));
+  const stall = explainStall(run);
+  // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
+  const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
+  const required = evidenceOf([last, ...faultyEvents.map((number) => timeline.numbered(number))]);
+  const { essential = [], background = [] } =
+    attempt(() =>
+      broken?.isInvariant ? violationEvidence(timeline, broken) : stall && stallEvidence(timeline, stall),
+    ) ?? {};
+  const involved = stall
+    ? []
+    : [error?.node ?? [], ...required.map(({ event }) => nodeOf(event) ?? []), broken?.violation.nodes ?? []].flat();
+
+  const selection = new Selection(timeline, required);
+  for (const evidence of essential) selection.add(evidence, selection.size < KEY_EVENTS_MAX);
+  // Prints must not affect the selection.
+  const hasRoom = (): boolean =>
+    selection.size < KEY_EVENTS_MAX && selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
+  for (const evidence of background) selection.add(evidence, hasRoom());
+  for (const evidence of attempt(() => contextOf(timeline, involved, selection)) ?? [])
+    selection.add(evidence, selection.size < KEY_EVENTS_MIN && hasRoom());
+  if (selection.size === 0)
+    for (const evidence of evidenceOf([timeline.events.findLast(isNumberedEvent)])) selection.add(evidence, true);
+
+  const described = selection.describe();
+  // A delayed effect that ends the run is repeated if other events are listed after its step.
+  const isLate = last !== undefined && selection.latest !== timeline.ownerOf(last);
+  const ending = attempt(() =>
+    error?.event ? describeUnfinishedEvent(timeline, error) : isLate ? describeLoneEffect(last) : undefined,
+  );
+  return ending ? [...described, ending] : described;
+}
+
+/** Returns the nodes' last crash and last changes, or else the last events that they handled. */
+function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Selection): readonly Evidence[] {
+  const changes = [...new Set(nodes)].map((node) =>
+    lastChangesOf(timeline, node).filter((step) => !selection.has(step)),
+  );
+  const steps = [...changes.flatMap((steps) => steps.slice(0, 1)), ...changes.flatMap((steps) => steps.slice(1))];
+  return [
+    ...evidenceOf([lastCrashOf(timeline, nodes)]),
+    ...steps.map((event): Evidence => ({ event, omitsEffects: true })),
+    ...evidenceOf(
+      nodes.some((node) => lastChangesOf(timeline, node).length > 0)
+        ? []
+        : nodes.flatMap((node) => lastOfEachKind(timeline, node)),
+    ),
+  ];
+}
+
+function nodeOf(event: TraceEvent): NodeId | undefined {
+  return 'node' in event ? event.node : undefined;
+}
+
+/** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
+export function selectEventfulSteps({ trace }: Run): readonly CondensedEvent[] {
+  return (attempt(() => condenseTrace(trace.events.map(withoutOutput))) ?? [])
+    .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
+    .slice(0, 3 * KEY_EVENTS_MIN);
+}

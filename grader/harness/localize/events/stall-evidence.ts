@@ -1,0 +1,85 @@
+import { isClient, type NodeId } from '../../node/node.ts';
+import { presentationOfTrace } from '../../protocol/registry.ts';
+import { isFaultEvent, type TraceEvent } from '../../trace/events.ts';
+import type { StepEvent } from '../../trace/typed-events.ts';
+import { narrateChanges } from '../../transcript/narrate.ts';
+import type { Stall } from '../explain-stall.ts';
+import {
+  evidenceOf,
+  evidenceOfChange,
+  kindOf,
+  lastChangesOf,
+  lastCrashOf,
+  lastOfEachKind,
+  type Evidence,
+  type Explanation,
+} from './evidence.ts';
+import type { Timeline } from './timeline.ts';
+import { historyOf, type ValueChange } from './value-history.ts';
+
+/** Leaves room for the stuck node's last changes. */
+const DELIVERIES_MAX = 3;
+
+/** Explains a stall by what the node that must act next last received, sent and changed. */
+export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Explanation {
+  const subjects = presentationOfTrace(timeline.events).subjectsOf?.(timeline.events, true) ?? [];
+  const losses = subjects.flatMap((subject) => historyOf(subject, timeline.events).filter(({ isLoss }) => isLoss));
+  const deliveries = evidence.slice(-DELIVERIES_MAX).map((number) => timeline.numbered(number));
+  const [lastChange, ...earlierChanges] = lastChangesOf(timeline, node);
+  // A reply's delivery already shows the request and the answer.
+  const handling = lastOfEachKind(timeline, node).length > 0 ? lastHandlingElsewhere(timeline, node) : undefined;
+  const isRepeated = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
+  const essential = [
+    ...unprovokedLoss(
+      timeline,
+      losses.findLast(({ subject }) => subject.name === undefined),
+    ),
+    ...losses
+      .filter(({ subject }) => subject.name !== undefined)
+      .slice(-1)
+      .map(evidenceOfChange),
+    ...evidenceOf([...deliveries.reverse(), lastChange, isRepeated ? undefined : handling]),
+  ];
+  const shownKinds = essential.flatMap(({ event }) => (event.kind === 'step' ? [kindOf(event)] : []));
+  const isNewKind = (step: StepEvent): boolean => !shownKinds.includes(kindOf(step));
+  return {
+    essential,
+    background: [
+      ...evidenceOf([lastCrashOf(timeline, [node]), refusersLastChange(timeline, deliveries)]),
+      ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
+      ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),
+      ...evidenceOf(lastChange ? [] : lastOfEachKind(timeline, node).filter(isNewKind)),
+    ],
+  };
+}
+
+/** Returns a loss, such as that of a leadership, if no fault followed it, and the step that sent the message behind it. */
+function unprovokedLoss(timeline: Timeline, loss: ValueChange | undefined): readonly Evidence[] {
+  if (!loss || timeline.positionOf(loss.event) <= timeline.events.findLastIndex(isFaultEvent)) return [];
+  const origin = timeline.originOf(loss.event);
+  if (origin?.event.kind !== 'timer') return [evidenceOfChange(loss), ...evidenceOf([origin])];
+  const heard = timeline
+    .stepsBefore(origin)
+    .findLast(({ node, event }) => node === origin.node && 'from' in event && event.from === loss.node);
+  const note = heard && `${origin.node} last heard from ${loss.node} ${origin.at - heard.at} ms earlier`;
+  return [evidenceOfChange(loss), { event: origin, ...(note !== undefined && { note }) }];
+}
+
+/** If the stuck node's last reply changed nothing, returns the last request of its kind that changed the other server. */
+function refusersLastChange(
+  timeline: Timeline,
+  deliveries: readonly (TraceEvent | undefined)[],
+): StepEvent | undefined {
+  const reply = deliveries.find((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
+  if (reply?.kind !== 'step' || reply.event.kind !== 'reply' || narrateChanges(reply).length > 0) return undefined;
+  const { from, request } = reply.event;
+  return lastChangesOf(timeline, from).find((step) => kindOf(step) === `message ${request.type}`);
+}
+
+/** Returns the step in which another server last handled something from this node, if it did anything with it. */
+function lastHandlingElsewhere(timeline: Timeline, sender: NodeId): StepEvent | undefined {
+  const step = timeline.steps.findLast(
+    ({ node, event }) => !isClient(node) && 'from' in event && event.from === sender,
+  );
+  return step && (narrateChanges(step).length > 0 || timeline.consequencesOf(step).length > 0) ? step : undefined;
+}

@@ -1,0 +1,56 @@
+/** Finds the messages on whose strength a node acted, such as the votes that made it the leader. */
+import type { TraceEvent } from '../../trace/events.ts';
+import type { Subject } from '../../trace/subject.ts';
+import type { StepEvent } from '../../trace/typed-events.ts';
+import { formatterOf } from '../../transcript/describe.ts';
+import { kindOf, type Evidence } from './evidence.ts';
+import type { Timeline } from './timeline.ts';
+import { readSubject } from './value-history.ts';
+
+/** The deliveries that a step counts are searched for among this many changes of its node. */
+const SEARCHED_CHANGES_MAX = 6;
+
+/** Returns a delivery and, latest first, those of the same kind that changed its node shortly before. */
+export function deliveriesBehind(timeline: Timeline, step: TraceEvent): readonly StepEvent[] {
+  if (step.kind !== 'step' || !('from' in step.event)) return [];
+  const changes = timeline.stepsBefore(step).filter(({ node, changed }) => node === step.node && changed.length > 0);
+  return [
+    step,
+    ...changes
+      .slice(-SEARCHED_CHANGES_MAX)
+      .filter((other) => kindOf(other) === kindOf(step))
+      .reverse(),
+  ];
+}
+
+/** Returns the steps in which other nodes sent those deliveries, each node's latest one only. */
+function supportFor(timeline: Timeline, step: TraceEvent): readonly StepEvent[] {
+  const origins = deliveriesBehind(timeline, step).flatMap((delivery) => timeline.originOf(delivery) ?? []);
+  return origins.filter(({ node }, i) => origins.findIndex((other) => other.node === node) === i);
+}
+
+/** Whether a step is a turning point other than normal progress, as an election is. */
+export function isTakeover(step: StepEvent): boolean {
+  const formatter = formatterOf(step.before);
+  return formatter.isTurningPoint(step) && !formatter.isProgress?.(step);
+}
+
+/** If a node takes over without the subject, returns the support that it got from a node that has it. */
+export function supportFromHolder(timeline: Timeline, step: TraceEvent, subject: Subject): Evidence | undefined {
+  if (step.kind !== 'step' || !isTakeover(step)) return undefined;
+  if ([step.before, step.after].some((state) => readSubject(subject, state) !== undefined)) return undefined;
+  const origin = supportFor(timeline, step).find(({ after }) => readSubject(subject, after) !== undefined);
+  return origin && { event: origin, note: `${origin.node} has ${subject.name}, and ${step.node} doesn’t` };
+}
+
+/** If one node supported both of two contradictory steps, as in a double vote, returns its two steps. */
+export function supportForBoth(
+  timeline: Timeline,
+  first: TraceEvent | undefined,
+  second: TraceEvent,
+): readonly StepEvent[] {
+  if (first?.kind !== 'step' || second.kind !== 'step' || kindOf(first) !== kindOf(second)) return [];
+  const [earlier, later] = [supportFor(timeline, first), supportFor(timeline, second)];
+  const pairs = earlier.flatMap((a) => later.filter((b) => a !== b && a.node === b.node).map((b) => [a, b]));
+  return pairs[0] ?? [];
+}

@@ -1,0 +1,29 @@
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import type { NodeId } from '../../../harness/node/node.ts';
+import type { Subject } from '../../../harness/trace/subject.ts';
+import { entryOf, snapshotIndexOf, type RaftDisk } from '../accessors.ts';
+import type { Index, Term } from '../state.ts';
+
+/** Follows one entry through the servers' logs. A snapshot may replace it. */
+export function entrySubject(index: Index, term: Term | undefined): Subject {
+  const subject: Subject<RaftDisk> = {
+    name: `entry ${index} of term ${term ?? '?'}`,
+    read: (state) => (term !== undefined && entryOf(state, index)?.term === term) || undefined,
+    mayDiscard: (state) => snapshotIndexOf(state) >= index,
+  };
+  return subject;
+}
+
+/** Follows whatever entry the nodes have at an index. */
+export function indexSubject(index: Index, nodes: readonly NodeId[]): Subject {
+  const subject: Subject<RaftDisk> = { nodes, read: (state) => entryOf(state, index) };
+  return subject;
+}
+
+/** Follows the entries with a command, which a retry appends again. */
+export function commandSubject(command: unknown): Subject {
+  const subject: Subject<RaftDisk> = {
+    read: ({ log }) => log.filter((entry) => isEqual(entry.command, command)).length || undefined,
+  };
+  return subject;
+}

@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { applyMutant, type Edit } from '../../../authoring/mutant.ts';
+import { gradeCode, root } from '../../../testing/grade-code.ts';
+
+const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
+
+/** Returns the text of the first failure's key events, and of its situation at the end. */
+async function storyOf(...edits: Edit[]) {
+  const mutated = await applyMutant(reference, { about: 'a bug', edits });
+  if ('problem' in mutated) throw new Error(mutated.problem);
+  const options = { seeds: 2, firstSeed: 1, untilFailure: true } as const;
+  const { failure } = await gradeCode('whole-raft', mutated.code, { wanted: () => true, options });
+  const events = failure?.keyEvents?.flatMap(({ text, more, notes = [] }) => [text, ...more, ...notes]) ?? [];
+  return [...events, ...(failure?.stalledState ?? [])].join('\n');
+}
+
+test('a lost entry is shown with the message that deletes it', async () => {
+  const story = await storyOf({
+    find: 'return index > lastIncludedIndex && termAt(state, index) !== entry.term;',
+    replace: 'return index > lastIncludedIndex;',
+  });
+  expect(story).toMatch(/AppendEntries.*▶ (S\d)\n\1 .*log loses .*\n.*\n\1 no longer has the entry with write/);
+});
+
+test('a wrong entry is shown with the message that stores it', async () => {
+  const story = await storyOf({
+    find: 'state.log.push(...entries.slice(firstNew));',
+    replace: 'state.log.push(...entries.slice(firstNew).map(({ term }) => ({ term, request: null })));',
+  });
+  expect(story).toMatch(/AppendEntries.*▶ (S\d)\n\1 .*log gains \[?\{term: 1, request: null\}/);
+});
+
+test('a leader that deposes itself is the server that a stall shows', async () => {
+  const story = await storyOf({ find: "ctx.cancelTimer('election');", replace: '' });
+  expect(story).toMatch(/(S\d): its election timer fires\n\1 .*role leader → candidate/);
+});
+
+test('a needless election shows how recently the follower heard from the leader', async () => {
+  const story = await storyOf({ find: 'state.leaderId = from;\n  resetElectionTimer(ctx);', replace: '' });
+  expect(story).toMatch(/S\d last heard from S\d \d+ ms earlier/);
+});
+
+test('a stall without any change of state shows what the server handled', async () => {
+  const story = await storyOf({
+    find: "return event.name === 'election' ? startElection(state, ctx)",
+    replace: "return event.name === 'election' ? resetElectionTimer(ctx)",
+  });
+  expect(story).toMatch(/^S\d: its election timer fires/);
+});
+
+test('a request that takes effect twice is shown with both executions', async () => {
+  const story = await storyOf({
+    find: 'if (session && request.seq === session.seq) return session.reply;',
+    replace: '',
+  });
+  const requests = [...story.matchAll(/applies entry \d+: .*?((?:write|cas) .*?\(C\d, request \d+\))/g)].map(
+    ([, text]) => text,
+  );
+  expect(new Set(requests).size).toBeLessThan(requests.length);
+});
+
+test('a throw is shown with the changes that came before it', async () => {
+  const story = await storyOf({
+    find: 'state.votedFor = candidate;',
+    replace: "state.votedFor = candidate; JSON.parse('');",
+  });
+  expect(story).toMatch(/RequestVote.*▶ (S\d)\n\1 currentTerm 0 → 1 · votedFor null → S\d$/);
+});
