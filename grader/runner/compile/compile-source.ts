@@ -9,8 +9,9 @@ import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { harnessShimSource, toScript, type CompiledForm, type CompiledScript } from './compile-script.ts';
 import { HARNESS_NAME } from './harness-name.ts';
+import { findMissingBrace } from '../../support/find-missing-brace.ts';
 import { pathIn } from '../../support/path-in.ts';
-import { codeFrame } from './code-frame.ts';
+import { codeFrame, excerpt } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
 import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
@@ -204,7 +205,27 @@ function problemFromMessage(
       ...frame,
     };
   }
-  return { kind: 'syntax', message: `${where} does not compile: ${message.text}.`, ...frame };
+  return (
+    problemFromBraces(message, source, displayPath) ?? {
+      kind: 'syntax',
+      message: `${where} does not compile: ${message.text}.`,
+      ...frame,
+    }
+  );
+}
+
+/** The compiler notices a missing brace only much later, so this points at the place that the indentation suggests. */
+function problemFromBraces({ location }: Message, source: string, displayPath: string): LoadProblem | undefined {
+  const brace = findMissingBrace(source);
+  // An error before that place is another one.
+  if (!brace || !location || location.line < brace.line) return undefined;
+  const { line } = brace;
+  return {
+    kind: 'syntax',
+    message: `${displayPath}:${line} does not compile: ${brace.message}`,
+    frame: excerpt(source, line),
+    line,
+  };
 }
 
 function missingExports(

@@ -86,6 +86,16 @@ test('locates a syntax error despite CRLF, tabs, non-ASCII text and a byte order
   );
 });
 
+test('points at a missing brace, unless another error comes first', async () => {
+  const source = `function f(a) {\n  if (a) {\n    a();\n  return 1;\n}\n\n${good}`;
+  expect(await findProblem(source)).toMatchObject({
+    line: 3,
+    message: expect.stringMatching(/^tasks\/part\.ts:3 does not compile: a `}` is missing/) as string,
+    frame: expect.stringContaining('2 |   if (a) {\n3 |     a();\n4 |') as string,
+  });
+  expect((await findProblem(`const = 1;\n${source}`))?.message).toMatch(/:1:7 does not compile: Expected/);
+});
+
 test('warns, with a location, only about features that a course may lack', async () => {
   const rows: readonly [string, string | undefined][] = [
     ["import assert from 'node:assert'; assert(true);", '1:20: node:assert is not available'],
