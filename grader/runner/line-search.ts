@@ -10,6 +10,7 @@ import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { insertProbes } from './compile/insert-probes.ts';
 import { withInlineSourceMap } from './compile/source-map.ts';
+import { observeLines } from './observe-lines.ts';
 import type { Sandbox, SuiteEnvironment } from './suite-environment.ts';
 
 /** Compiled files above this length, source map included, are not searched. The longest reference has a tenth of it. */
@@ -35,9 +36,18 @@ export async function searchLines({
   openSandbox,
   onFindings,
 }: LineSearch): Promise<void> {
-  if (nodeFactoryOf(binding.part).isWholeNode) return;
   const text = environment.readModule(url);
   if (text.length > COMPILED_LENGTH_MAX) return;
+  const tests = logs.map(({ failedTests }) => simplestFailure(binding.task, failedTests));
+  const observed = new Map<string, LineFindings>();
+  // Only type errors need these findings, and isolated grading reports none.
+  for (const test of openSandbox ? [] : tests) {
+    const findings = test && (await observeLines(test, { binding, environment, url }));
+    if (!findings) continue;
+    observed.set(test.name, findings);
+    onFindings(test.name, findings);
+  }
+  if (nodeFactoryOf(binding.part).isWholeNode) return;
   const { code, probes, source } = openSandbox
     ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
     : insertProbes(withInlineSourceMap(text), 'module');
@@ -56,10 +66,10 @@ export async function searchLines({
     exports: binding.exports,
   };
   try {
-    for (const cases of logs) {
-      const test = simplestFailure(binding.task, cases.failedTests);
+    for (const [i, cases] of logs.entries()) {
+      const test = tests[i];
       const findings = test && (await locateLines(test, cases, submission));
-      if (findings) onFindings(test.name, findings);
+      if (findings) onFindings(test.name, { ...observed.get(test.name), ...findings });
     }
   } finally {
     setStepObserver(undefined);

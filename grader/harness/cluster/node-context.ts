@@ -3,6 +3,7 @@ import { isMessage, type Context, type Message, type Milliseconds, type NodeId, 
 import type { StateCopy } from '../trace/events.ts';
 import { printable } from './guard.ts';
 import type { Effect } from './hosted-node.ts';
+import { stepObserver } from './step-observer.ts';
 import type { Random } from '../kernel/random.ts';
 
 /** The node operations that a context delegates to. */
@@ -101,6 +102,7 @@ export class NodeContext implements Context {
     this.reply = (response, id = request) => {
       // Request ids are integers, so any other value can't match a request.
       if (id !== undefined && Number.isSafeInteger(id)) node.reply(id, response);
+      else stepObserver?.onLostReply?.();
     };
     // Assigning each member is several times faster than `Object.assign`.
     this.send = operations.send;

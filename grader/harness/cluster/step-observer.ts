@@ -13,6 +13,8 @@ export interface StepObserver {
   /** `state` is the node's mutable state object. */
   onStep(node: ObservedNode, event: NodeEvent, state: object): void;
   onEffect(effect: Effect): void;
+  /** Called if `ctx.reply` has no request to answer. */
+  onLostReply?(): void;
 }
 
 /** Set only while an instrumented submission runs. */

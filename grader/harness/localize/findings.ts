@@ -23,6 +23,10 @@ export interface LineFindings {
   readonly faultyEvent?: number;
   /** The few events that explain a cluster run's failure. */
   readonly keyEvents?: readonly CondensedEvent[];
+  /** The lines in the submission's functions that ran in the failure. A function's last line counts if it reached its end. */
+  readonly linesRun?: readonly number[];
+  /** The first line on which `ctx.reply` had no request to answer. */
+  readonly lostReplyLine?: number;
 }
 
 /** The lines of the submission that most likely cause a failure. */

@@ -20,12 +20,14 @@ export interface InstrumentedCode {
 
 /**
  * Routes the values and statements in a compiled submission's functions through a hook, preserving line numbers. It
- * parses the JavaScript, because loading the TypeScript compiler would take longer than the whole search.
+ * parses the JavaScript, because loading the TypeScript compiler would take longer than the whole search. `probesEnds`
+ * adds a probe for the implicit return at each function's closing brace.
  */
 export function insertProbes(
   { code, map }: CompiledScript,
   form: CompiledForm,
   initialHook?: string,
+  probesEnds = false,
 ): InstrumentedCode {
   const { source, positionOf } = readSourceMap(map);
   const output = new MagicString(code);
@@ -62,6 +64,8 @@ export function insertProbes(
     }
     const guard = guardOf(node);
     if (guard) wrap(guard[0], guard[1], (id) => `{ if (${hook}(${id}, true)) `, ' }');
+    const end = probesEnds ? closingBraceOf(node) : undefined;
+    if (end) wrap(end, { kind: 'jump' }, (id) => `;${hook}(${id}, true);`, '');
   };
   // Children are visited first, so each wrapper encloses those inside it.
   fullAncestor(parse(code, { ecmaVersion: 'latest', sourceType: form, locations: true }), (node, _, ancestors) =>
@@ -221,6 +225,14 @@ function operationOf(node: AnyNode, ids: ReadonlyMap<AnyNode, number>): Pick<Pro
   const [left, right] = [node.left, node.right].map((side) => ids.get(withoutCounter(side)));
   if (left === undefined || right === undefined || !REPLACEABLE_OPERATOR.test(node.operator)) return {};
   return { operator: node.operator.replace(/^([!=]=)$/, '$1='), operands: [left, right] };
+}
+
+/** Returns a stand-in node for the brace that closes a function's body. */
+function closingBraceOf(node: AnyNode): AnyNode | undefined {
+  if (!node.type.includes('Function') || !('expression' in node) || node.expression || !node.loc) return undefined;
+  const { end } = node.loc;
+  const start = { ...end, column: end.column - 1 };
+  return { type: 'EmptyStatement', start: node.end - 1, end: node.end, loc: { start, end } };
 }
 
 /** Returns the statement that a probe can skip, or the loop body in which one enforces the budget. */
