@@ -1,5 +1,5 @@
 import { counterexampleOf } from '../results/counterexample.ts';
-import type { TaskResult, TestResult, TypeDiagnostic } from '../results/model.ts';
+import type { TaskResult, TestResult, FoundTypeError } from '../results/model.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import type { Code } from './code.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -17,7 +17,7 @@ export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailur
   readonly source?: string | undefined;
   /** Whether to analyse the source too; defaults to true. A diagnosis always needs evidence from a run. */
   readonly withCode?: boolean;
-  readonly typeErrors?: readonly TypeDiagnostic[] | undefined;
+  readonly typeErrors?: readonly FoundTypeError[] | undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { RunResult, Task, TypeDiagnostic } from '../results/model.ts';
+import type { RunResult, Task, FoundTypeError } from '../results/model.ts';
 import { decodeText } from '../support/decode-text.ts';
 import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
@@ -9,7 +9,7 @@ export interface DiagnoseOptions extends Omit<TaskDiagnosisOptions, 'typeErrors'
   /** The workbook root, to which the file paths in results are relative. */
   readonly root: string;
   /** By absolute path. */
-  readonly typeErrors?: ReadonlyMap<string, readonly TypeDiagnostic[]>;
+  readonly typeErrors?: ReadonlyMap<string, readonly FoundTypeError[]>;
   /** If one of these has its file attached (`handedIn`), the workbook's file is not read. */
   readonly gradedTasks?: readonly Task[];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
+import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/model.ts';
 import { rankTypeErrors } from './rank-type-errors.ts';
 
 const errors: readonly TypeDiagnostic[] = [
@@ -23,4 +23,31 @@ test.each([
   } as unknown as TaskResult;
   const ranked = rankTypeErrors(errors, result);
   expect(ranked.map(({ line, isCause }) => `${line}${isCause ? '!' : ''}`).join(' ')).toBe(expected);
+});
+
+const found: readonly FoundTypeError[] = [
+  { line: 1, message: '', kind: 'missing-field', functions: ['vote'], runsOn: [1, 2] },
+  { line: 3, message: '', kind: 'slip', functions: ['vote'], runsOn: [7] },
+  { line: 4, message: '', functions: ['apply'], runsOn: [4] },
+  { line: 5, message: 'in a type', functions: ['vote'], runsOn: [] },
+];
+
+test.each([
+  ['only another function’s error ran', { linesRun: [3, 4, 5] }, '4'],
+  ['a slip took effect on another line', { linesRun: [4, 7] }, '3! 4'],
+  ['a later line of the statement ran', { linesRun: [2] }, '1!'],
+  ['the line threw', { linesRun: [], location: { file: '/book/part.ts', line: 4 } }, '4'],
+  ['another file threw', { linesRun: [], location: { file: '/book/other.ts', line: 4 } }, ''],
+  ['the failure was not rerun', {}, '1! 3!'],
+])('puts the errors that ran first, and blames no other, if %s', (_, failure, expected) => {
+  const result = {
+    file: 'part.ts',
+    tests: [{ name: 'a', verdict: 'fail', failure: { summary: '', ...failure } }],
+    cause: { function: 'vote' },
+  } as unknown as TaskResult;
+  const ranked = rankTypeErrors(found, result);
+  const others = ranked.slice(ranked.findIndex(({ hasRun }) => !hasRun));
+  const first = ranked.slice(0, -others.length);
+  expect(first.map(({ line, isCause }) => `${line}${isCause ? '!' : ''}`).join(' ')).toBe(expected);
+  expect(others.filter(({ hasRun, isCause }) => hasRun !== false || isCause)).toEqual([]);
 });

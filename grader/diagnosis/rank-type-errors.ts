@@ -1,32 +1,64 @@
+import { basename } from 'node:path';
+import type { Failure } from '../harness/suite/outcome.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
-import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
+import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/model.ts';
 
 /** An async function often works although the contract forbids it, so it comes last unless the failure shows it. */
-const KIND_ORDER: readonly TypeDiagnostic['kind'][] = ['missing-field', 'missing-await', undefined, 'async-function'];
+const KIND_ORDER: readonly TypeDiagnostic['kind'][] = [
+  'missing-field',
+  'missing-await',
+  'slip',
+  undefined,
+  'async-function',
+];
+
+const LOST_REPLY =
+  '`ctx.reply` reached nobody, because it had no request to answer. Save `ctx.request` when the request arrives, and pass it later: `ctx.reply(response, savedRequest)`.';
 
 /** Adds type errors to a diagnosed result that has a failure. One that explains the counterexample becomes its cause. */
-export function withTypeErrors(result: TaskResult, errors: readonly TypeDiagnostic[]): TaskResult {
+export function withTypeErrors(result: TaskResult, found: readonly FoundTypeError[]): TaskResult {
+  const line = counterexampleOf(result)?.failure.lostReplyLine;
+  const errors: readonly FoundTypeError[] =
+    line === undefined ? found : [...found, { line, kind: 'slip', message: LOST_REPLY }];
   if (errors.length === 0 || !result.tests.some(({ failure }) => failure)) return result;
   const typeSlips = rankTypeErrors(errors, result);
   const [first] = typeSlips;
   return { ...(first?.isCause ? blameTypeError(result, first) : result), typeSlips };
 }
 
-/** Sorts type errors by their relevance to the counterexample, and sets `isCause` on those that explain it. */
-export function rankTypeErrors(errors: readonly TypeDiagnostic[], result: TaskResult): readonly TypeDiagnostic[] {
+/** Sorts type errors by their relevance to the counterexample, and sets their `hasRun` and `isCause`. */
+export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskResult): readonly TypeDiagnostic[] {
   const failure = counterexampleOf(result)?.failure;
   const blamed = result.cause?.function;
   const isIn = (name: string | undefined, { functions = [] }: TypeDiagnostic): boolean =>
     name !== undefined && functions.includes(name);
-  const isCause = (error: TypeDiagnostic): boolean => {
+  const fitsFailure = (error: TypeDiagnostic): boolean => {
     if (error.kind === 'async-function') return isIn(failure?.asyncFunction, error);
-    if (error.kind === 'missing-field') return isIn(blamed, error);
+    if (error.kind === 'missing-field' || error.kind === 'slip') return isIn(blamed, error);
     if (error.kind !== 'missing-await') return false;
     return blamed === undefined ? failure?.finding === 'G-NOT-PLAIN' : isIn(blamed, error);
   };
-  const relevanceOf = (error: TypeDiagnostic): number => (error.isCause ? 2 : Number(isIn(blamed, error)));
+  const hasRun = (error: FoundTypeError, { linesRun, location }: Failure): boolean => {
+    const { runsOn } = error;
+    // A line that throws may not reach its probe.
+    if (!runsOn || (location?.file.endsWith(basename(result.file)) && runsOn.includes(location.line))) return true;
+    if (linesRun) return runsOn.some((line) => linesRun.includes(line));
+    // Some failures can't be rerun, such as a timeout.
+    return runsOn.length > 0 && (isIn(blamed, error) || fitsFailure(error));
+  };
+  const judge = (found: FoundTypeError): TypeDiagnostic => {
+    const { runsOn: _, ...error } = found;
+    if (!failure) return error;
+    return hasRun(found, failure)
+      ? { ...error, hasRun: true, ...(fitsFailure(error) && { isCause: true }) }
+      : { ...error, hasRun: false };
+  };
+  const relevanceOf = (error: TypeDiagnostic): number => {
+    if (!error.hasRun) return 0;
+    return error.isCause ? 3 : 1 + Number(isIn(blamed, error));
+  };
   return errors
-    .map((error): TypeDiagnostic => (isCause(error) ? { ...error, isCause: true } : error))
+    .map(judge)
     .sort(
       (a, b) =>
         relevanceOf(b) - relevanceOf(a) || KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || a.line - b.line,
@@ -34,11 +66,14 @@ export function rankTypeErrors(errors: readonly TypeDiagnostic[], result: TaskRe
 }
 
 /** Makes a type error's line the only suspect, because whatever else was observed follows from it. */
-function blameTypeError(result: TaskResult, { line, functions = [] }: TypeDiagnostic): TaskResult {
+function blameTypeError(result: TaskResult, { line, kind, functions = [] }: TypeDiagnostic): TaskResult {
   const counterexample = counterexampleOf(result);
   const { missing: _, function: name = functions[0], ...cause } = result.cause ?? {};
   if (!counterexample || name === undefined) return result;
-  const { frame: _frame, ...failure } = counterexample.failure;
+  const { frame, ...rest } = counterexample.failure;
+  // The line that throws, with its values, shows what a slip leads to.
+  const keepsFrame = frame && kind === 'slip' && frame.marks.every((mark) => mark.line === rest.location?.line);
+  const failure = keepsFrame ? counterexample.failure : rest;
   return {
     ...result,
     cause: { ...cause, function: name, lines: [line] },

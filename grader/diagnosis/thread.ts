@@ -1,12 +1,12 @@
 import { parentPort } from 'node:worker_threads';
 import { diagnose } from './diagnose.ts';
-import type { RunResult, TypeDiagnostic } from '../results/model.ts';
+import type { RunResult, FoundTypeError } from '../results/model.ts';
 import type { DiagnosisResponse, DiagnosisRequest } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import { findTypeErrors } from './syntax/type-errors.ts';
 
 /** Type errors of the current run, by file path. */
-const typeErrors = new Map<string, readonly TypeDiagnostic[]>();
+const typeErrors = new Map<string, readonly FoundTypeError[]>();
 let mistakes: ReturnType<typeof loadMistakes> | undefined;
 
 /**

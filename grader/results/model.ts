@@ -208,12 +208,20 @@ export interface TypeDiagnostic {
   /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
   readonly message: string;
-  /** Absent if the message is TypeScript's own. */
-  readonly kind?: 'missing-field' | 'missing-await' | 'async-function';
+  /** Absent if the message is TypeScript's own. A `slip` is JavaScript that doesn't do what it appears to. */
+  readonly kind?: 'missing-field' | 'missing-await' | 'async-function' | 'slip';
   /** The exported functions that contain the line, themselves or in a private helper. */
   readonly functions?: readonly string[];
   /** Set if the error fits the counterexample, so that `line` is a faulty line. */
   readonly isCause?: true;
+  /** Whether the code is known to have run in the counterexample. Absent if there is none. */
+  readonly hasRun?: boolean;
+}
+
+/** A type error before it is compared with the counterexample. */
+export interface FoundTypeError extends TypeDiagnostic {
+  /** The error takes effect if one of these lines runs. Absent if it does so when the file loads. */
+  readonly runsOn?: readonly number[];
 }
 
 export interface Cause extends FoundCause {

@@ -29,7 +29,13 @@ describe('a missing field', () => {
     export function startElection(state, ctx) { ctx.send('S2', request(state, ctx)); }
     export function onVoteReply(state, answer, ctx) { startElection(state, ctx); }`;
     expect(errorsOf(ELECTION, code)).toEqual([
-      { line: 2, kind: 'missing-field', message: 'your RequestVote has no candidateId.', functions: ['startElection'] },
+      {
+        line: 2,
+        kind: 'missing-field',
+        message: 'your RequestVote has no candidateId.',
+        functions: ['startElection'],
+        runsOn: [2],
+      },
     ]);
   });
 
@@ -78,12 +84,12 @@ describe('a missing field', () => {
     'const reply = { term: 1 }; Object.assign(reply, { voteGranted: true }); return reply;',
     'const grant = (r) => { r.voteGranted = true; }; const reply = { term: 1 }; grant(reply); return reply;',
     'const base = { term: 1 }; return { ...base, voteGranted: true };',
-    'const reply: H.RequestVoteReply = { term: 1, voteGranted: false, ...(m.ok ? { voteGranted: true } : {}) };',
+    'const reply: H.RequestVoteReply = { term: 1, voteGranted: false, ...(m.ok ? { voteGranted: true } : {}) }; return reply;',
     'const answer = (rest: object) => ({ term: 1, ...rest }); return answer({ voteGranted: true });',
     'const check = () => (m.ok ? { term: 0 } : { term: 1, voteGranted: false }); const r = check(); if (r.term) return r;',
     "ctx.send('S2', { type: 'Mine', term: 1 });",
     'const { index = 0 } = state.waiting[0] ?? {}; const last = state.log[0] ?? { term: 0 };',
-    'const later = {} as H.RequestVoteReply;',
+    'const later = {} as H.RequestVoteReply; void later;',
   ])('is not reported in %s', (body) => {
     expect(inVoteHandler(body)).toEqual([]);
   });

@@ -79,6 +79,7 @@ test('resolves types that only the contract imports', () => {
       line: 2,
       message: "Property 'comitIndex' does not exist on type 'CommitView'. Did you mean 'commitIndex'?",
       functions: ['nextCommitIndex'],
+      runsOn: [2],
     },
   ]);
 });
@@ -90,6 +91,6 @@ test('checks a file outside any workbook', () => {
     "import { notWritten } from '#harness';\nexport const f = (list: number[]) => notWritten(list.lenght);\n",
   );
   expect(findTypeErrors(standaloneFile)).toEqual([
-    { line: 2, message: "Property 'lenght' does not exist on type 'number[]'. Did you mean 'length'?" },
+    { line: 2, message: "Property 'lenght' does not exist on type 'number[]'. Did you mean 'length'?", runsOn: [2] },
   ]);
 });

@@ -1,12 +1,14 @@
 import { dirname, join } from 'node:path';
 import { Project, ts } from 'ts-morph';
-import type { TypeDiagnostic } from '../../results/model.ts';
+import type { FoundTypeError } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { maskComments } from '../../support/mask-comments.ts';
 import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
 import { functionsReaching, readContract } from './contract.ts';
 import { findMissingFields } from './missing-fields.ts';
-import { nodesIn } from './value-sources.ts';
+import { runningLinesOf } from './running-lines.ts';
+import { findSlips } from './slips/find-slips.ts';
+import { lineOf, nodesIn } from './value-sources.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
 const NO_PROPERTY = new Set([2339, 2551]);
@@ -65,7 +67,7 @@ export interface TypeCheckEnvironment {
  * Type-checks a graded file, also against its task's contract. Returns only the errors that are likely to be bugs, and
  * none if the compiler throws, for example on deeply nested types.
  */
-export function findTypeErrors(path: string, environment = diskEnvironment()): readonly TypeDiagnostic[] {
+export function findTypeErrors(path: string, environment = diskEnvironment()): readonly FoundTypeError[] {
   try {
     return checkFile(path, environment);
   } catch {
@@ -81,7 +83,7 @@ export function diskEnvironment(): TypeCheckEnvironment {
   return { host, globals: globalThis };
 }
 
-function checkFile(path: string, { host, globals }: TypeCheckEnvironment): readonly TypeDiagnostic[] {
+function checkFile(path: string, { host, globals }: TypeCheckEnvironment): readonly FoundTypeError[] {
   const contractPath = join(dirname(path), 'contract.ts');
   const program = ts.createProgram([path, contractPath], OPTIONS, trimHost(host, path, contractPath));
   const source = program.getSourceFile(path);
@@ -89,25 +91,41 @@ function checkFile(path: string, { host, globals }: TypeCheckEnvironment): reado
   const diagnostics = program.getSemanticDiagnostics(source);
   const file = { source, checker: program.getTypeChecker(), nodes: nodesIn(source) };
   const contract = readContract(program.getSourceFile(contractPath), file);
-  const errorAt = (position: number, message: string, kind?: TypeDiagnostic['kind']): TypeDiagnostic => {
-    const functions = functionsReaching(position, contract, file);
-    const line = source.getLineAndCharacterOfPosition(position).line + 1;
-    return { line, message, ...(kind && { kind }), ...(functions.length > 0 && { functions }) };
+  const errorAt = (
+    node: ts.Node,
+    message: string,
+    kind?: FoundTypeError['kind'],
+    effects: readonly ts.Node[] = [node],
+  ): FoundTypeError => {
+    const functions = [...new Set(effects.flatMap((effect) => functionsReaching(effect.getStart(), contract, file)))];
+    const lines = effects.map(runningLinesOf);
+    return {
+      line: lineOf(node),
+      message,
+      ...(kind && { kind }),
+      ...(functions.length > 0 && { functions }),
+      ...(lines.every((some) => some !== undefined) && { runsOn: lines.flat() }),
+    };
   };
+  const nodeAt = (position = 0): ts.Node =>
+    file.nodes.findLast((node) => node.getStart() <= position && position < node.end) ?? source;
   const missing = findMissingFields(file, contract, diagnostics);
   const isRepeated = (code: number, message: string): boolean =>
     LACKS_FIELD.has(code) && missing.some(({ fields }) => fields.some((field) => message.includes(`'${field}'`)));
   return [
-    ...missing.map(({ node, message }) => errorAt(node.getStart(), message, 'missing-field')),
-    ...findMissingAwaits(file, contract).map(({ node, message }) => errorAt(node.getStart(), message, 'missing-await')),
+    ...missing.map(({ node, message }) => errorAt(node, message, 'missing-field')),
+    ...findMissingAwaits(file, contract).map(({ node, message }) => errorAt(node, message, 'missing-await')),
     ...findWronglyAsync(contract).map(({ node, name }) =>
-      errorAt(node.getStart(), `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
+      errorAt(node, `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
+    ),
+    ...findSlips(file, contract, diagnostics).map(({ node, message, effects }) =>
+      errorAt(node, message, 'slip', effects),
     ),
     ...diagnostics.flatMap((diagnostic) => {
       const message = reportableMessage(diagnostic, source, program, globals);
       return message === undefined || isRepeated(diagnostic.code, message)
         ? []
-        : errorAt(diagnostic.start ?? 0, message);
+        : errorAt(nodeAt(diagnostic.start), message);
     }),
   ];
 }

@@ -103,7 +103,7 @@ export function returnedBy(owner: LocalFunction): readonly ts.Expression[] {
 }
 
 /** Returns the places that mention a variable, each with the casts and parentheses around it. */
-export function usesOf(variable: Variable, file: TypedFile): readonly ts.Node[] {
+export function usesOf(variable: Variable | ts.BindingElement, file: TypedFile): readonly ts.Node[] {
   const name = variable.name.getText();
   return file.nodes
     .filter((node) => ts.isIdentifier(node) && node.text === name && node !== variable.name)

@@ -46,6 +46,11 @@ const TYPE_ERROR_HINTS: Readonly<
     rule: 'A function that contract.ts declares synchronous must finish before it returns. An async function returns a promise, and its caller does not wait for it.',
     change: 'Remove `async` from the function, and every `await` in it.',
   },
+  slip: {
+    question: 'What does JavaScript do there, if you read the code exactly as it is written?',
+    rule: 'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
+    change: 'Then grade again.',
+  },
 };
 
 /** Chooses the hints for a failed result. Returns undefined if `loadMistakes` lacks the diagnosed mistake. */
@@ -212,13 +217,15 @@ function lastHintFor(
   { afterPrinting }: Pointers,
 ): { readonly title: HintSequence['lastTitle']; readonly text: string } {
   const { frame } = failure;
-  const typeError = cause && typeSlips.find(({ functions }) => functions?.includes(cause.function));
+  const typeError = typeSlips.find(({ kind, functions, hasRun }) =>
+    cause && functions ? hasRun !== false && functions.includes(cause.function) : hasRun && kind === 'slip',
+  );
   if (cause?.missing !== undefined)
     return { title: 'what to change', text: toSentence(`Make ${cause.function} ${cause.missing.replaceAll('`', '')}`) };
   if (typeError)
     return {
       title: 'what to change',
-      text: `Fix the type error on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
+      text: `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
     };
   if (frame?.passesIf !== undefined)
     return {

@@ -1,13 +1,13 @@
 import { ts } from 'ts-morph';
 import { findTypeErrors, LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
-import type { TypeDiagnostic } from '../../../results/model.ts';
+import type { FoundTypeError } from '../../../results/model.ts';
 import type { SourceText, WorkbookTypes } from './workbook-types.ts';
 
 /** Runs the diagnosis's type check on files in memory. */
 export function typeCheck(
   { files, nodeGlobals }: WorkbookTypes,
   { path, source }: SourceText,
-): readonly TypeDiagnostic[] {
+): readonly FoundTypeError[] {
   const readFile = (file: string): string | undefined => (file === path ? source : files[file]);
   const host: ts.CompilerHost = {
     readFile,

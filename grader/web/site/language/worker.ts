@@ -1,7 +1,7 @@
 import { expose } from 'comlink';
 import { diagnoseTask } from '../../../diagnosis/diagnose-task.ts';
 import { needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
-import type { TaskResult, TypeDiagnostic } from '../../../results/model.ts';
+import type { TaskResult, FoundTypeError } from '../../../results/model.ts';
 import { fetchJson } from '../assets.ts';
 import { WORKBOOK_ROOT } from '../book.ts';
 import { TYPES_ASSET } from './asset-names.ts';
@@ -13,7 +13,7 @@ import type { SourceText, WorkbookTypes } from './workbook-types.ts';
 
 interface Compiler extends EditorService {
   /** Runs the diagnosis's type check, or returns the last one's result for the same file. */
-  readonly typeCheck: (file: SourceText) => readonly TypeDiagnostic[];
+  readonly typeCheck: (file: SourceText) => readonly FoundTypeError[];
 }
 
 export type LanguageWorker = typeof worker;
@@ -55,7 +55,7 @@ async function loadCompiler(): Promise<Compiler> {
     import('./compiler.ts'),
     fetchJson<WorkbookTypes>(TYPES_ASSET),
   ]);
-  let last: (SourceText & { readonly errors: readonly TypeDiagnostic[] }) | undefined;
+  let last: (SourceText & { readonly errors: readonly FoundTypeError[] }) | undefined;
   return {
     ...createEditorService(types),
     typeCheck: (file) => {

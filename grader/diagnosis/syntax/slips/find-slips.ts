@@ -1,0 +1,20 @@
+import type { ts } from 'ts-morph';
+import type { Contract } from '../contract.ts';
+import type { TypedFile } from '../value-sources.ts';
+import { findAssignmentsInConditions } from './assignments.ts';
+import { findMisusedCollections } from './collections.ts';
+import { findMissingReturns } from './missing-returns.ts';
+import type { Slip } from './slip.ts';
+import { findStringKeys } from './string-keys.ts';
+import { findValuesImportedAsTypes } from './type-imports.ts';
+
+/** Finds a file's JavaScript slips, for the report and for the site's editor. `diagnostics` are TypeScript's own. */
+export function findSlips(file: TypedFile, contract: Contract, diagnostics: readonly ts.Diagnostic[]): readonly Slip[] {
+  return [
+    ...findAssignmentsInConditions(file),
+    ...findMisusedCollections(file),
+    ...findStringKeys(file),
+    ...findMissingReturns(file, contract),
+    ...findValuesImportedAsTypes(file, diagnostics),
+  ];
+}
