@@ -37,13 +37,13 @@ export function reportParagraphs(lines: readonly string[]): readonly Block[] {
   return paragraphBlocks(lines, 'paragraph', 'the report');
 }
 
-/** Formats the first type error, the counterexample and the likely mistake. */
+/** Formats the first type error whose code ran, the counterexample and the likely mistake. */
 export function explanationLines(task: TaskView, options: ReportOptions): readonly string[] {
   return linesOf(explanationBlocks(task, options));
 }
 
 function explanationBlocks(
-  { counterexample, diagnoses, typeSlips }: TaskView,
+  { counterexample, diagnoses, relevantTypeErrors }: TaskView,
   options: ReportOptions,
 ): readonly Block[] {
   const { width, paint } = options;
@@ -51,7 +51,7 @@ function explanationBlocks(
     {
       kind: 'type-error',
       section: 'a type error',
-      lines: typeSlips.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
+      lines: relevantTypeErrors.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
     },
     ...(counterexample ? counterexampleBlocks(counterexample, options) : []),
     {

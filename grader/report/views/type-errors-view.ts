@@ -12,12 +12,17 @@ export interface TypeErrorView {
 }
 
 /** Keeps only the first error with each message, because one misspelled name can occur on many lines. */
-export function typeErrorViews({ typeSlips = [], file }: TaskResult): readonly TypeErrorView[] {
+function typeErrorViews({ typeSlips = [], file }: TaskResult): readonly TypeErrorView[] {
   const distinct = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
   return distinct.slice(0, TYPE_ERRORS_MAX).map(({ line, message, kind }) => ({
     line,
     text: escapeText(`${kind ? '' : 'TypeScript says at '}${basename(file)}:${line}: ${message}`),
   }));
+}
+
+/** Returns the errors that belong beside the counterexample, because their code ran in it. All do if there is none. */
+export function relevantTypeErrorViews(result: TaskResult): readonly TypeErrorView[] {
+  return typeErrorViews({ ...result, typeSlips: (result.typeSlips ?? []).filter(({ hasRun }) => hasRun !== false) });
 }
 
 export function formatTypeErrors(result: TaskResult): readonly string[] {

@@ -19,7 +19,7 @@ import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
-import { formatTypeErrors } from './type-errors-view.ts';
+import { formatTypeErrors, relevantTypeErrorViews } from './type-errors-view.ts';
 import { withLine } from './with-line.ts';
 import { withheldNotice } from './withheld-text.ts';
 
@@ -67,6 +67,8 @@ export interface TaskView {
   readonly standIns: readonly string[];
   /** Type errors with their locations, most relevant first; empty unless a test fails or reaches a stub. */
   readonly typeSlips: readonly string[];
+  /** Those of `typeSlips` whose code ran in the counterexample. */
+  readonly relevantTypeErrors: readonly string[];
   readonly steps: StepsView | null;
   readonly results: readonly TestView[];
   /** The function at fault, if identified. */
@@ -180,6 +182,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
       ...describeIgnoredFiles(task),
     ],
     typeSlips: hasResults ? formatTypeErrors(task) : [],
+    relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
     results: hasResults ? resultsOf(task, root) : [],
     cause: hasResults && cause ? causeView(cause, task.file) : null,

@@ -5,7 +5,7 @@ import { earlyCheckView, type EarlyCheckView } from '../../../report/views/early
 import { nextStub } from '../../../report/views/next-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
 import type { StepsView } from '../../../report/views/steps-view.ts';
-import { typeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
+import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../report/views/view.ts';
 import { counterexampleOf, failedTestsOf } from '../../../results/counterexample.ts';
 import { isSolved } from '../../../results/is-conclusive.ts';
@@ -18,7 +18,7 @@ import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
 
 /** The view model of a result on a task's page. */
-export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips'> {
+export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips' | 'relevantTypeErrors'> {
   readonly tone: TestView['tone'];
   /** The outcome in a few sentences, for a screen reader. */
   readonly announcement: string;
@@ -74,7 +74,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     ...view,
     tone: toneOf(result, view),
     graderErrors: describeGraderErrors(result, graderError),
-    typeErrors: view.problem ? [] : typeErrorViews(result),
+    typeErrors: view.problem ? [] : relevantTypeErrorViews(result),
     steps: view.steps && { ...view.steps, isOpen: !view.counterexample },
     unwritten: hasStubsOnly ? { ...earlyCheckView(result), ...nextStub(result) } : null,
     hasHints: view.counterexample !== null || hasWalkthrough,
