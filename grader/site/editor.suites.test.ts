@@ -82,6 +82,21 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
+  test('the editor explains JavaScript slips and a missing brace', async () => {
+    const { page, problems } = await openSitePage(server);
+    const withBody = (body: string) => call(page, 'editor.setSource', HANDLER.replace('state.commitIndex = 0;', body));
+    await withBody("if (state.role = 'leader') return;\n  for (const peer in ctx.peers) state.nextIndex[peer] = 1;");
+    await textsOf(page, '.cm-lintRange-error').toEqual(["state.role = 'leader'", 'ctx.peers']);
+    await page.locator('.cm-lintRange-error').last().hover();
+    await textsOf(page, '.cm-diagnostic').toEqual([expect.stringContaining('Write `of` instead of `in`.')]);
+
+    await withBody('for (const peer of ctx.peers) {\n    state.nextIndex[peer] = 1;\n  state.commitIndex = 0;');
+    await textsOf(page, '.cm-lintRange-error').toContain('state.nextIndex[peer] = 1;');
+    await page.locator('.cm-lintRange-error').first().hover();
+    await textsOf(page, '.cm-diagnostic').toEqual([expect.stringMatching(/on line 3 should be closed after line 4/)]);
+    expect(problems).toEqual([]);
+  });
+
   test('the editor works by keyboard before TypeScript loads', async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
     await call(page, 'editor.setSource', HANDLER);

@@ -1,5 +1,9 @@
 import { ts } from 'ts-morph';
+import { readContract } from '../../../diagnosis/syntax/contract.ts';
+import { findSlips } from '../../../diagnosis/syntax/slips/find-slips.ts';
 import { LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
+import { nodesIn } from '../../../diagnosis/syntax/value-sources.ts';
+import { findMissingBrace } from '../../../support/find-missing-brace.ts';
 import type { SourceText, WorkbookTypes } from './workbook-types.ts';
 
 /** Positions are offsets in the source. */
@@ -53,12 +57,16 @@ export function createEditorService(types: WorkbookTypes): EditorService {
   return {
     errors: (file) => {
       const service = open(file);
-      return [...service.getSyntacticDiagnostics(file.path), ...service.getSemanticDiagnostics(file.path)]
-        .slice(0, ERRORS_MAX)
-        .map(({ start = 0, length = 0, messageText }) => ({
-          ...spanOf({ start, length }),
-          message: ts.flattenDiagnosticMessageText(messageText, '\n'),
-        }));
+      const [syntactic, semantic] = [
+        service.getSyntacticDiagnostics(file.path),
+        service.getSemanticDiagnostics(file.path),
+      ];
+      const slips = syntactic.length > 0 ? braceErrors(file.source) : slipErrors(service, file.path, semantic);
+      const errors = [...syntactic, ...semantic].map(({ start = 0, length = 0, messageText }) => ({
+        ...spanOf({ start, length }),
+        message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+      }));
+      return [...slips, ...errors].slice(0, ERRORS_MAX);
     },
 
     completions: (file, position) => {
@@ -96,6 +104,36 @@ export function createEditorService(types: WorkbookTypes): EditorService {
   };
 }
 
+function contractOf(path: string): string {
+  return path.replace(/[^/]*$/, 'contract.ts');
+}
+
+function slipErrors(
+  service: ts.LanguageService,
+  path: string,
+  diagnostics: readonly ts.Diagnostic[],
+): readonly CodeError[] {
+  const program = service.getProgram();
+  const source = program?.getSourceFile(path);
+  if (!program || !source) return [];
+  const file = { source, checker: program.getTypeChecker(), nodes: nodesIn(source) };
+  const contract = readContract(program.getSourceFile(contractOf(path)), file);
+  return findSlips(file, contract, diagnostics).map(({ node, message }) => ({
+    from: node.getStart(),
+    to: node.end,
+    message,
+  }));
+}
+
+/** Marks the line at whose end a brace seems to be missing. */
+function braceErrors(source: string): readonly CodeError[] {
+  const brace = findMissingBrace(source);
+  if (!brace) return [];
+  const lines = source.split('\n').slice(0, brace.line);
+  const to = lines.join('\n').trimEnd().length;
+  return [{ from: to - (lines.at(-1) ?? '').trim().length, to, message: brace.message.replace(/^a/, 'A') }];
+}
+
 /** Returns a function that makes a file the only one being edited. The other files are parsed only once. */
 function createLanguageService({
   files,
@@ -111,7 +149,7 @@ function createLanguageService({
   const service = ts.createLanguageService({
     readFile,
     fileExists: (path) => readFile(path) !== undefined,
-    getScriptFileNames: () => [GLOBALS, current.path],
+    getScriptFileNames: () => [GLOBALS, current.path, contractOf(current.path)],
     getProjectVersion: () => String(version),
     getScriptVersion: (path) => String(path === current.path ? version : 0),
     getScriptSnapshot: (path) => {
